@@ -193,4 +193,8 @@ func (d *deployment) detachesABackend(t *testing.T) {
 	if left, err := services.ExtractServices(pages); err != nil || len(left) != 0 {
 		t.Errorf("volume services in the registry of Cinder: %+v, %v", left, err)
 	}
+	// The purge works without the rows of the removed service.
+	namespace := "--namespace=" + d.cinder.Namespace
+	d.lab.Run(t, "kubectl", "hub", "--", "create", "job", namespace, "--from=cronjob/cinder-db-purge", "purge")
+	d.lab.Run(t, "kubectl", "hub", "--", "wait", namespace, "--for=condition=complete", "--timeout=2m", "job/purge")
 }
