@@ -89,13 +89,13 @@ type corpusCase struct {
 	expect           []string
 }
 
-func corpusCases(t *testing.T, verdict string) []corpusCase {
+func corpusCases(t *testing.T, validity string) []corpusCase {
 	t.Helper()
 	var cases []corpusCase
 	for _, kind := range []string{"cinder", "cinderbackend", "cinderbackupbackend"} {
-		files, err := filepath.Glob(filepath.Join(corpus, verdict+"-"+kind+"-schema", "[0-9]*.yaml"))
+		files, err := filepath.Glob(filepath.Join(corpus, validity+"-"+kind+"-schema", "[0-9]*.yaml"))
 		if err != nil || len(files) == 0 {
-			t.Fatalf("there are no %s manifests of a %s: %v", verdict, kind, err)
+			t.Fatalf("there are no %s manifests of a %s: %v", validity, kind, err)
 		}
 		for _, file := range files {
 			if strings.HasSuffix(file, ".update.yaml") || strings.HasSuffix(file, ".status.yaml") {

@@ -28,9 +28,9 @@ type crdReport struct {
 	missing  *prometheus.GaugeVec
 	log      logr.Logger
 	interval time.Duration
-	// told holds the missing fields that are already logged, by CustomResourceDefinition. It keeps
+	// logged holds the missing fields that are already logged, by CustomResourceDefinition. It keeps
 	// the same error from being logged every minute.
-	told map[string][]string
+	logged map[string][]string
 }
 
 func newCRDReport(hub *rest.Config, reg prometheus.Registerer, log logr.Logger) (*crdReport, error) {
@@ -44,7 +44,7 @@ func newCRDReport(hub *rest.Config, reg prometheus.Registerer, log logr.Logger) 
 			Name: "cinder_operator_crd_missing_fields",
 			Help: "Fields that a CustomResourceDefinition on the hub lacks because it is older than the operator. The API server drops them from every object.",
 		}, []string{"crd"}),
-		log: log, interval: crdInterval, told: map[string][]string{},
+		log: log, interval: crdInterval, logged: map[string][]string{},
 	}
 	if err := reg.Register(r.missing); err != nil {
 		return nil, fmt.Errorf("register the metric of the CustomResourceDefinitions: %w", err)
@@ -73,10 +73,10 @@ func (r *crdReport) look() {
 	}
 	for _, crd := range found {
 		r.missing.WithLabelValues(crd.Name).Set(float64(len(crd.Missing)))
-		if len(crd.Missing) > 0 && !slices.Equal(crd.Missing, r.told[crd.Name]) {
+		if len(crd.Missing) > 0 && !slices.Equal(crd.Missing, r.logged[crd.Name]) {
 			r.log.Error(nil, fmt.Sprintf("CustomResourceDefinition %s is older than this operator. It lacks fields, and the API server drops them from every object. Update it: %s",
 				crd.Name, crdcheck.Remedy), "fields", crd.Missing)
 		}
-		r.told[crd.Name] = crd.Missing
+		r.logged[crd.Name] = crd.Missing
 	}
 }

@@ -64,11 +64,11 @@ func TestDeletion_RefusedSweepEndsOnlyByAnnotation(t *testing.T) {
 	t.Parallel()
 	p := deletionInput{err: errors.New("delete Secret a/b: forbidden"), deletedFor: time.Hour, unregisteredFor: time.Hour, window: time.Minute}
 	if v := decideDeletion(p); v.release || !strings.Contains(v.message, "delete Secret a/b: forbidden") || !strings.Contains(v.message, v1alpha1.AnnotationAbandonChildren+"=true") {
-		t.Errorf("verdict is %+v", v)
+		t.Errorf("decision is %+v", v)
 	}
 	p.abandonRequested = true
 	if v := decideDeletion(p); !v.release {
-		t.Errorf("verdict is %+v", v)
+		t.Errorf("decision is %+v", v)
 	}
 }
 
@@ -155,11 +155,11 @@ func TestDeletion_WaitsForTheAnnotationOnAHubWithoutWorkloads(t *testing.T) {
 	p := deletionInput{err: unmanagedOnHubError(), deletedFor: time.Hour, unregisteredFor: time.Hour, window: time.Minute}
 	v := decideDeletion(p)
 	if v.release || !strings.Contains(v.message, "--hub-workloads=true") || !strings.Contains(v.message, v1alpha1.AnnotationAbandonChildren+"=true") {
-		t.Errorf("verdict is %+v", v)
+		t.Errorf("decision is %+v", v)
 	}
 	p.abandonRequested = true
 	if v = decideDeletion(p); !v.release {
-		t.Fatalf("verdict is %+v", v)
+		t.Fatalf("decision is %+v", v)
 	}
 	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "block", Namespace: "openstack"}}
 	r := &Reconciler{backupTargets: func(context.Context, *v1alpha1.Cinder) []string { return nil }}

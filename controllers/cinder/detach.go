@@ -242,8 +242,8 @@ func (r *Reconciler) reportDetachJob(ctx context.Context, p *Pass, b *v1alpha1.C
 		// The finalizer is removed anyway, so no later pass can record the event.
 		d.consequence = "reports its end in no event and no metric"
 	}
-	tell, err := r.markJobReported(ctx, p, detachJobSuffix(b.Name), d, job)
-	if err != nil || !tell {
+	firstReport, err := r.markJobReported(ctx, p, detachJobSuffix(b.Name), d, job)
+	if err != nil || !firstReport {
 		return err
 	}
 	r.metrics.serviceRemove.observe(p, job, outcome, at)

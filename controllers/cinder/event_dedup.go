@@ -104,10 +104,10 @@ func (t *eventDedup) notesOf(cr *v1alpha1.Cinder) map[eventKey]string {
 // no note: stored then says whether the condition already has this text, which means that an
 // earlier process recorded the event. related is the backend with the problem, or nil.
 func (r *Reconciler) warnOnce(p *Pass, f eventKey, related *corev1.ObjectReference, note string, stored bool) {
-	was, told := r.eventDedup.lastNote(p.Cinder, f)
+	was, reported := r.eventDedup.lastNote(p.Cinder, f)
 	switch {
-	case told && was == note:
-	case !told && stored:
+	case reported && was == note:
+	case !reported && stored:
 		r.eventDedup.markSent(p.Cinder, f, note)
 	default:
 		// If the status write fails, the event is not recorded and must not be stored.

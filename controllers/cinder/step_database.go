@@ -73,23 +73,23 @@ func (r *Reconciler) syncDatabase(ctx context.Context, p *Pass) (ctrl.Result, er
 		p.setFalse(typ, v1alpha1.ReasonDBSyncInProgress, "%s%s", r.jobProgress(ctx, p, job, "migrates the schema"), move)
 		return wait, nil
 	}
-	tell, err := r.markJobReported(ctx, p, suffixDBSync, deferredEvent{"DBSync" + eventSuffixEmissionDeferred, reportedLater}, job)
+	firstReport, err := r.markJobReported(ctx, p, suffixDBSync, deferredEvent{"DBSync" + eventSuffixEmissionDeferred, reportedLater}, job)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if tell {
+	if firstReport {
 		r.metrics.dbSync.observe(p, job, outcome, at)
 	}
 	if outcome == jobFailed {
 		message = r.jobFailure(ctx, p, job, message)
 		p.setFalse(typ, v1alpha1.ReasonDBSyncFailed,
 			"Job %s failed (%s); it runs again once spec.database, its credentials or the configuration change, or once you delete it%s", job.Name, message, move)
-		if tell {
+		if firstReport {
 			r.recordEvent(p, corev1.EventTypeWarning, EventDBSyncFailed, "Job %s failed: %s", job.Name, message)
 		}
 		return wait, nil
 	}
-	if tell {
+	if firstReport {
 		r.recordEvent(p, corev1.EventTypeNormal, EventDatabaseSynced, "Job %s brought the schema to release %s", job.Name, p.Cinder.Spec.OpenStackRelease)
 	}
 	moved := databaseChanged(p.Cinder)

@@ -43,21 +43,21 @@ func (r *Reconciler) reportPurgeRuns(ctx context.Context, p *Pass, cron *batchv1
 		return err
 	}
 	run := latestPurgeRun(jobs.Items, cron)
-	tell, failure := false, ""
+	firstReport, failure := false, ""
 	if run != nil {
 		outcome, message, at := jobResult(run)
 		var err error
-		if tell, err = r.markPurgeReported(ctx, p, run, at); err != nil {
+		if firstReport, err = r.markPurgeReported(ctx, p, run, at); err != nil {
 			return err
 		}
-		if tell {
+		if firstReport {
 			r.metrics.dbPurge.observe(p, run, outcome, at)
 		}
 		if outcome == jobFailed {
 			failure = r.jobFailure(ctx, p, run, message)
 		}
 	}
-	r.setDBPurgeReady(p, run, failure, tell)
+	r.setDBPurgeReady(p, run, failure, firstReport)
 	return nil
 }
 
@@ -65,11 +65,11 @@ func (r *Reconciler) reportPurgeRuns(ctx context.Context, p *Pass, cron *batchv1
 // to report it. It ignores a run that is older than the last reported one.
 func (r *Reconciler) markPurgeReported(ctx context.Context, p *Pass, run *batchv1.Job, at time.Time) (bool, error) {
 	key, stamp := lastJobAnnotation(suffixDBPurge), purgeRunKey(at, run.CreationTimestamp.Time)
-	told, last := p.Cinder.Annotations[key], p.Cinder.Annotations[annotationPurgeEnd]
+	reported, last := p.Cinder.Annotations[key], p.Cinder.Annotations[annotationPurgeEnd]
 	switch {
-	case told == string(run.UID) && last == stamp:
+	case reported == string(run.UID) && last == stamp:
 		return false, nil
-	case told == string(run.UID):
+	case reported == string(run.UID):
 		// An earlier version of the operator recorded the UID alone.
 		err := r.setAnnotations(ctx, p, annotationPurgeEnd, map[string]string{annotationPurgeEnd: stamp})
 		var stale *staleError
@@ -78,7 +78,7 @@ func (r *Reconciler) markPurgeReported(ctx context.Context, p *Pass, run *batchv
 			err = nil
 		}
 		return false, err
-	case cmp.Or(cmp.Compare(stamp, last), cmp.Compare(string(run.UID), told)) < 0:
+	case cmp.Or(cmp.Compare(stamp, last), cmp.Compare(string(run.UID), reported)) < 0:
 		return false, nil
 	}
 	more := map[string]string{annotationPurgeEnd: stamp}
@@ -92,9 +92,9 @@ func purgeRunKey(ended, made time.Time) string {
 
 // setDBPurgeReady sets DBPurgeReady from the latest run. failure says why it failed; empty if it
 // did not.
-func (r *Reconciler) setDBPurgeReady(p *Pass, run *batchv1.Job, failure string, tell bool) {
+func (r *Reconciler) setDBPurgeReady(p *Pass, run *batchv1.Job, failure string, firstReport bool) {
 	typ, settings := v1alpha1.ConditionDBPurgeReady, p.Cinder.Spec.EffectiveDBPurge()
-	if failure != "" && tell {
+	if failure != "" && firstReport {
 		r.recordEvent(p, corev1.EventTypeWarning, EventDBPurgeJobFailed, "Job %s failed: %s", run.Name, failure)
 	}
 	switch {

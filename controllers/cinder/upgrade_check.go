@@ -34,8 +34,8 @@ func (r *Reconciler) reportUpgradeCheck(ctx context.Context, p *Pass) error {
 	if outcome != jobSucceeded || job.Annotations[render.AnnotationRerunKey] != intent.Annotations[render.AnnotationRerunKey] {
 		return nil
 	}
-	tell, err := r.markJobReported(ctx, p, suffixDBMigrate, deferredEvent{"UpgradeCheck" + eventSuffixEmissionDeferred, reportedLater}, &job)
-	if err != nil || !tell {
+	firstReport, err := r.markJobReported(ctx, p, suffixDBMigrate, deferredEvent{"UpgradeCheck" + eventSuffixEmissionDeferred, reportedLater}, &job)
+	if err != nil || !firstReport {
 		return err
 	}
 	code, err := upgradeCheckExit(ctx, p, &job)

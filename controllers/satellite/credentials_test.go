@@ -151,6 +151,6 @@ func TestCredentials_ReportADriverWithoutConfiguration(t *testing.T) {
 	must(t, err)
 	want := conditionResult{metav1.ConditionFalse, v1alpha1.ReasonWaitingForCredentials, "spec.rbd is not set; no RBD key to resolve"}
 	if v != want {
-		t.Errorf("verdict %+v, want %+v", v, want)
+		t.Errorf("result %+v, want %+v", v, want)
 	}
 }

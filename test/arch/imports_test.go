@@ -33,14 +33,14 @@ func TestImports_FollowTheTableOfFolders(t *testing.T) {
 		t.Fatalf("go list found %d packages; the test looks at the wrong folder", len(packages))
 	}
 	for _, p := range packages {
-		for _, complaint := range judge(p) {
+		for _, complaint := range checkImports(p) {
 			t.Error(complaint)
 		}
 	}
 }
 
-// judge returns an error text for each forbidden import of the package.
-func judge(p listed) []string {
+// checkImports returns an error text for each forbidden import of the package.
+func checkImports(p listed) []string {
 	var complaints []string
 	complain := func(format string, args ...any) {
 		complaints = append(complaints, p.ImportPath+" "+fmt.Sprintf(format, args...))

@@ -37,14 +37,14 @@ func TestTheTableForbidsWhatTheArchitectureForbids(t *testing.T) {
 		{"projection", "unknown/folder", "in no room"},
 	} {
 		t.Run(pair.from+" does not import "+pair.to, func(t *testing.T) {
-			complaints := judge(listed{ImportPath: qualify(pair.from), Imports: []string{qualify(pair.to)}})
+			complaints := checkImports(listed{ImportPath: qualify(pair.from), Imports: []string{qualify(pair.to)}})
 			if len(complaints) != 1 || !strings.Contains(complaints[0], pair.because) {
 				t.Fatalf("want one complaint with %q, got %q", pair.because, complaints)
 			}
 			if pair.to == "test/e2e" {
 				return // The test files of all other folders may import this one.
 			}
-			inTests := judge(listed{ImportPath: qualify(pair.from), XTestImports: []string{qualify(pair.to)}})
+			inTests := checkImports(listed{ImportPath: qualify(pair.from), XTestImports: []string{qualify(pair.to)}})
 			if len(inTests) != 1 || !strings.Contains(inTests[0], pair.because) {
 				t.Fatalf("in a test: want one complaint with %q, got %q", pair.because, inTests)
 			}
@@ -70,21 +70,21 @@ func TestTheTableAllowsWhatTheArchitectureAllows(t *testing.T) {
 		{"api/admission", "api/catalog"},
 		{"test/e2e", "projection"},
 	} {
-		if got := judge(listed{ImportPath: qualify(pair[0]), Imports: []string{qualify(pair[1])}}); len(got) != 0 {
+		if got := checkImports(listed{ImportPath: qualify(pair[0]), Imports: []string{qualify(pair[1])}}); len(got) != 0 {
 			t.Errorf("%s imports %s: unexpected %q", pair[0], pair[1], got)
 		}
 	}
 }
 
 func TestImports_ReportAPackageOutsideTheTable(t *testing.T) {
-	got := judge(listed{ImportPath: qualify("utils")})
+	got := checkImports(listed{ImportPath: qualify("utils")})
 	if len(got) != 1 || !strings.Contains(got[0], "in no room") {
 		t.Fatalf("got %q", got)
 	}
 }
 
 func TestImports_FindIndirectBannedPackages(t *testing.T) {
-	got := judge(listed{ImportPath: qualify("clusters"), Deps: []string{"k8s.io/kubernetes/pkg/apis/core"}})
+	got := checkImports(listed{ImportPath: qualify("clusters"), Deps: []string{"k8s.io/kubernetes/pkg/apis/core"}})
 	if len(got) != 1 || !strings.Contains(got[0], "reaches k8s.io/kubernetes/pkg/apis/core") {
 		t.Fatalf("got %q", got)
 	}

@@ -43,12 +43,12 @@ func BenchmarkUnchangedPass(b *testing.B) {
 					deploy(b, newCinder(b, ns, deployed))
 				}
 				waitAllReady(b, ns, cinders)
-				settle(b, op, cinders)
+				waitIdle(b, op, cinders)
 				op.Stop(b)
 
 				mark := edge.Mark(b)
 				op = p.start(b)
-				settle(b, op, cinders)
+				waitIdle(b, op, cinders)
 				patches := 0
 				for _, r := range mark.Writes(b) {
 					if r.Verb == "patch" && r.ObjectRef.Namespace == ns {
@@ -117,10 +117,10 @@ func passes(b *testing.B, op *harness.Operator) float64 {
 	return op.Scrape(b).Sum("controller_runtime_reconcile_total", "controller", "cinder")
 }
 
-// settle waits until the operator has nothing left to do but the regular passes, of which each Cinder
+// waitIdle waits until the operator has nothing left to do but the regular passes, of which each Cinder
 // has about one in a minute. Reading the metrics of a fleet costs the operator much CPU time, so
-// settle reads them seldom.
-func settle(b *testing.B, op *harness.Operator, cinders int) {
+// waitIdle reads them seldom.
+func waitIdle(b *testing.B, op *harness.Operator, cinders int) {
 	b.Helper()
 	last := 0.0
 	for end := time.Now().Add(fleetTimeout); time.Now().Before(end); <-time.After(5 * time.Second) {
@@ -155,6 +155,6 @@ func cpuPerPass(b *testing.B, op *harness.Operator, namespace string) float64 {
 			}
 		}
 	}
-	settle(b, op, len(list.Items))
+	waitIdle(b, op, len(list.Items))
 	return (cpu() - used - idle*time.Since(began).Seconds()) / (passes(b, op) - ran)
 }

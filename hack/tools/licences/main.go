@@ -119,7 +119,7 @@ func write(w io.Writer, packages []linked) error {
 				return fmt.Errorf("read a licence of %s: %w", name, err)
 			}
 			text := strings.TrimSpace(strings.ReplaceAll(string(content), "\r\n", "\n"))
-			if fault := judge(text); fault != "" && !noticeFile.MatchString(filepath.Base(file)) {
+			if fault := checkLicence(text); fault != "" && !noticeFile.MatchString(filepath.Base(file)) {
 				faults[fmt.Sprintf("%s has %s (%s)", name, fault, file)] = true
 			}
 			modules[text] = append(modules[text], name)
@@ -172,8 +172,8 @@ func filesOf(p linked) ([]string, error) {
 	}
 }
 
-// judge says what is wrong with a licence; empty for one that may be shipped.
-func judge(text string) string {
+// checkLicence says what is wrong with a licence; empty for one that may be shipped.
+func checkLicence(text string) string {
 	found := licensecheck.Scan([]byte(text))
 	for _, match := range found.Match {
 		if !slices.Contains(allowed, match.ID) {

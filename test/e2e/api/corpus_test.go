@@ -109,9 +109,9 @@ func TestEveryValidManifestIsAccepted(t *testing.T) {
 }
 
 func TestEveryInvalidManifestHasAValidCounterpart(t *testing.T) {
-	names := func(verdict string) map[string]bool {
+	names := func(validity string) map[string]bool {
 		out := map[string]bool{}
-		for _, c := range loadCases(t, verdict) {
+		for _, c := range loadCases(t, validity) {
 			out[c.kind+"/"+c.name] = true
 		}
 		return out
@@ -136,13 +136,13 @@ func matches(cause metav1.StatusCause, expected string) bool {
 	return ok && cause.Field == field && strings.Contains(cause.Message, message)
 }
 
-// loadCases reads the folders of one verdict, "invalid" or "valid". The file name of a case starts
+// loadCases reads the folders of the "invalid" or the "valid" cases. The file name of a case starts
 // with a number. Chainsaw uses the other files.
-func loadCases(t *testing.T, verdict string) []manifestCase {
+func loadCases(t *testing.T, validity string) []manifestCase {
 	t.Helper()
-	files, err := filepath.Glob(lab.Root("test", "corpus", verdict+"-*-schema", "[0-9]*.yaml"))
+	files, err := filepath.Glob(lab.Root("test", "corpus", validity+"-*-schema", "[0-9]*.yaml"))
 	if err != nil {
-		t.Fatalf("list the %s manifests: %v", verdict, err)
+		t.Fatalf("list the %s manifests: %v", validity, err)
 	}
 	var cases []manifestCase
 	for _, file := range files {
@@ -151,7 +151,7 @@ func loadCases(t *testing.T, verdict string) []manifestCase {
 		}
 		folder := filepath.Base(filepath.Dir(file))
 		c := manifestCase{
-			kind: strings.TrimSuffix(strings.TrimPrefix(folder, verdict+"-"), "-schema"),
+			kind: strings.TrimSuffix(strings.TrimPrefix(folder, validity+"-"), "-schema"),
 			name: strings.TrimSuffix(filepath.Base(file), ".yaml"),
 		}
 		c.object = c.read(t, file)
@@ -165,7 +165,7 @@ func loadCases(t *testing.T, verdict string) []manifestCase {
 		cases = append(cases, c)
 	}
 	if len(cases) == 0 {
-		t.Fatalf("test/corpus has no %s manifests", verdict)
+		t.Fatalf("test/corpus has no %s manifests", validity)
 	}
 	return cases
 }

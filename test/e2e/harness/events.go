@@ -39,16 +39,16 @@ func (c *Cluster) CountEvents(ctx context.Context, namespace string, uid types.U
 // WaitEvent waits until an object on the hub has an event with the given reason.
 func (l *Lab) WaitEvent(t testing.TB, d time.Duration, on client.Object, reason string) {
 	t.Helper()
-	Eventually(t, d, fmt.Sprintf("%T %s is told %s", on, client.ObjectKeyFromObject(on), reason), func(ctx context.Context) error {
-		told, err := l.Hub.CountEvents(ctx, on.GetNamespace(), on.GetUID())
+	Eventually(t, d, fmt.Sprintf("%T %s has the event %s", on, client.ObjectKeyFromObject(on), reason), func(ctx context.Context) error {
+		events, err := l.Hub.CountEvents(ctx, on.GetNamespace(), on.GetUID())
 		if err != nil {
 			return err
 		}
-		for what := range told {
+		for what := range events {
 			if len(what) > len(reason) && what[:len(reason)+1] == reason+":" {
 				return nil
 			}
 		}
-		return fmt.Errorf("it was told %v", told)
+		return fmt.Errorf("its events are %v", events)
 	})
 }

@@ -46,11 +46,11 @@ func (l *Lab) TraceOf(t testing.TB, namespace string, since []Mark, objs ...clie
 		}
 	}
 	for _, obj := range objs {
-		told, err := l.Hub.CountEvents(t.Context(), obj.GetNamespace(), obj.GetUID())
+		events, err := l.Hub.CountEvents(t.Context(), obj.GetNamespace(), obj.GetUID())
 		if err != nil {
 			t.Fatal(err)
 		}
-		for what, times := range told {
+		for what, times := range events {
 			tr.Events[fmt.Sprintf("%T %s %s", obj, obj.GetName(), what)] = times
 		}
 	}

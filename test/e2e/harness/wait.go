@@ -24,9 +24,9 @@ import (
 const (
 	// pollInterval is the polling interval for conditions without a watch.
 	pollInterval = 100 * time.Millisecond
-	// unaskedInterval is the polling interval for a watched object. It applies only if the watch
+	// resyncInterval is the polling interval for a watched object. It applies only if the watch
 	// reports no change.
-	unaskedInterval = time.Second
+	resyncInterval = time.Second
 	// lookInterval is the polling interval of Consistently. It is long, because several tests poll
 	// in parallel for a long time.
 	lookInterval = 500 * time.Millisecond
@@ -69,7 +69,7 @@ func (c *Cluster) until(ctx context.Context, obj client.Object, ask func(ctx con
 	watch.Go(func() { c.watch(watching, kind, key, changed) })
 	defer watch.Wait()
 	defer stop()
-	return until(ctx, unaskedInterval, changed, ask)
+	return until(ctx, resyncInterval, changed, ask)
 }
 
 // watch sends to changed after each change of an object. It also sends when a watch starts, because
@@ -77,7 +77,7 @@ func (c *Cluster) until(ctx context.Context, obj client.Object, ask func(ctx con
 func (c *Cluster) watch(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey, changed chan<- struct{}) {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-	tell := func() {
+	notify := func() {
 		select {
 		case changed <- struct{}{}:
 		default:
@@ -89,9 +89,9 @@ func (c *Cluster) watch(ctx context.Context, kind schema.GroupVersionKind, key c
 			return
 		}
 		defer w.Stop()
-		tell()
+		notify()
 		for range w.ResultChan() {
-			tell()
+			notify()
 		}
 	}, pollInterval)
 }
