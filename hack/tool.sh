@@ -63,8 +63,9 @@ if [[ ! -x "${binary}" ]]; then
     echo "building ${name} ${version} (once per version)" >&2
     temporary="${binary}.$$"
     trap 'rm -f "${temporary}"' EXIT
-    # GOFLAGS and GOWORK of the caller would change what is built.
-    (cd "${module}" && GOFLAGS= GOWORK=off CGO_ENABLED=0 nice -n "${TOOL_NICE:-5}" \
+    # GOFLAGS and GOWORK of the caller would change what is built. With GOGC, the
+    # compiler needs more memory and less time.
+    (cd "${module}" && GOFLAGS= GOWORK=off CGO_ENABLED=0 GOGC=400 nice -n "${TOOL_NICE:-5}" \
       go build -mod=readonly -buildvcs=false -trimpath -tags "${tags}" ${TOOL_BUILD_ARGS:-} -ldflags '-s -w' -o "${temporary}" "${package}") >&2
     mv "${temporary}" "${binary}"
   fi

@@ -124,7 +124,8 @@ func (p Piece) build(ctx context.Context, module, dir string) error {
 	args = append(args, "-ldflags", p.LDFlags, "-o", filepath.Join(tmp, p.Name), p.Package)
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = module
-	cmd.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "CGO_ENABLED=0")
+	// With GOGC, the compiler needs more memory and less time.
+	cmd.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "CGO_ENABLED=0", "GOGC=400")
 	// The compilers that the Go tool starts belong to its process group: an interrupted build ends them too.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
@@ -153,7 +154,7 @@ func lock(ctx context.Context, path string, waiting func()) (unlock func(), err 
 	if err != nil {
 		return nil, err
 	}
-	told := false
+	logged := false
 	for {
 		err := unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB)
 		if err == nil {
@@ -163,9 +164,9 @@ func lock(ctx context.Context, path string, waiting func()) (unlock func(), err 
 			file.Close()
 			return nil, err
 		}
-		if !told {
+		if !logged {
 			waiting()
-			told = true
+			logged = true
 		}
 		select {
 		case <-ctx.Done():
