@@ -6,12 +6,14 @@ package cinder
 import (
 	"cmp"
 	"context"
+	"crypto/sha1" //nolint:gosec // MariaDB hashes passwords with it
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -308,17 +310,33 @@ func databaseIntent(cr *v1alpha1.Cinder) *unstructured.Unstructured {
 // userIntent returns the database user of the services. With TLS, the user requires it: PyMySQL
 // falls back to plain text if the server offers no TLS.
 func userIntent(cr *v1alpha1.Cinder, services int) *unstructured.Unstructured {
-	ref := cr.Spec.Database.SecretRef
 	spec := map[string]any{
-		"name":                 cr.Name,
-		"host":                 "%",
-		"passwordSecretKeyRef": map[string]any{"name": ref.Name, "key": ref.EffectiveKey(keyPassword)},
-		"maxUserConnections":   int64(render.MaxUserConnections(cr, services)),
+		"name":                     cr.Name,
+		"host":                     "%",
+		"passwordHashSecretKeyRef": map[string]any{"name": render.DBConnectionName(cr.Name), "key": passwordHashKey(&cr.Spec.Database)},
+		"maxUserConnections":       int64(render.MaxUserConnections(cr, services)),
 	}
 	if cr.Spec.Database.TLS.Enabled() {
 		spec["require"] = map[string]any{"ssl": true}
 	}
 	return mariaDBIntent(cr, projection.MariaDBUser, spec)
+}
+
+// addPasswordHash adds the hash of the password to a Secret, in the format of mysql_native_password.
+// mariadb-operator must not get the password itself, because it writes the value into SQL without
+// escaping it. A backslash would change the password, and a quote could change other accounts.
+func addPasswordHash(secret *corev1.Secret, spec *v1alpha1.DatabaseSpec, password []byte) {
+	once := sha1.Sum(password)
+	twice := sha1.Sum(once[:])
+	secret.Data[passwordHashKey(spec)] = fmt.Appendf(nil, "*%X", twice)
+	// With this label, mariadb-operator sets a new password at once.
+	secret.Labels["k8s.mariadb.com/watch"] = "true"
+}
+
+// passwordHashKey contains the name of the MariaDB. So during a move to another MariaDB, the user on
+// the former one keeps the password that the services still use.
+func passwordHashKey(spec *v1alpha1.DatabaseSpec) string {
+	return "password-hash." + spec.ClusterRef.Name
 }
 
 // grantForServices returns the Grant of the services. A Grant cannot be changed, and running

@@ -50,7 +50,7 @@ func TestManagedDatabase_IsProvisionedOnceItsServerIsReady(t *testing.T) {
 			"Database": {"name": "cinder"},
 			"User": {
 				"name": "cinder", "host": "%", "maxUserConnections": int64(24),
-				"passwordSecretKeyRef": fields{"name": "db", "key": "password"},
+				"passwordHashSecretKeyRef": fields{"name": "cinder-db-connection", "key": "password-hash.mariadb"},
 			},
 			"Grant": {
 				"privileges": []any{"ALL PRIVILEGES"}, "database": "cinder", "table": "*", "username": "cinder", "host": "%",
@@ -75,6 +75,10 @@ func TestManagedDatabase_IsProvisionedOnceItsServerIsReady(t *testing.T) {
 		}
 		if got, want := f.secretValue("cinder-db-connection", "connection"), "mysql+pymysql://cinder:p%40ss@mariadb."+f.ns+".svc:3306/cinder?charset=utf8mb4"; got != want {
 			f.Errorf("the connection is %q, want %q", got, want)
+		}
+		// MariaDB gives this answer to SELECT PASSWORD('p@ss').
+		if got, want := f.secretValue("cinder-db-connection", "password-hash.mariadb"), "*59368CEF8D8A24A74BD85E07AF8596A896564A9E"; got != want {
+			f.Errorf("the hash of the password is %q, want %q", got, want)
 		}
 		f.readySQL(sqlKinds[0], sqlKinds[1])
 		f.sayReady(sqlKinds[2], cinderName, "False", "Failed", "no such user")

@@ -43,6 +43,9 @@ func (r *Reconciler) reconcileDBConnectionSecret(ctx context.Context, p *Pass) (
 		}
 	}
 	derived := derivedSecret(p.Cinder, name, map[string][]byte{render.KeyConnection: []byte(used), render.KeyMigration: []byte(dsn)})
+	if operatorCreatesUser(spec) {
+		addPasswordHash(derived, spec, secret.Data[spec.SecretRef.EffectiveKey(keyPassword)])
+	}
 	if _, err := apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
 	}
