@@ -403,3 +403,27 @@ func TestHealth_ASchedulerNeedsTheBrokerAndTheDatabaseAlone(t *testing.T) {
 	}
 	p.eventually("")
 }
+
+// The kubelet records few failed probes of a pod, so one outage must not use them all.
+func TestHealth_TheProbeWaitsForAChangeWhenThePodIsUnready(t *testing.T) {
+	t.Parallel()
+	p := newPod(t, "cinder-volume")
+	probe := func(wait time.Duration) (message string, waited bool) {
+		began := time.Now()
+		out, _ := p.health("probe", "2", fmt.Sprint(wait.Seconds())).CombinedOutput()
+		return string(out), time.Since(began) >= wait
+	}
+	for i, wait := range []time.Duration{patience, patience, 3 * time.Second} {
+		if message, waited := probe(wait); !strings.HasPrefix(message, "message broker: ") || waited != (i == 2) {
+			t.Errorf("probe %d says %q, and has waited: %t", i+1, message, waited)
+		}
+	}
+	var waiting sync.WaitGroup
+	defer waiting.Wait()
+	waiting.Go(func() {
+		if message, waited := probe(patience); !strings.HasPrefix(message, "storage: ") || waited {
+			t.Errorf("after a change the probe says %q, and has waited: %t", message, waited)
+		}
+	})
+	p.start()
+}

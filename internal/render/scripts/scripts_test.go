@@ -177,18 +177,24 @@ func TestStart_ChecksAnImage(t *testing.T) {
 	i.write("bin/python3", `#!/bin/sh
 case "$2" in *"'rbd'"*) exit 1 ;; esac
 `)
-	for _, command := range []string{"cinder-manage", "cinder-status", "cinder-scheduler", "cinder-backup", "uwsgi", "qemu-img"} {
+	for _, command := range []string{"cinder-manage", "cinder-status", "cinder-scheduler", "cinder-backup", "uwsgi", "qemu-img", "rbd"} {
 		i.write("bin/"+command, "")
 	}
 	i.write("etc/cinder/api-paste.ini", "")
 	i.write("etc/cinder/resource_filters.json", "")
-	got, err := i.run("bin", nil, "start", "check")
-	if want := "the image lacks the command cinder-volume\nthe image lacks the module rbd of python3, for Ceph\n"; err == nil || got != want {
+	// The commands of this machine must not count as those of the image.
+	for _, command := range []string{"dirname", "printenv", "readlink", "sed"} {
+		i.write("bin/"+command, "#!/bin/sh\nPATH='"+os.Getenv("PATH")+"' exec "+command+` "$@"`)
+	}
+	env := []string{"PATH=" + filepath.Join(i.root, "bin")}
+	got, err := i.run("bin", env, "start", "check")
+	if want := "the image lacks the command cinder-volume\nthe image lacks the command ceph, for Ceph\nthe image lacks the module rbd of python3, for Ceph\n"; err == nil || got != want {
 		t.Errorf("got %q, error %v; want %q", got, err, want)
 	}
 	i.write("bin/cinder-volume", "")
+	i.write("bin/ceph", "")
 	i.write("bin/python3", "#!/bin/sh\n")
-	got, err = i.run("bin", nil, "start", "check")
+	got, err = i.run("bin", env, "start", "check")
 	if want := "the image has what the pods of a Cinder need\n"; err != nil || got != want {
 		t.Errorf("got %q, error %v; want %q", got, err, want)
 	}

@@ -58,19 +58,33 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 
 // busEnv returns the environment variables of a process that gets its work from the message bus.
 func busEnv(c *v1alpha1.Cinder, f render.Facts) []corev1.EnvVar {
-	return append(credentials(c),
-		corev1.EnvVar{Name: "CINDER_AMQP_PORT", Value: strconv.Itoa(int(f.EffectiveBrokerPort()))})
+	port := corev1.EnvVar{Name: "CINDER_AMQP_PORT", Value: strconv.Itoa(int(f.EffectiveBrokerPort()))}
+	return append(append(credentials(c), port), poolLimit(c)...)
+}
+
+// poolLimit keeps a service within the two database connections that render.MaxUserConnections counts
+// for it. A busy service would open up to 55. MariaDB would refuse them, and the volumes would stay in
+// `creating` or `deleting`. The API needs no limit, because it has a fixed number of threads.
+func poolLimit(c *v1alpha1.Cinder) []corev1.EnvVar {
+	if db := c.Spec.Database; !db.Managed() || db.EffectiveCredentialsMode() == v1alpha1.CredentialsModeDynamic {
+		return nil // the operator does not limit this user
+	}
+	return []corev1.EnvVar{{Name: "OS_DATABASE__MAX_POOL_SIZE", Value: "2"}, {Name: "OS_DATABASE__MAX_OVERFLOW", Value: "0"}}
 }
 
 // busReady returns a readiness probe. It checks that the process is connected to the message broker
 // and the database, and that its storage works. There is no liveness probe: a restart repairs neither the broker nor
 // the storage, and it interrupts running work.
 func busReady() *corev1.Probe {
+	// After the failures that make the pod unready, the script waits up to 5 minutes for a change.
+	const failures, wait = 3, 300
 	return &corev1.Probe{
-		ProbeHandler:        corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{render.ScriptsDir + "/health", "ready"}}},
+		ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{
+			Command: []string{render.ScriptsDir + "/health", "probe", strconv.Itoa(failures), strconv.Itoa(wait)},
+		}},
 		InitialDelaySeconds: 5,
-		PeriodSeconds:       10,
-		TimeoutSeconds:      5,
-		FailureThreshold:    3,
+		PeriodSeconds:       5,
+		TimeoutSeconds:      wait + 30,
+		FailureThreshold:    failures,
 	}
 }

@@ -83,11 +83,13 @@ spec:
           exec:
             command:
             - /etc/cinder/scripts/health
-            - ready
+            - probe
+            - "3"
+            - "300"
           failureThreshold: 3
           initialDelaySeconds: 5
-          periodSeconds: 10
-          timeoutSeconds: 5
+          periodSeconds: 5
+          timeoutSeconds: 330
         resources:
           limits:
             memory: 368Mi
