@@ -192,25 +192,46 @@ fuzz: lab-assets ## Every fuzz target for FUZZTIME each (their corpora are part 
 bench: lab-assets ## Compare the operator with that of another commit, BASE (BENCH picks benchmarks; the figures go to _output/bench).
 	@CINDER_E2E_LAB="$(LAB)" hack/bench.sh "$(BASE)" $(OUTPUT)/bench/results.json
 
+# images.sh ends with 77 on a machine that cannot run real nodes, and says why.
+SMALL_IMAGES := test/e2e/real/images.sh node 2026.1 || [[ $$? == 77 ]]
+REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"
+
 .PHONY: real-images
 real-images:
-	@test/e2e/real/images.sh >/dev/null
-
-# $(call real_suite,arguments of images.sh,flags of the test)
-real_suite = images="$$(test/e2e/real/images.sh $1)"; [[ -z "$${images}" ]] || \
-  $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}" CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) $2 $(TESTFLAGS) ./test/e2e/real
+	@{ $(SMALL_IMAGES); } >/dev/null
 
 .PHONY: test-real
 test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a real node (as root on Debian; elsewhere it says that it is left out).
-	@$(call real_suite,,-short -run TestCinder)
+	@images="$$($(SMALL_IMAGES))"; [[ $$(wc -l <<<"$${images}") != 2 ]] || \
+	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run TestSmallCinder $(TESTFLAGS) ./test/e2e/real
+
+# Debian's packages install on one core, so the Go programs are built beside them.
+.PHONY: real-assets real-packages real-programs
+real-assets:
+	@test/e2e/real/images.sh
+	@$(MAKE) -j2 real-packages real-programs
+real-packages:
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 >/dev/null
+real-programs: lab-assets
+	@test/e2e/real/images.sh coredns mariadb-operator rabbitmq-operator external-secrets >/dev/null
+	@hack/tool.sh helm >/dev/null
+	@echo "building the image of the operator and the kubectl plugin"
+	@VERSION=real OUTPUT=$(OUTPUT)/real hack/image.sh >/dev/null
+	@CGO_ENABLED=0 go build -o $(BIN)/ ./cmd/kubectl-cinder
+
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 90m
 
 .PHONY: e2e-real
-e2e-real: lab-assets e2e-operator ## The same with more cases: a backup during a rollout, a new password, upgrades, a detach.
-	@$(call real_suite,--next-release,-run TestCinder)
+e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, a drain, upgrades (as root on Debian).
+	@$(FLEET_TEST) -run TestFleet $(TESTFLAGS)
 
 .PHONY: e2e-real-faults
-e2e-real-faults: lab-assets e2e-operator ## The same Cinder while its database, its message broker or its storage is away.
-	@$(call real_suite,,-run TestFaults)
+e2e-real-faults: real-assets ## The same Cinder while its cluster, its operator, its servers or its storage fail.
+	@$(FLEET_TEST) -run TestFaults $(TESTFLAGS)
+
+.PHONY: real-up
+real-up: real-assets ## Bring up the environment of e2e-real in LAB_DIR; lab-down ends it.
+	@LAB_DIR="$(abspath $(LAB_DIR))" test/e2e/real/up.sh
 
 .PHONY: test-lab
 test-lab: lab-assets ## The lab's own suites.

@@ -2,60 +2,82 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# image.sh NAME PACKAGE...: makes a container image from Debian packages, without a
-# container engine, and prints its folder:
+# Makes a container image without a container engine, and prints its folder:
 #
-#   image.tar  the image in the format of `docker save`
-#   root       its files
+#   image.sh NAME PACKAGE...                 from Debian packages
+#   image.sh NAME --go MODULE@VERSION PATH   from the Go program at PATH in a module
+#   image.sh NAME --go MODULE@VERSION FILE   from a Go file that imports this module
+#
+# The folder is in the user's cache folder. It contains:
+#
+#   root       the files of the image
 #   name       its name
+#   image.tar  its configuration in the format of `docker save`. The layer has only a
+#              marker. A node mounts root in its place, because unpacking takes minutes
 #
-# It needs root on Debian. The packages come from the mirror that apt uses, of the
-# release SUITE. The result stays in the user's cache folder.
+# Debian packages need root on Debian. They come from the mirror that apt uses, of
+# the release SUITE.
 
 set -euo pipefail
 
-readonly name=${1:?usage: image.sh NAME PACKAGE...}
+readonly name=${1:?usage: image.sh NAME PACKAGE... | image.sh NAME --go MODULE@VERSION PATH}
 shift
-readonly suite=${SUITE:-forky} packages=$*
+readonly suite=${SUITE:-forky} content=$*
 
 cache="${XDG_CACHE_HOME:-${HOME}/.cache}/cinder-operator/images"
-digest=$({ echo "${name} ${suite} ${packages}"; cat "${BASH_SOURCE[0]}"; } | sha256sum | cut -c1-12)
+digest=$({
+  echo "${name} ${suite}"
+  if [[ ${3-} == *.go ]]; then echo "$2" && cat "$3"; else echo "${content}"; fi
+  grep -v '^ *#' "${BASH_SOURCE[0]}"
+} | sha256sum | cut -c1-12)
 image="${cache}/$(basename "${name/:/-}")-${digest}"
-if [[ -d "${image}" ]]; then
-  echo "${image}"
-  exit
-fi
 
 mkdir -p "${cache}"
 exec 9>"${image}.lock"
 flock 9
-if [[ -d "${image}" ]]; then # another process has just made it
+if [[ -d "${image}" ]]; then
   echo "${image}"
   exit
 fi
-echo "making the image ${name} with Debian packages (minutes)" >&2
+echo "making the image ${name} (minutes)" >&2
 new="${image}.new"
+files="${new}/image/root"
 rm -rf --one-file-system "${new}"
-mkdir -p "${new}"/{mmdebstrap,image}
+mkdir -p "${new}/image"
+cd "${new}"
 
-# mmdebstrap is unpacked here, so that it is not installed on the machine.
-(cd "${new}/mmdebstrap" && apt-get -qq -o APT::Sandbox::User=root download mmdebstrap && dpkg-deb -x mmdebstrap_*.deb .)
-mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' | sed -n 1p)
-# A mirror may serve an older state of the release, which is past its date.
-PATH="${new}/mmdebstrap/usr/bin:${PATH}" mmdebstrap --quiet --mode=root --variant=minbase --include="${packages// /,}" \
-  --aptopt='Acquire::Check-Valid-Until "false"' --aptopt='APT::Sandbox::User "root"' --aptopt='APT::Install-Recommends "false"' \
-  --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-  --skip=output/dev "${suite}" "${new}/image/root" "deb ${mirror} ${suite} main" >&2
+if [[ $1 == --go ]]; then
+  export GOFLAGS= GOWORK=off CGO_ENABLED=0 GOGC=400
+  go mod download "$2"
+  # The go.sum of the module pins its dependencies. Without optimisation, the build is much faster.
+  go build -C "$(go list -m -f '{{.Dir}}' "$2")" -buildvcs=false -trimpath \
+    -gcflags 'all=-N -l -dwarf=false' -ldflags '-s -w' -o "${files}/program" "$3"
+  command='"Entrypoint": ["/program"], "User": "65532"'
+else
+  # mmdebstrap is unpacked here, so that it is not installed on the machine.
+  apt-get -qq -o APT::Sandbox::User=root download mmdebstrap
+  dpkg-deb -x mmdebstrap_*.deb mmdebstrap
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' | sed -n 1p)
+  # A mirror may serve an older state of the release, which is past its date.
+  PATH="${new}/mmdebstrap/usr/bin:${PATH}" mmdebstrap --quiet --mode=root --variant=minbase --include="${content// /,}" \
+    --aptopt='Acquire::Check-Valid-Until "false"' --aptopt='APT::Sandbox::User "root"' --aptopt='APT::Install-Recommends "false"' \
+    --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
+    --dpkgopt=force-unsafe-io --skip=output/dev "${suite}" "${files}" "deb ${mirror} ${suite} main" >&2
+  # These files describe the machine that made the image.
+  truncate --size 0 "${files}"/etc/{apt/sources.list,hostname,resolv.conf}
+  command='"Cmd": ["sleep", "infinity"]'
+fi
 
-cd "${new}/image"
-tar --create --file layer.tar --directory root --numeric-owner .
-cat >config.json <<EOF
+cd image
+touch "${image##*/}"
+tar --create --file layer.tar --remove-files "${image##*/}"
+cat >config.json <<END
 {
   "architecture": "$(dpkg --print-architecture)", "os": "linux",
-  "config": {"Env": ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"], "Cmd": ["sleep", "infinity"]},
+  "config": {"Env": ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"], ${command}},
   "rootfs": {"type": "layers", "diff_ids": ["sha256:$(sha256sum layer.tar | cut -d' ' -f1)"]}
 }
-EOF
+END
 echo "[{\"Config\": \"config.json\", \"RepoTags\": [\"${name}\"], \"Layers\": [\"layer.tar\"]}]" >manifest.json
 tar --create --file image.tar --remove-files manifest.json config.json layer.tar
 echo "${name}" >name

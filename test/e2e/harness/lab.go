@@ -43,11 +43,9 @@ type Options struct {
 	// Bare leaves the clusters without the operator's CRDs and accounts, for tests that install these
 	// themselves.
 	Bare bool
-	// Images gives each cluster real nodes instead of fake ones. They are folders of container images,
+	// Images gives each cluster one real node instead of fake ones. They are folders of container images,
 	// made by test/lab/image.sh. The nodes themselves run in the first one.
 	Images []string
-	// RealNodes is the number of real nodes of each cluster.
-	RealNodes int
 }
 
 // Lab is one hub with its target clusters.
@@ -99,6 +97,20 @@ func Start(t testing.TB, opts Options) *Lab {
 	return l
 }
 
+// Attach connects to a lab that already runs in dir. It installs nothing, and does not stop the lab.
+func Attach(t testing.TB, dir string, targets int) *Lab {
+	t.Helper()
+	root, err := repository()
+	if err != nil {
+		t.Fatal(err)
+	}
+	l := &Lab{root: root, dir: dir, binary: os.Getenv("CINDER_E2E_LAB"), Targets: map[string]*Cluster{}}
+	if err := l.prepare(Options{Targets: targets, Bare: true}); err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
+
 // newLab starts a lab. It may return a lab together with an error. The caller must then stop this
 // lab.
 func newLab(opts Options) (*Lab, error) {
@@ -115,7 +127,7 @@ func newLab(opts Options) (*Lab, error) {
 	}
 	nodes := []string{"--nodes", "fake"}
 	if len(opts.Images) > 0 {
-		nodes = []string{"--nodes", "real", "--nodes-per-cluster", strconv.Itoa(opts.RealNodes), "--images", strings.Join(opts.Images, ",")}
+		nodes = []string{"--nodes", "real", "--nodes-per-cluster", "1", "--images", strings.Join(opts.Images, ",")}
 	}
 	// The lab's supervisor watches this process. A killed suite therefore leaves no processes behind.
 	up := append([]string{"up", "--targets", strconv.Itoa(opts.Targets), "--owner-pid", strconv.Itoa(os.Getpid())}, nodes...)

@@ -1,6 +1,12 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package real runs Cinder's own processes in containers on a real node. The other suites have fake
-// nodes, whose pods run nothing.
+// Package real runs Cinder's own processes in containers on real nodes. The other suites have fake
+// nodes, whose pods run nothing. docs/explanation/real-cinder.md describes the cases and their results.
+//
+// To work on one case, keep the environment between the runs:
+//
+//	make real-up
+//	make e2e-real CINDER_E2E_RUNNING=$PWD/_output/lab TESTFLAGS='-run TestFleet/rollout'
+//	make lab-down
 package real

@@ -4,102 +4,181 @@
 package real
 
 import (
-	"os"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-// outage is the duration of each fault.
-const outage = 3 * time.Minute
-
-// During a fault, a condition names its cause. Afterwards the Cinder works again, and nothing is lost.
+// During a fault, a condition names its cause within a minute. Afterwards the Cinder heals by itself,
+// and no data is lost.
 func TestFaults(t *testing.T) {
-	d := deploy(t, 1)
-	volume := d.createVolume(t, "kept")
-	backup := d.createBackup(t, volume)
-	d.waitBackup(t, backup)
-	for _, c := range []struct {
-		name       string
-		begin, end func(*testing.T)
-		condition  string
-		message    string
-	}{
-		{
-			"the database is stopped",
-			func(t *testing.T) { d.stop(t, "mariadb") }, func(t *testing.T) { d.start(t, "mariadb") },
-			v1alpha1.ConditionSchedulerReady, "database: the service has no connection to port 3306",
-		},
-		{
-			"the message broker is stopped",
-			func(t *testing.T) { d.stop(t, "rabbitmq") }, func(t *testing.T) { d.start(t, "rabbitmq") },
-			v1alpha1.ConditionSchedulerReady, "message broker: the service has no connection to port 5672",
-		},
-		{
-			// Folders stand for the exports, so nothing here can hang.
-			"the NFS export denies writes",
-			func(t *testing.T) { d.setMode(t, 0o555) }, func(t *testing.T) { d.setMode(t, 0o755) },
-			v1alpha1.ConditionVolumeServicesReady, "storage: NFS export nfs.example.org:/cinder-nfs: Permission denied",
-		},
+	f := newFleet(t)
+	f.fault = f.killAPIServer
+	f.deploy(t)
+	f.fault = nil
+	with := func(fault, test func(*testing.T)) func(*testing.T) {
+		return func(t *testing.T) {
+			f.fault = fault
+			test(t)
+			if f.fault != nil {
+				t.Error("the case has not called midway")
+			}
+		}
+	}
+	interrupted := func(name string, test func(*testing.T)) {
+		f.run(t, "API server killed during "+name, with(f.killAPIServer, test))
+	}
+	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-a") })
+	f.switchToCephBackups(t)
+	kept := []backup{f.startBackup(t, "nfs-a"), f.startBackup(t, "rbd-a")}
+	f.waitStatus(t, "available", kept[0].resource, kept[1].resource)
+
+	interrupted("a detach", func(t *testing.T) { f.holdsABackendWithAVolume(t, "nfs-b") })
+	interrupted("a rollout", f.finishesABackupDuringARollout)
+	for _, o := range []outage{
+		{"link cut", f.cutLink, 90 * time.Second, unavailable("edge-1")},
+		{"registration deleted", f.deleteRegistration, 20 * time.Second, unavailable("not registered")},
+		{"MariaDB stopped", f.stopServer("mariadb-0"), 3 * time.Minute, isFalse(v1alpha1.ConditionDatabaseReady, "MariaDB openstack/mariadb")},
+		{"RabbitMQ stopped", f.stopServer("rabbitmq-server-0"), 3 * time.Minute, isFalse(v1alpha1.ConditionSchedulerReady, "message broker: ")},
+		{"Ceph stopped", f.stopCeph, 3 * time.Minute, isFalse(v1alpha1.ConditionVolumeServicesReady, "storage: Ceph pool volumes")},
+		{"NFS export read-only", f.makeExportReadOnly, 3 * time.Minute, isFalse(v1alpha1.ConditionVolumeServicesReady, "storage: NFS export nfs.example.org:/nfs-a")},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			d.replacePods(t)
-			c.begin(t)
-			d.lab.WaitFor(t, time.Minute, d.cinder, harness.Want{Type: c.condition, Status: metav1.ConditionFalse, Message: c.message})
-			<-time.After(outage) // the fault lasts so long on purpose
-			c.end(t)
-			d.lab.WaitReady(t, 5*time.Minute, d.cinder)
-			d.deleteVolumes(t, d.createVolume(t, "new"))
-			d.waitVolume(t, volume)
-			d.waitBackup(t, backup)
-		})
+		f.run(t, o.name, func(t *testing.T) { f.survives(t, o) })
 	}
-	t.Run("the API server is killed during a backup", func(t *testing.T) {
-		fill(t, d.file(volume), 600<<20)
-		during := d.createBackup(t, volume)
-		d.lab.Run(t, "kill", "hub")
-		<-time.After(outage)
-		d.lab.Run(t, "start", "hub")
-		d.waitBackup(t, during)
-		d.lab.WaitReady(t, 5*time.Minute, d.cinder)
-		d.deleteBackup(t, during)
-	})
-	d.deleteBackup(t, backup)
-	d.deleteVolumes(t, volume)
-}
+	interrupted("an upgrade", f.upgrades)
 
-// replacePods deletes the pods whose probes the test reads. The kubelet reports only 25 failed probes
-// of a pod, and then one in 5 minutes.
-func (d *deployment) replacePods(t *testing.T) {
-	t.Helper()
-	for _, component := range []string{"scheduler", "volume-" + d.backend.Name} {
-		pod := d.pod(t, component)
-		d.lab.Hub.Delete(t, &pod)
-		d.lab.Hub.WaitGone(t, 2*time.Minute, &pod)
+	for _, b := range kept {
+		f.expectChecksum(t, b.source, b.checksum)
 	}
-	d.lab.WaitReady(t, 5*time.Minute, d.cinder)
+	f.restoreAndDelete(t, kept...)
+	f.run(t, "operator killed during a detach", with(f.killOperator, func(t *testing.T) { f.holdsABackendWithAVolume(t, "rbd-a") }))
 }
 
-// stop ends all processes in a pod that runService has created. start starts them again.
-func (d *deployment) stop(t *testing.T, pod string) {
-	t.Helper()
-	// The command fails, because it ends with the container.
-	_ = d.lab.Command("kubectl", "hub", "--", "exec", "-n", d.cinder.Namespace, pod, "--", "bash", "-c", "touch /data/stopped; kill 1; kill -- -1")
+type outage struct {
+	name     string
+	begin    func(*testing.T) (end func())
+	duration time.Duration
+	cause    harness.Want
 }
 
-func (d *deployment) start(t *testing.T, pod string) {
-	t.Helper()
-	d.lab.Run(t, "kubectl", "hub", "--", "exec", "-n", d.cinder.Namespace, pod, "--", "rm", "/data/stopped")
+func isFalse(condition, message string) harness.Want {
+	return harness.Want{Type: condition, Status: metav1.ConditionFalse, Message: message}
 }
 
-// setMode changes the permissions of the backend's export.
-func (d *deployment) setMode(t *testing.T, mode os.FileMode) {
+func unavailable(message string) harness.Want {
+	want := isFalse(v1alpha1.ConditionSecretsReady, message)
+	want.Reason = v1alpha1.ReasonTargetClusterUnavailable
+	return want
+}
+
+// inject starts an outage, checks the conditions, and ends the outage.
+func (f *fixture) inject(t *testing.T, o outage) {
 	t.Helper()
-	if err := os.Chmod(d.stored, mode); err != nil {
-		t.Fatal(err)
+	began := time.Now()
+	defer o.begin(t)()
+	f.lab.WaitFor(t, time.Minute-time.Since(began), f.cinder, o.cause)
+	t.Logf("%s: %s names the cause after %s", o.name, o.cause.Type, time.Since(began).Round(time.Second))
+	t.Log(meta.FindStatusCondition(f.cinder.Status.Conditions, o.cause.Type).Message)
+	f.lab.HoldsFor(t, o.duration-time.Since(began), f.cinder, o.cause, isFalse(v1alpha1.ConditionReady, ""))
+	// The other target is not affected.
+	other := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "edge-2", Namespace: harness.ClustersNamespace}}
+	if err := f.lab.AreReady(t.Context(), other); err != nil {
+		t.Error(err)
 	}
+}
+
+// survives checks that the same processes work again after an outage.
+func (f *fixture) survives(t *testing.T, o outage) {
+	before := f.pods(t)
+	ended := time.Now().Add(o.duration)
+	f.inject(t, o)
+	f.waitReady(t)
+	t.Logf("the Cinder is Ready %s after the outage", time.Since(ended).Round(time.Second))
+	f.expectNewVolumes(t)
+	for component, pod := range f.pods(t) {
+		if pod.Status.ContainerStatuses[0].ContainerID != before[component].Status.ContainerStatuses[0].ContainerID {
+			t.Errorf("%s has restarted", component)
+		}
+	}
+}
+
+// midway marks the middle of a case. TestFaults injects a fault here.
+func (f *fixture) midway(t *testing.T) {
+	t.Helper()
+	if fault := f.fault; fault != nil {
+		f.fault = nil
+		fault(t)
+	}
+}
+
+func (f *fixture) killAPIServer(t *testing.T) {
+	f.inject(t, outage{"API server killed", func(t *testing.T) func() {
+		f.lab.Run(t, "kill", f.target.Name)
+		return func() { f.lab.Run(t, "start", f.target.Name) }
+	}, 10 * time.Second, unavailable("edge-1")})
+}
+
+// killOperator sends SIGKILL to all pods of the operator.
+func (f *fixture) killOperator(t *testing.T) {
+	var operators corev1.PodList
+	if err := f.lab.Hub.Client.List(t.Context(), &operators, client.InNamespace(harness.SystemNamespace)); err != nil || len(operators.Items) == 0 {
+		t.Fatalf("the operator has no pods: %v", err)
+	}
+	for _, pod := range operators.Items {
+		container := strings.TrimPrefix(pod.Status.ContainerStatuses[0].ContainerID, "containerd://")
+		f.lab.Run(t, "exec", hubNode, "--", "ctr", "--namespace", "k8s.io", "tasks", "kill", "--signal", "SIGKILL", container)
+	}
+}
+
+// cutLink drops all packets from the hub to the API server of the target.
+func (f *fixture) cutLink(t *testing.T) func() {
+	route := func(verb string) { f.lab.Run(t, "exec", hubNode, "--", "ip", "route", verb, "blackhole", "198.18.0.2") }
+	route("add")
+	return func() {
+		defer route("delete")
+		f.expectNewVolumes(t) // Cinder works without its hub
+	}
+}
+
+func (f *fixture) deleteRegistration(t *testing.T) func() {
+	var secret corev1.Secret
+	f.lab.Hub.Get(t, client.ObjectKey{Name: f.target.Name, Namespace: harness.ClustersNamespace}, &secret)
+	f.lab.Hub.Delete(t, &secret)
+	secret.ResourceVersion = ""
+	return func() { f.lab.Hub.Create(t, &secret) }
+}
+
+// stopServer deletes the pod of a server. The next pod cannot start while its node is cordoned.
+func (f *fixture) stopServer(pod string) func(*testing.T) func() {
+	return func(t *testing.T) func() {
+		f.kubectl(t, "cordon", serverNode)
+		f.kubectl(t, "delete", "pod", pod)
+		return func() { f.kubectl(t, "uncordon", serverNode) }
+	}
+}
+
+// stopCeph also asks for a volume, which Cinder must create when Ceph is back.
+func (f *fixture) stopCeph(t *testing.T) func() {
+	start := f.stopServer("ceph-0")(t)
+	waiting := f.requestVolume(t, "rbd-a", volumes.CreateOpts{})
+	return func() {
+		start()
+		f.waitStatus(t, "available", waiting.resource)
+		f.delete(t, waiting.resource)
+	}
+}
+
+// makeExportReadOnly takes the write permission away. A folder stands for the export, so it cannot hang.
+func (f *fixture) makeExportReadOnly(t *testing.T) func() {
+	command(t, "chmod", "--recursive", "ug-w", f.export("nfs-a"))
+	return func() { command(t, "chmod", "--recursive", "ug+w", f.export("nfs-a")) }
 }

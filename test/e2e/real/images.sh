@@ -2,39 +2,51 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# images.sh [--next-release]: makes the container images for real nodes with a real
-# Cinder, and prints their folders. On a machine that cannot make them, it says so
-# and prints nothing.
+# images.sh NAME...: makes container images for the tests with a real Cinder, and
+# prints their folders, one in each line. The exit code is 77 if this machine cannot
+# run these tests.
 
 set -euo pipefail
+shopt -s inherit_errexit
 
-image="$(dirname "${BASH_SOURCE[0]}")/../../lab/image.sh"
-left_out() {
-  echo "the test with a real Cinder is skipped: $*" >&2
-  exit
+cd "$(dirname "${BASH_SOURCE[0]}")"
+image=../../lab/image.sh
+unsupported() {
+  echo "the tests with a real Cinder are left out: $*" >&2
+  exit 77
 }
 
-[[ $(id -u) == 0 ]] || left_out "it needs root"
-[[ $(. /etc/os-release && echo "${ID}") == debian ]] || left_out "it needs Debian"
-command -v ip >/dev/null || left_out "it needs the package iproute2"
-unshare --net --mount --pid --fork true 2>/dev/null || left_out "it needs the right to create namespaces"
+[[ $(id -u) == 0 ]] || unsupported "they need root"
+[[ $(. /etc/os-release && echo "${ID}") == debian ]] || unsupported "they need Debian"
+command -v ip >/dev/null || unsupported "they need the package iproute2"
+unshare --net --mount --pid --fork true 2>/dev/null || unsupported "they need the right to create namespaces"
 
-node=$("${image}" registry.example.org/lab/node:1 \
-  containerd runc containernetworking-plugins nftables iproute2 mariadb-server rabbitmq-server)
-images=${node}
-
-# add_cinder RELEASE VERSION SUITE: adds the image of a release, whose packages have a
-# version of their own. docs/reference/image.md lists what the operator expects of it.
-add_cinder() {
-  local cinder files version
-  cinder=$(SUITE=$3 "${image}" "registry.example.org/openstack/cinder:$1" \
-    cinder-api cinder-scheduler cinder-volume cinder-backup python3-pymysql qemu-utils uwsgi-core uwsgi-plugin-python3)
-  files=${cinder}/root
+# cinder RELEASE VERSION SUITE makes the image of a release. It has the packages for
+# the table in docs/reference/image.md, and no other changes.
+cinder() {
+  local folder files version
+  folder=$(SUITE=$3 "${image}" "registry.example.org/openstack/cinder:$1" \
+    cinder-api cinder-scheduler cinder-volume cinder-backup python3-pymysql uwsgi-core uwsgi-plugin-python3 \
+    python3-memcache qemu-utils python3-rados python3-rbd ceph-common)
+  files=${folder}/root
   version=$(dpkg-query --admindir="${files}/var/lib/dpkg" --show --showformat='${Version}' cinder-common)
-  [[ ${version} == 2:$2.* ]] || left_out "Debian $3 has Cinder ${version} now, and not $2 ($1)"
-  images+=,${cinder}
+  [[ ${version} == 2:$2.* ]] || unsupported "Debian $3 has Cinder ${version} now, and not $2 ($1)"
+  echo "${folder}"
 }
 
-add_cinder 2026.1 28 forky
-[[ ${1-} != --next-release ]] || add_cinder 2026.2 29 sid
-echo "${images}"
+lab() { "${image}" "registry.example.org/lab/${name}:1" "$@"; }
+
+for name; do
+  case ${name} in
+    2026.1) cinder 2026.1 28 forky ;;
+    2026.2) cinder 2026.2 29 sid ;;
+    node) lab containerd runc containernetworking-plugins nftables iproute2 mariadb-server rabbitmq-server ;;
+    servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
+    # test/lab/internal/crds/catalog.go has the CRDs of the same versions.
+    mariadb-operator) lab --go github.com/mariadb-operator/mariadb-operator@v0.38.1 ./cmd/controller ;;
+    rabbitmq-operator) lab --go github.com/rabbitmq/cluster-operator/v2@v2.16.0 . ;;
+    external-secrets) lab --go github.com/external-secrets/external-secrets@v0.16.2 . ;;
+    coredns) lab --go github.com/coredns/coredns@v1.15.0 "${PWD}/testdata/coredns.go" ;;
+    *) echo "images.sh: there is no image ${name}" >&2 && exit 2 ;;
+  esac
+done

@@ -97,11 +97,8 @@ func newKubectl(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			var status control.Status
-			if err := o.withClient(cmd, func(ctx context.Context, client *control.Client) (err error) {
-				status, err = client.Status(ctx)
-				return err
-			}); err != nil {
+			status, err := o.status(cmd)
+			if err != nil {
 				return err
 			}
 			kubeconfig := dir.Kubeconfigs()
@@ -117,6 +114,30 @@ func newKubectl(o *options) *cobra.Command {
 			kubectl.Env = append(withoutEnv("KUBECONFIG"), "KUBECONFIG="+kubeconfig)
 			kubectl.Stdin, kubectl.Stdout, kubectl.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
 			return kubectl.Run()
+		},
+	}
+}
+
+func newExec(o *options) *cobra.Command {
+	return &cobra.Command{
+		Use:   "exec NODE -- COMMAND",
+		Short: "Run a command on a real node",
+		Args:  cobra.MinimumNArgs(2),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			status, err := o.status(cmd)
+			if err != nil {
+				return err
+			}
+			for _, c := range status.Clusters {
+				// The other processes have no namespaces, so the command would run on this machine.
+				if pid, ok := c.PIDs[args[0]]; ok && strings.HasPrefix(args[0], "node-") {
+					ns := fmt.Sprintf("/proc/%d/ns/", pid)
+					enter := exec.Command("nsenter", append([]string{"--mount=" + ns + "mnt", "--net=" + ns + "net", "--pid=" + ns + "pid_for_children", "--"}, args[1:]...)...)
+					enter.Stdin, enter.Stdout, enter.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
+					return enter.Run()
+				}
+			}
+			return fmt.Errorf("there is no real node %q; `lab status` lists the nodes", args[0])
 		},
 	}
 }

@@ -73,7 +73,7 @@ func New() *cobra.Command {
 		newOperation(o, control.Resume, "Let a paused API server go on"),
 		newOperation(o, control.Wipe, "Lose a cluster with everything that it stored: a new, empty one takes its address"),
 		newBlackHole(o), newHealth(o), newWebhook(o),
-		newJobEnd(o), newAccount(o), newCRDs(o), newKubectl(o),
+		newJobEnd(o), newAccount(o), newCRDs(o), newKubectl(o), newExec(o),
 	)
 	return root
 }
@@ -90,6 +90,15 @@ func (o *options) withClient(cmd *cobra.Command, do func(context.Context, *contr
 	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
 	defer cancel()
 	return do(ctx, control.NewClient(dir))
+}
+
+// status asks the lab what runs.
+func (o *options) status(cmd *cobra.Command) (status control.Status, err error) {
+	err = o.withClient(cmd, func(ctx context.Context, client *control.Client) (err error) {
+		status, err = client.Status(ctx)
+		return err
+	})
+	return status, err
 }
 
 // withCluster runs a function with the administrator's kubeconfig of a cluster and the deadline of the command.

@@ -41,7 +41,7 @@ type upOptions struct {
 	targets, nodesPerCluster, ownerPID int
 	nodes                              string
 	temporary                          bool
-	images                             []string
+	images, extraNodes                 []string
 }
 
 func (u *upOptions) addFlags(cmd *cobra.Command) {
@@ -49,6 +49,7 @@ func (u *upOptions) addFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&u.nodes, "nodes", supervisor.NodesFake, "fake: pods run on nodes that kwok plays; real: pods run on this machine, which needs root; none: pods stay Pending")
 	cmd.Flags().IntVar(&u.nodesPerCluster, "nodes-per-cluster", 3, "number of nodes of each cluster; each fake one is a zone of its own")
 	cmd.Flags().StringSliceVar(&u.images, "images", nil, "folders of container images for real nodes, made by image.sh; the nodes run in the first one")
+	cmd.Flags().StringSliceVar(&u.extraNodes, "extra-node", nil, "clusters that get one more real node")
 	cmd.Flags().IntVar(&u.ownerPID, "owner-pid", 0, "end the lab when this process ends")
 	cmd.Flags().BoolVar(&u.temporary, "temporary", false, "remove the whole folder, logs included, when the lab ends")
 }
@@ -64,6 +65,8 @@ func (u *upOptions) validate() error {
 		if err := u.validateReal(); err != nil {
 			return err
 		}
+	} else if len(u.extraNodes) > 0 {
+		return errors.New("--extra-node needs --nodes real")
 	}
 	if u.nodesPerCluster < 1 || u.nodesPerCluster > 100 {
 		return fmt.Errorf("--nodes-per-cluster %d is not between 1 and 100", u.nodesPerCluster)
@@ -78,7 +81,7 @@ func (u *upOptions) validateReal() error {
 	if len(u.images) == 0 {
 		return errors.New("real nodes need --images")
 	}
-	if n := (1 + u.targets) * u.nodesPerCluster; n > maxRealNodes {
+	if n := (1+u.targets)*u.nodesPerCluster + len(u.extraNodes); n > maxRealNodes {
 		return fmt.Errorf("%d real nodes are more than %d", n, maxRealNodes)
 	}
 	for i, folder := range u.images {
@@ -207,6 +210,7 @@ func (u *upOptions) spawn(ctx context.Context, dir layout.Dir, binaries build.Bi
 		"--nodes", u.nodes,
 		"--nodes-per-cluster", strconv.Itoa(u.nodesPerCluster),
 		"--images", strings.Join(u.images, ","),
+		"--extra-node", strings.Join(u.extraNodes, ","),
 		"--owner-pid", strconv.Itoa(u.ownerPID),
 		"--temporary="+strconv.FormatBool(u.temporary))
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = log, log, []*os.File{reportEnd}
@@ -269,6 +273,7 @@ func newSupervise(o *options) *cobra.Command {
 				Nodes:           u.nodes,
 				NodesPerCluster: u.nodesPerCluster,
 				Images:          u.images,
+				ExtraNodes:      u.extraNodes,
 				OwnerPID:        u.ownerPID,
 				Temporary:       u.temporary,
 			}, os.NewFile(reportFD, "report"))

@@ -96,7 +96,7 @@ clean() {
 }
 
 run() {
-  mkdir -p $(groups)
+  mkdir -p $(groups) "${LOGS}"
   exec 3</proc/self/ns/net
   exec unshare --net --mount --pid --fork --kill-child --mount-proc bash "$0" inside
 }
@@ -108,7 +108,7 @@ inside() {
   csi-driver-nfs --exports "${EXPORTS}" --node "${NAME}" >"${LOGS}/csi-driver-nfs.log" 2>&1 &
   start_kubelet
   kube-proxy --kubeconfig "${CONFIG}/kube-proxy.kubeconfig" --hostname-override "${NAME}" --proxy-mode nftables \
-    --conntrack-max-per-core 0 >"${LOGS}/kube-proxy.log" 2>&1 &
+    --masquerade-all --conntrack-max-per-core 0 >"${LOGS}/kube-proxy.log" 2>&1 &
   wait -n || true
   echo "a program of the node ended; see the logs in ${LOGS}"
   exit 1
@@ -123,6 +123,8 @@ enter_network() {
   ip route add "${MACHINE}" dev eth0
   ip route add 198.18.0.0/15 via "${MACHINE}" # nodes, pods and Services, and nothing else
   echo 1 >/proc/sys/net/ipv4/ip_forward
+  # A closed port answers at once. Otherwise pods would wait if no DNS server runs.
+  echo 0 >/proc/sys/net/ipv4/icmp_ratelimit
 }
 
 enter_image() {
@@ -190,12 +192,12 @@ EOF
     kill -0 $! # ends the node if containerd has ended
     sleep 0.1
   done
-  local image import imports=()
+  local image marker
   for image in ${IMAGES}; do
-    ctr --namespace k8s.io images import "${image}/image.tar" &
-    imports+=($!)
+    ctr --namespace k8s.io images import --local "${image}/image.tar"
+    marker=(/var/lib/containerd/*.overlayfs/snapshots/*/fs/"${image##*/}")
+    mount --bind --read-only "${image}/root" "${marker%/*}"
   done
-  for import in "${imports[@]}"; do wait "${import}"; done
 }
 
 start_kubelet() {
@@ -208,6 +210,8 @@ authentication:
   x509: {clientCAFile: "${CONFIG}/ca.crt"}
 authorization: {mode: AlwaysAllow}
 address: "${ADDRESS}"
+clusterDNS: ["${ADDRESS}"]
+clusterDomain: cluster.local
 containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 cgroupDriver: cgroupfs
 cgroupRoot: "/${GROUP}/${NAME}"

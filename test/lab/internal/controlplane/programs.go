@@ -129,6 +129,10 @@ func (c *Cluster) apiServerArgs() []string {
 
 func (c *Cluster) controllerManagerArgs() []string {
 	kubeconfig := c.creds.path(programControllerManager + ".kubeconfig")
+	enabled := strings.Join(controllers, ",")
+	if c.opts.RealNodes.Count > 0 {
+		enabled += ",persistentvolume-binder-controller"
+	}
 	return []string{
 		"--kubeconfig=" + kubeconfig,
 		"--authentication-kubeconfig=" + kubeconfig,
@@ -144,7 +148,7 @@ func (c *Cluster) controllerManagerArgs() []string {
 		// With the default rate the first ServiceAccount takes nine seconds to appear.
 		"--kube-api-qps=500",
 		"--kube-api-burst=500",
-		"--controllers=" + strings.Join(controllers, ","),
+		"--controllers=" + enabled,
 	}
 }
 

@@ -80,7 +80,8 @@ func (c *Cluster) nodeEnv(n realNode) []string {
 		"ASSETS=" + c.opts.Binaries.Assets,
 		"CONFIG=" + c.creds.path(n.name),
 		"EXPORTS=" + c.opts.Dir.Exports(),
-		"LOGS=" + filepath.Dir(c.opts.Dir.Log(c.opts.Name, n.name)),
+		// A kubelet deletes the logs of pods that it does not know, so each node has its own folder.
+		"LOGS=" + filepath.Join(c.opts.Dir.Logs(), c.opts.Name, n.name),
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -50,6 +51,8 @@ type Options struct {
 	NodesPerCluster int
 	// Images are the folders of container images for real nodes.
 	Images []string
+	// ExtraNodes are the clusters that get one more real node.
+	ExtraNodes []string
 	// OwnerPID is a process with which the lab ends; zero means none.
 	OwnerPID int
 	// Temporary has the whole folder removed at the end.
@@ -67,6 +70,8 @@ type lab struct {
 	etcdPort int
 	peerPort int
 	clusters []*member
+	// realNodes counts the real nodes of all clusters.
+	realNodes int
 
 	// What follows is written while the control socket is served already.
 	etcd  atomic.Pointer[process.Process]
@@ -91,6 +96,11 @@ func (l *lab) prepare() error {
 	names := []string{Hub}
 	for i := range l.opts.Targets {
 		names = append(names, Target(i+1))
+	}
+	for _, name := range l.opts.ExtraNodes {
+		if !slices.Contains(names, name) {
+			return fmt.Errorf("--extra-node: there is no cluster %q, only %v", name, names)
+		}
 	}
 	// All ports are taken before the first program runs, so that none of them takes one of these.
 	taken := make([]int, len(names)+2)
@@ -149,7 +159,11 @@ func (l *lab) newMember(name string, port int) (*member, error) {
 	case NodesFake:
 		fakeNodes = l.opts.NodesPerCluster
 	case NodesReal:
-		realNodes = controlplane.RealNodes{Count: l.opts.NodesPerCluster, First: 1 + len(l.clusters)*l.opts.NodesPerCluster, Images: l.opts.Images}
+		realNodes = controlplane.RealNodes{Count: l.opts.NodesPerCluster, First: 1 + l.realNodes, Images: l.opts.Images}
+		if slices.Contains(l.opts.ExtraNodes, name) {
+			realNodes.Count++
+		}
+		l.realNodes += realNodes.Count
 	}
 	cluster, err := controlplane.New(controlplane.Options{
 		Name:      name,

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gophercloud/gophercloud/v2"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/snapshots"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/test/e2e/harness"
+)
+
+func TestFleet(t *testing.T) {
+	f := newFleet(t)
+	f.measure(t)
+	f.deploy(t)
+	f.run(t, "the image passes its check", f.checksTheImage)
+	f.run(t, "a request without a token gets 401", f.asksForAToken)
+	f.run(t, "snapshot on Ceph", f.keepsDataInASnapshot)
+	f.run(t, "backups on NFS", func(t *testing.T) { f.backUpAndRestore(t, backends...) })
+	f.run(t, "backups on Ceph", func(t *testing.T) {
+		f.switchToCephBackups(t)
+		f.backUpAndRestore(t, backends...)
+	})
+	f.run(t, "detach of a backend with a volume", func(t *testing.T) { f.holdsABackendWithAVolume(t, "nfs-b") })
+	f.run(t, "backup during a rollout", f.finishesABackupDuringARollout)
+	f.run(t, "backup during a key rotation", f.finishesABackupDuringAKeyRotation)
+	f.run(t, "backup during a drain", f.finishesABackupDuringADrain)
+	f.run(t, "new passwords", f.usesNewPasswords)
+	for _, phase := range phases {
+		f.run(t, "abort in "+string(phase), func(t *testing.T) { f.abortsAnUpgrade(t, phase) })
+	}
+	f.run(t, "upgrade", f.upgrades)
+	f.run(t, "detach of an empty backend", func(t *testing.T) {
+		f.lab.Hub.Delete(t, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a")})
+		f.waitDetached(t, "rbd-a")
+	})
+	f.run(t, "purge", f.purges)
+	t.Run("deletion", f.dropsItsDatabase)
+}
+
+func (f *fixture) checksTheImage(t *testing.T) {
+	f.exec(t, "deployment/cinder-scheduler", render.ScriptsDir+"/start", "check")
+}
+
+func (f *fixture) asksForAToken(t *testing.T) {
+	anonymous := &gophercloud.ServiceClient{ProviderClient: &gophercloud.ProviderClient{}, Endpoint: f.api.Endpoint}
+	if _, err := volumes.List(anonymous, nil).AllPages(t.Context()); !gophercloud.ResponseCodeIs(err, http.StatusUnauthorized) {
+		t.Errorf("the error is %v, want status 401", err)
+	}
+}
+
+// NFS backends have no snapshots.
+func (f *fixture) keepsDataInASnapshot(t *testing.T) {
+	source := f.createVolume(t, "rbd-a")
+	f.fill(t, source)
+	want := f.checksum(t, source)
+	s, err := snapshots.Create(t.Context(), f.api, snapshots.CreateOpts{VolumeID: source.id}).Extract()
+	if err != nil {
+		t.Fatal(err)
+	}
+	snapshot := resource{"snapshots", s.ID}
+	f.waitStatus(t, "available", snapshot)
+	f.fill(t, source)
+	clone := f.requestVolume(t, "rbd-a", volumes.CreateOpts{SnapshotID: s.ID})
+	f.waitStatus(t, "available", clone.resource)
+	f.expectChecksum(t, clone, want)
+	for _, r := range []resource{clone.resource, snapshot, source.resource} {
+		f.delete(t, r)
+	}
+}
+
+func (f *fixture) switchToCephBackups(t *testing.T) {
+	f.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named("nfs-backups")})
+	f.apply(t, "rbd-backups.yaml")
+	f.lab.WaitFor(t, timeout, f.cinder, harness.Want{Type: v1alpha1.ConditionBackupBackendReady, Status: metav1.ConditionTrue, Message: "rbd-backups"})
+	f.waitReady(t)
+}
+
+func (f *fixture) holdsABackendWithAVolume(t *testing.T, name string) {
+	backend := &v1alpha1.CinderBackend{ObjectMeta: named(name)}
+	last := f.createVolume(t, backend.Name)
+	f.lab.Hub.Delete(t, backend)
+	f.lab.WaitFor(t, timeout, backend, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "Cinder still has 1 volume"})
+	f.delete(t, last.resource)
+	// Without its Job, the operator counts again at once.
+	f.kubectl(t, "delete", "job", "cinder-"+name+"-usage")
+	f.kubectl(t, "wait", "--for=create", "job/cinder-"+name+"-usage")
+	f.midway(t)
+	f.waitDetached(t, backend.Name)
+	f.waitReady(t)
+}
+
+func (f *fixture) waitDetached(t *testing.T, backend string) {
+	t.Helper()
+	f.lab.Hub.WaitGone(t, timeout, &v1alpha1.CinderBackend{ObjectMeta: named(backend)})
+	hosts := strings.Fields(f.sql(t, "SELECT host FROM cinder.services WHERE NOT deleted"))
+	if slices.Contains(hosts, "cinder@"+backend) || !slices.Contains(hosts, "cinder@nfs-a") {
+		t.Errorf("Cinder's registry has the services %v after the detach of %s", hosts, backend)
+	}
+}
+
+// The purge removes only old rows, so the test makes all deleted rows a year older.
+func (f *fixture) purges(t *testing.T) {
+	f.sql(t, f.sql(t, `SELECT CONCAT('UPDATE cinder.', table_name, ' SET deleted_at = deleted_at - INTERVAL 1 YEAR;')
+		FROM information_schema.columns WHERE table_schema = 'cinder' AND column_name = 'deleted_at'`))
+	const deleted = "SELECT host FROM cinder.services WHERE deleted; SELECT id FROM cinder.volumes WHERE deleted"
+	if before := f.sql(t, deleted); !strings.Contains(before, "cinder@nfs-b") {
+		t.Fatalf("the detach has left no row for the purge:\n%s", before)
+	}
+	f.kubectl(t, "create", "job", "--from=cronjob/cinder-db-purge", "purge")
+	f.kubectl(t, "wait", "--for=condition=complete", "--timeout=100s", "job/purge")
+	if left := f.sql(t, deleted); left != "" {
+		t.Errorf("the purge has left rows:\n%s", left)
+	}
+}
+
+func (f *fixture) dropsItsDatabase(t *testing.T) {
+	f.lab.Hub.Delete(t, f.cinder)
+	f.lab.Hub.WaitGone(t, timeout, f.cinder)
+	f.target.WaitNoChildren(t, timeout, f.cinder)
+	if left := f.sql(t, "SHOW DATABASES LIKE 'cinder'; SELECT user, host FROM mysql.user WHERE user = 'cinder'"); left != "" {
+		t.Errorf("MariaDB still has the database or its user:\n%s", left)
+	}
+}

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"sync"
+	"testing"
+	"text/tabwriter"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// measurement describes all pods of one component.
+type measurement struct {
+	// memory is the highest sample. It and limit are in bytes.
+	memory, limit int64
+	// starts has the time from the start of each container until it was ready, or until a Job's ended.
+	starts    map[types.UID]time.Duration
+	oomKilled bool
+}
+
+// measure samples the pods of the Cinder until the test ends, and then prints a table. The test fails
+// if a process comes close to its default memory limit.
+func (f *fixture) measure(t *testing.T) {
+	t.Helper()
+	components := map[string]*measurement{}
+	var sampler sync.WaitGroup
+	sampler.Go(func() {
+		wait.UntilWithContext(t.Context(), func(ctx context.Context) {
+			pods, _ := f.listPods(ctx) // a failed read only costs one sample
+			for _, pod := range pods {
+				name := pod.Labels[render.LabelComponent]
+				if components[name] == nil {
+					components[name] = &measurement{starts: map[types.UID]time.Duration{}}
+				}
+				components[name].sample(&pod)
+			}
+		}, time.Second)
+	})
+	t.Cleanup(func() {
+		sampler.Wait()
+		table := tabwriter.NewWriter(t.Output(), 0, 0, 2, ' ', 0)
+		fmt.Fprintln(table, "COMPONENT\tMEMORY\tLIMIT\tSTARTS\tFASTEST\tSLOWEST")
+		for _, name := range slices.Sorted(maps.Keys(components)) {
+			m := components[name]
+			if m.oomKilled || m.memory > m.limit*4/5 {
+				t.Errorf("%s needs more than 80 %% of its default memory limit (OOMKilled: %t)", name, m.oomKilled)
+			}
+			if m.memory == 0 {
+				t.Errorf("the test could not read the memory of %s", name)
+			}
+			if starts := slices.Sorted(maps.Values(m.starts)); len(starts) > 0 {
+				fmt.Fprintf(table, "%s\t%d MiB\t%d MiB\t%d\t%s\t%s\n", name, m.memory>>20, m.limit>>20, len(starts), starts[0], starts[len(starts)-1])
+			}
+		}
+		if len(components) == 0 {
+			t.Error("the test has found no pods")
+		}
+		if err := table.Flush(); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func (m *measurement) sample(pod *corev1.Pod) {
+	m.memory, m.limit = max(m.memory, memoryOf(pod)), pod.Spec.Containers[0].Resources.Limits.Memory().Value()
+	for _, c := range pod.Status.ContainerStatuses {
+		if ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); ended != nil && ended.Reason == "OOMKilled" {
+			m.oomKilled = true
+		}
+		job := pod.Spec.RestartPolicy != corev1.RestartPolicyAlways
+		switch {
+		case job && pod.Status.Phase == corev1.PodSucceeded && c.State.Terminated != nil:
+			m.starts[pod.UID] = c.State.Terminated.FinishedAt.Sub(c.State.Terminated.StartedAt.Time)
+		case !job && c.Ready && c.State.Running != nil && m.starts[pod.UID] == 0:
+			m.starts[pod.UID] = time.Since(c.State.Running.StartedAt.Time).Truncate(time.Second)
+		}
+	}
+}
+
+// anonymousMemory finds the memory that the kernel cannot reclaim, in both versions of control groups.
+var anonymousMemory = regexp.MustCompile(`(?m)^(?:total_rss|anon) (\d+)$`)
+
+// memoryOf returns the memory of all processes of a pod, or 0 if the pod does not run.
+func memoryOf(pod *corev1.Pod) int64 {
+	for _, hierarchy := range []string{"/sys/fs/cgroup/memory", "/sys/fs/cgroup"} {
+		stat, _ := os.ReadFile(filepath.Join(hierarchy, "cinder-lab", pod.Spec.NodeName, "kubepods/burstable/pod"+string(pod.UID), "memory.stat"))
+		if found := anonymousMemory.FindSubmatch(stat); found != nil {
+			size, _ := strconv.ParseInt(string(found[1]), 10, 64)
+			return size
+		}
+	}
+	return 0
+}

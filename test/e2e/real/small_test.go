@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gophercloud/gophercloud/v2"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/noauth"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/e2e/harness"
+)
+
+// This is the case of `make test`. It needs only the hub, one node and two images.
+func TestSmallCinder_RestoresABackup(t *testing.T) {
+	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
+	if len(images) == 0 {
+		t.Skip("this test needs root on Debian; `make test-real` runs it")
+	}
+	t.Cleanup(func() { expectNothingLeft(t) })
+	lab := harness.Start(t, harness.Options{Images: images})
+	t.Cleanup(func() { showLogs(t, lab) })
+	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
+	f.cinder.Spec.Database.Host = databaseIP
+	runServices(t, lab.Hub, f.cinder)
+	const cinderUser = 42424
+	for _, dir := range []string{f.export("cinder-nfs"), f.export("cinder-backups")} {
+		if err := errors.Join(os.MkdirAll(dir, 0o755), os.Chown(dir, cinderUser, cinderUser)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent") // there is no registry
+	backend, _ := lab.Deploy(t, f.cinder)
+	f.waitReady(t)
+	f.api = blockStorage(t, lab.Hub, f.cinder)
+	f.createVolumeTypes(t, backend.Name)
+	f.backUpAndRestore(t, backend.Name)
+}
+
+// blockStorage returns a client of the Cinder API. It goes through the API server to the Service.
+func blockStorage(t *testing.T, c *harness.Cluster, cinder *v1alpha1.Cinder) *gophercloud.ServiceClient {
+	t.Helper()
+	provider, err := noauth.NewClient(gophercloud.AuthOptions{Username: "admin", TenantName: "0123456789abcdef0123456789abcdef"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	client, err := rest.HTTPClientFor(c.Config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	provider.HTTPClient = *client
+	api, err := noauth.NewBlockStorageNoAuthV3(provider, noauth.EndpointOpts{
+		CinderEndpoint: fmt.Sprintf("%s/api/v1/namespaces/%s/services/%s:8776/proxy/v3", c.Config.Host, cinder.Namespace, cinder.Name),
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return api
+}
+
+// The addresses of the Services. This test runs no DNS server.
+const (
+	databaseIP = "198.19.0.50"
+	brokerIP   = "198.19.0.51"
+)
+
+// runServices runs the database and the message broker of a Cinder, and waits until they serve.
+func runServices(t *testing.T, on *harness.Cluster, cinder *v1alpha1.Cinder) {
+	t.Helper()
+	const password = "p@ss:w/rd$&#%"
+	for name, data := range map[string]map[string]string{
+		cinder.Spec.Database.SecretRef.Name:  {"username": "cinder", "password": password},
+		cinder.Spec.Messaging.SecretRef.Name: {"transport_url": "rabbit://cinder:secret@" + brokerIP + ":5672/openstack"},
+		"services": {
+			"init.sql": "CREATE DATABASE IF NOT EXISTS cinder;\n" +
+				"CREATE OR REPLACE USER cinder@'%' IDENTIFIED BY '" + password + "';\n" +
+				"GRANT ALL ON cinder.* TO cinder@'%';\n",
+			"rabbitmq.conf": "loopback_users = none\ndefault_user = cinder\ndefault_pass = secret\ndefault_vhost = openstack\n",
+		},
+	} {
+		on.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace}, StringData: data})
+	}
+	pods := []*corev1.Pod{
+		runService(t, on, "mariadb", databaseIP, 3306, "install -d -o mysql /run/mysqld && "+
+			"mariadb-install-db --user=mysql --datadir=/data/mysql && "+
+			"exec mariadbd --user=mysql --datadir=/data/mysql --bind-address=0.0.0.0 --skip-name-resolve --init-file=/etc/lab/init.sql"),
+		runService(t, on, "rabbitmq", brokerIP, 5672, "install -d -o rabbitmq /data/rabbitmq && "+
+			"RABBITMQ_MNESIA_BASE=/data/rabbitmq RABBITMQ_CONFIG_FILE=/etc/lab/rabbitmq.conf exec rabbitmq-server"),
+	}
+	for _, pod := range pods {
+		harness.Eventually(t, 2*time.Minute, pod.Name+" is ready", func(ctx context.Context) error {
+			if err := on.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod); err != nil {
+				return err
+			}
+			for _, c := range pod.Status.Conditions {
+				if c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue {
+					return nil
+				}
+			}
+			return fmt.Errorf("%s: %+v", pod.Status.Phase, pod.Status.ContainerStatuses)
+		})
+	}
+}
+
+// runService creates a pod that runs command in the image of the node, and a Service for it.
+func runService(t *testing.T, on *harness.Cluster, name, ip string, port int32, command string) *corev1.Pod {
+	t.Helper()
+	object := metav1.ObjectMeta{Name: name, Namespace: namespace, Labels: map[string]string{"app": name}}
+	on.Create(t, &corev1.Service{ObjectMeta: object, Spec: corev1.ServiceSpec{
+		ClusterIP: ip, Selector: object.Labels, Ports: []corev1.ServicePort{{Port: port}},
+	}})
+	pod := &corev1.Pod{ObjectMeta: object, Spec: corev1.PodSpec{
+		Containers: []corev1.Container{{
+			Name: name, Image: "registry.example.org/lab/node:1", Command: []string{"bash", "-c", command},
+			VolumeMounts: []corev1.VolumeMount{{Name: "services", MountPath: "/etc/lab"}, {Name: "data", MountPath: "/data"}},
+			ReadinessProbe: &corev1.Probe{PeriodSeconds: 1, ProbeHandler: corev1.ProbeHandler{
+				TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(port)},
+			}},
+		}},
+		Volumes: []corev1.Volume{
+			{Name: "services", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "services"}}},
+			{Name: "data", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}},
+		},
+	}}
+	on.Create(t, pod)
+	return pod
+}

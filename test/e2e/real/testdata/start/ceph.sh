@@ -1,0 +1,54 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs a Ceph cluster with one monitor, one manager and one OSD. It has the pools
+# "volumes" and "backups", and keeps its data in /data.
+
+set -euo pipefail
+
+mkdir -p /data/{mon,osd} /run/ceph
+cd /data
+cat >/etc/ceph/ceph.conf <<END
+[global]
+fsid = 0c1de200-0000-4000-8000-000000000001
+mon_host = ${ADDRESS}
+public_addr = ${ADDRESS}
+keyring = /data/keyring
+mon_data = /data/mon
+osd_data = /data/osd
+# Debian's default is a relative path.
+osd_class_dir = $(echo /usr/lib/*/rados-classes)
+mgr_initial_modules =
+mon_data_avail_crit = 0
+paxos_propose_interval = 0.1
+osd_pool_default_size = 1
+osd_pool_default_pg_autoscale_mode = off
+# The default queue measures the disk first.
+osd_op_queue = wpq
+osd_memory_target = 1G
+END
+
+if [[ ! -e installed ]]; then
+  ceph-authtool --create-keyring keyring
+  for name in mon. client.admin mgr.a osd.0; do
+    ceph-authtool keyring --gen-key --name "${name}" --cap mon 'allow *' --cap osd 'allow *' --cap mgr 'allow *'
+  done
+  ceph-mon --mkfs --id a
+fi
+ceph-mon --foreground --id a &
+ceph-mgr --foreground --id a &
+if [[ ! -e installed ]]; then
+  uuid=$(</proc/sys/kernel/random/uuid)
+  ceph osd create "${uuid}"
+  ceph-osd --mkfs --id 0 --osd-uuid "${uuid}"
+fi
+ceph-osd --foreground --id 0 &
+if [[ ! -e installed ]]; then
+  for pool in volumes backups; do
+    ceph osd pool create "${pool}" 4
+    rbd pool init "${pool}"
+  done
+  touch installed
+fi
+wait -n

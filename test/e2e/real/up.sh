@@ -1,0 +1,70 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# up.sh [FLAG...]: starts the environment of `make e2e-real` in LAB_DIR. The flags are
+# those of `lab up`, and `lab down` ends it.
+#
+#   hub     node-1  cinder-operator, from its image and its chart
+#   edge-1  node-2  the servers of testdata/servers.yaml, and their operators
+#           node-3  free for the pods of a Cinder
+#   edge-2  node-4
+
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
+
+readonly here=test/e2e/real
+export LAB_DIR=${LAB_DIR:?} KUBECONFIG=${LAB_DIR}/kubeconfig NO_PROXY=198.18.0.0/15,${NO_PROXY:-}
+PATH=${PWD}/_output/bin:$(_output/bin/lab assets):$(dirname "$(hack/tool.sh helm)"):${PATH}
+
+step() { printf '%4ds %s\n' "${SECONDS}" "$*" >&2; }
+edge() { kubectl --context edge-1 "$@"; }
+
+install_mariadb_operator() {
+  local module=github.com/mariadb-operator/mariadb-operator@v0.38.1 charts=${LAB_DIR}/state/charts
+  cp -r "$(go list -m -f '{{.Dir}}' "${module}")/deploy/charts" "${charts}"
+  mkdir "${charts}/mariadb-operator/charts"
+  mv "${charts}/mariadb-operator-crds" "${charts}/mariadb-operator/charts"
+  helm --kube-context edge-1 install mariadb-operator "${charts}/mariadb-operator" -n kube-system -f "${here}/testdata/mariadb-operator.yaml"
+}
+
+exec >/dev/null
+step "starting three clusters with real nodes"
+images=$("${here}/images.sh" node servers 2026.1 2026.2 coredns mariadb-operator rabbitmq-operator external-secrets | paste -s -d ,)
+lab up --targets 2 --nodes real --nodes-per-cluster 1 --extra-node edge-1 --images "${images}" "$@"
+# This machine reaches the Services of edge-1. The route disappears with the node.
+ip route add 198.19.0.0/16 via 198.18.0.102 dev lab-node2 src 198.18.0.2 onlink
+
+step "starting the servers on edge-1"
+lab crds edge-1 mariadb-operator rabbitmq external-secrets
+lab exec node-2 -- install -d -m 777 /run/volumes/{mariadb,rabbitmq}
+rm -rf "${LAB_DIR}/exports"/*
+mkdir -p "${LAB_DIR}/exports/disks/ceph"
+install -d -o 42424 -g 42424 "${LAB_DIR}/exports/nfs.example.org"/nfs-{a,b,backups}
+edge create namespace openstack
+edge apply -f "${here}/testdata/operators.yaml"
+edge -n openstack create configmap start --from-file "${here}/testdata/start"
+edge -n openstack wait --for=create serviceaccount/default
+edge -n openstack apply -f "${here}/testdata/servers.yaml"
+install_mariadb_operator
+
+step "installing cinder-operator on the hub"
+lab exec node-1 -- ctr --namespace k8s.io images import --local - <"_output/real/cinder-operator-$(go env GOARCH).tar"
+helm install cinder-operator charts/cinder-operator -n c5c3-system --create-namespace \
+  --set image.tag=real --set 'extraArgs={--default-image-pull-policy=IfNotPresent}'
+
+# After a change of a pod, the kubelet mounts its new certificate without a delay.
+edge -n kube-system wait --for=create --timeout 5m secret/mariadb-operator-webhook-cert
+edge -n kube-system annotate pods --all lab/refresh=1
+
+step "registering the target clusters"
+kubectl -n c5c3-system rollout status deployment/cinder-operator --timeout 5m
+for cluster in edge-1 edge-2; do
+  kubectl cinder clusters register "${cluster}" --target-context "${cluster}" --allowed-namespaces openstack --create-namespaces 2>"${LAB_DIR}/logs/register.log" ||
+    { cat "${LAB_DIR}/logs/register.log" >&2 && exit 1; }
+done
+
+step "waiting for the servers"
+edge -n openstack wait --for=condition=Ready --timeout 5m mariadb/mariadb pod/ceph-0 pod/keystone
+edge -n openstack wait --for=condition=AllReplicasReady --timeout 5m rabbitmqcluster/rabbitmq
+step "the environment is ready; KUBECONFIG=${KUBECONFIG}"

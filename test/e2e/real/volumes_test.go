@@ -1,0 +1,189 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gophercloud/gophercloud/v2"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/backups"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
+
+	"c5c3.io/cinder-operator/test/e2e/harness"
+)
+
+// resource is a volume, a snapshot or a backup in the Cinder API.
+type resource struct{ collection, id string }
+
+type volume struct {
+	resource
+	backend string
+}
+
+func (v volume) onCeph() bool        { return strings.HasPrefix(v.backend, "rbd-") }
+func (v volume) storageName() string { return "volume-" + v.id }
+
+// state has the fields that all three kinds of resources share.
+type state struct {
+	ID, Name, Status string
+	FailReason       string `json:"fail_reason"`
+}
+
+// gone is the status of a resource that does not exist.
+const gone = "gone"
+
+func (f *fixture) get(t *testing.T, r resource) state {
+	t.Helper()
+	var answer struct{ Volume, Snapshot, Backup state }
+	harness.Eventually(t, timeout, fmt.Sprint("read ", r), harness.Seldom(func(ctx context.Context) error {
+		_, err := f.api.Get(ctx, f.api.ServiceURL(r.collection, r.id), &answer, nil) //nolint:bodyclose // Get closes it
+		if gophercloud.ResponseCodeIs(err, http.StatusNotFound) {
+			return nil
+		}
+		return err
+	}))
+	return cmp.Or(answer.Volume, answer.Snapshot, answer.Backup, state{Status: gone})
+}
+
+// waitStatus waits until the resources have a status. An error status ends the test.
+func (f *fixture) waitStatus(t *testing.T, status string, resources ...resource) {
+	t.Helper()
+	for _, r := range resources {
+		harness.Eventually(t, timeout, fmt.Sprint(r, " is ", status), harness.Seldom(func(context.Context) error {
+			now := f.get(t, r)
+			if strings.HasPrefix(now.Status, "error") {
+				t.Fatalf("%s: %+v", r.collection, now)
+			}
+			if now.Status != status {
+				return fmt.Errorf("its status is %s", now.Status)
+			}
+			return nil
+		}))
+	}
+}
+
+func (f *fixture) delete(t *testing.T, resources ...resource) {
+	t.Helper()
+	for _, r := range resources {
+		if _, err := f.api.Delete(t.Context(), f.api.ServiceURL(r.collection, r.id), nil); err != nil { //nolint:bodyclose // Delete closes it
+			t.Fatal(err)
+		}
+	}
+	f.waitStatus(t, gone, resources...)
+}
+
+func (f *fixture) expectAllAvailable(t *testing.T) {
+	t.Helper()
+	var answer struct{ Volumes, Backups []state }
+	for _, collection := range []string{"volumes", "backups"} {
+		if _, err := f.api.Get(t.Context(), f.api.ServiceURL(collection, "detail"), &answer, nil); err != nil { //nolint:bodyclose // Get closes it
+			t.Fatal(err)
+		}
+	}
+	for _, s := range slices.Concat(answer.Volumes, answer.Backups) {
+		if s.Status != "available" {
+			t.Errorf("a volume or a backup is not available: %+v", s)
+		}
+	}
+}
+
+// createVolumeTypes creates a type for each backend, with the same name.
+func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
+	t.Helper()
+	for _, name := range backends {
+		opts := volumetypes.CreateOpts{Name: name, ExtraSpecs: map[string]string{"volume_backend_name": name}}
+		if err := volumetypes.Create(t.Context(), f.api, opts).Err; err != nil && !gophercloud.ResponseCodeIs(err, http.StatusConflict) {
+			t.Fatal(err)
+		}
+	}
+}
+
+// requestVolume asks for a volume of 1 GiB, and does not wait for it.
+func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.CreateOpts) volume {
+	t.Helper()
+	opts.Size, opts.VolumeType = 1, backend
+	v, err := volumes.Create(t.Context(), f.api, opts, nil).Extract()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return volume{resource{"volumes", v.ID}, backend}
+}
+
+func (f *fixture) createVolume(t *testing.T, backend string) volume {
+	t.Helper()
+	v := f.requestVolume(t, backend, volumes.CreateOpts{})
+	f.waitStatus(t, "available", v.resource)
+	return v
+}
+
+// expectNewVolumes creates and deletes a volume with each driver.
+func (f *fixture) expectNewVolumes(t *testing.T) {
+	t.Helper()
+	f.delete(t, f.createVolume(t, "nfs-a").resource, f.createVolume(t, "rbd-a").resource)
+}
+
+// backup remembers the data that it must contain.
+type backup struct {
+	resource
+	source   volume
+	checksum string
+}
+
+// startBackup creates a volume with data, and starts its backup.
+func (f *fixture) startBackup(t *testing.T, backend string) backup {
+	t.Helper()
+	source := f.createVolume(t, backend)
+	f.fill(t, source)
+	checksum := f.checksum(t, source)
+	b, err := backups.Create(t.Context(), f.api, backups.CreateOpts{VolumeID: source.id}).Extract()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return backup{resource{"backups", b.ID}, source, checksum}
+}
+
+// restoreAndDelete restores each backup into a new volume and compares the data. Then it deletes the
+// backups and their volumes.
+func (f *fixture) restoreAndDelete(t *testing.T, all ...backup) {
+	t.Helper()
+	restored := make([]volume, len(all))
+	for i, b := range all {
+		f.waitStatus(t, "available", b.resource, b.source.resource)
+		restored[i] = f.createVolume(t, b.source.backend)
+		if err := backups.RestoreFromBackup(t.Context(), f.api, b.id, backups.RestoreOpts{VolumeID: restored[i].id}).Err; err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, b := range all {
+		f.waitStatus(t, "available", b.resource, restored[i].resource)
+		f.expectChecksum(t, restored[i], b.checksum)
+		f.delete(t, b.resource)
+		f.delete(t, b.source.resource, restored[i].resource)
+	}
+}
+
+func (f *fixture) expectChecksum(t *testing.T, v volume, want string) {
+	t.Helper()
+	if got := f.checksum(t, v); got != want {
+		t.Errorf("volume %s on %s has the checksum %s, want %s", v.id, v.backend, got, want)
+	}
+}
+
+// backUpAndRestore takes a volume on each backend through its whole life.
+func (f *fixture) backUpAndRestore(t *testing.T, backends ...string) {
+	t.Helper()
+	var all []backup
+	for _, backend := range backends {
+		all = append(all, f.startBackup(t, backend))
+	}
+	f.midway(t)
+	f.restoreAndDelete(t, all...)
+}
