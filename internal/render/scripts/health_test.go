@@ -5,6 +5,7 @@ package scripts_test
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"net"
 	"os"
@@ -16,6 +17,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
@@ -408,13 +411,13 @@ func TestHealth_ASchedulerNeedsTheBrokerAndTheDatabaseAlone(t *testing.T) {
 func TestHealth_TheProbeWaitsForAChangeWhenThePodIsUnready(t *testing.T) {
 	t.Parallel()
 	p := newPod(t, "cinder-volume")
-	probe := func(wait time.Duration) (message string, waited bool) {
+	probe := func(limit time.Duration) (message string, waited bool) {
 		began := time.Now()
-		out, _ := p.health("probe", "2", fmt.Sprint(wait.Seconds())).CombinedOutput()
-		return string(out), time.Since(began) >= wait
+		out, _ := p.health("probe", "2", fmt.Sprint(limit.Seconds())).CombinedOutput()
+		return string(out), time.Since(began) >= limit
 	}
-	for i, wait := range []time.Duration{patience, patience, 3 * time.Second} {
-		if message, waited := probe(wait); !strings.HasPrefix(message, "message broker: ") || waited != (i == 2) {
+	for i, limit := range []time.Duration{patience, patience, 3 * time.Second} {
+		if message, waited := probe(limit); !strings.HasPrefix(message, "message broker: ") || waited != (i == 2) {
 			t.Errorf("probe %d says %q, and has waited: %t", i+1, message, waited)
 		}
 	}
@@ -426,4 +429,28 @@ func TestHealth_TheProbeWaitsForAChangeWhenThePodIsUnready(t *testing.T) {
 		}
 	})
 	p.start()
+}
+
+// The scheduler gives no work to a service whose last report is old.
+func TestHealth_AServiceIsReadyAfterAnOutageWhenItReportsAgain(t *testing.T) {
+	t.Parallel()
+	p := newPod(t, "cinder-volume")
+	p.mkdir(p.export)
+	p.start()
+	p.eventually("")
+	p.mkdir("tmp/no-reports")
+	p.mkdir("tmp/outage")
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, patience, true, func(context.Context) (bool, error) {
+		answer, err := os.ReadFile(filepath.Join(p.dir, "tmp", "cinder-health.json"))
+		return bytes.Contains(answer, []byte(`"outage": true`)), err
+	})
+	if err != nil {
+		t.Fatalf("the script does not notice the outage: %v", err)
+	}
+	for _, step := range []struct{ end, want string }{{"outage", "heartbeat: "}, {"no-reports", ""}} {
+		if err := os.Remove(filepath.Join(p.dir, "tmp", step.end)); err != nil {
+			t.Fatal(err)
+		}
+		p.eventually(step.want)
+	}
 }

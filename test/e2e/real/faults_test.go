@@ -22,6 +22,7 @@ import (
 // and no data is lost.
 func TestFaults(t *testing.T) {
 	f := newFleet(t)
+	f.measure(t)
 	f.fault = f.killAPIServer
 	f.deploy(t)
 	f.fault = nil
