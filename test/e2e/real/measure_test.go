@@ -29,7 +29,7 @@ import (
 type measurement struct {
 	// memory is the highest sample. It and limit are in bytes.
 	memory, limit int64
-	// starts has the time from the start of each container until it was ready, or until a Job's ended.
+	// starts has the time from the start of each container until it was ready, or the run time of a Job.
 	starts    map[types.UID]time.Duration
 	oomKilled bool
 }
@@ -38,6 +38,9 @@ type measurement struct {
 // if a process comes close to its default memory limit.
 func (f *fixture) measure(t *testing.T) {
 	t.Helper()
+	if os.Getenv("CINDER_E2E_RUNNING") != "" {
+		return // the pods have started before this test
+	}
 	components := map[string]*measurement{}
 	var sampler sync.WaitGroup
 	sampler.Go(func() {
