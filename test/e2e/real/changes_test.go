@@ -108,7 +108,7 @@ func (f *fixture) finishesABackupDuringADrain(t *testing.T) {
 
 // The passwords of the database, the broker and the service user change at their sources.
 func (f *fixture) usesNewPasswords(t *testing.T) {
-	// oslo.config and SQL have a meaning for the first characters.
+	// The password starts with characters that are special in oslo.config and SQL.
 	password := []byte(`$debug \n %s `)
 	for c := byte('!'); c <= '~'; c++ {
 		password = append(password, c)
@@ -142,7 +142,7 @@ func (f *fixture) usesNewPasswords(t *testing.T) {
 	f.waitReady(t)
 	f.target.WaitGone(t, timeout, before[render.ComponentAPI])
 	f.exec(t, "mariadb-0", "mariadb", "--host=127.0.0.1", "--user=cinder", "--password="+string(password), "--execute", "SELECT 1")
-	// The API has not cached a new token, so it must log in to Keystone.
+	// Use a new token. To check it, the API must log in to Keystone with the new password.
 	f.logIn(t)
 	f.api.ProviderClient = f.keystone.ProviderClient
 	f.expectNewVolumes(t)

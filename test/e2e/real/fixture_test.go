@@ -55,10 +55,10 @@ func newFleet(t *testing.T) *fixture {
 	ownLab := dir == ""
 	if ownLab {
 		dir = t.TempDir()
-		up := exec.CommandContext(t.Context(), "./up.sh", "--owner-pid", strconv.Itoa(os.Getpid()))
+		up := exec.CommandContext(t.Context(), "./up.sh", "--temporary", "--owner-pid", strconv.Itoa(os.Getpid()))
 		up.Env, up.Stderr = append(os.Environ(), "LAB_DIR="+dir), os.Stderr
 		if err := up.Run(); err != nil {
-			t.Fatalf("up.sh: %v; `make real-up` starts the same environment and keeps its logs", err)
+			t.Fatalf("up.sh: %v", err)
 		}
 	}
 	lab := harness.Attach(t, dir, 2)

@@ -92,7 +92,7 @@ func (f *fixture) holdsABackendWithAVolume(t *testing.T, name string) {
 	f.lab.Hub.Delete(t, backend)
 	f.lab.WaitFor(t, timeout, backend, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "Cinder still has 1 volume"})
 	f.delete(t, last.resource)
-	// Without its Job, the operator counts again at once.
+	// Delete the Job, so that the operator counts the volumes again now.
 	f.kubectl(t, "delete", "job", "cinder-"+name+"-usage")
 	f.kubectl(t, "wait", "--for=create", "job/cinder-"+name+"-usage")
 	f.midway(t)

@@ -29,9 +29,14 @@ install_mariadb_operator() {
 }
 
 exec >/dev/null
+if lab status 2>/dev/null; then
+  echo "a lab already runs in ${LAB_DIR}; end it with: make lab-down LAB_DIR=${LAB_DIR}" >&2
+  exit 1
+fi
 step "starting three clusters with real nodes"
 images=$("${here}/images.sh" node servers 2026.1 2026.2 coredns mariadb-operator rabbitmq-operator external-secrets | paste -s -d ,)
 lab up --targets 2 --nodes real --nodes-per-cluster 1 --extra-node edge-1 --images "${images}" "$@"
+trap 'echo "the environment is incomplete; end it with: make lab-down LAB_DIR=${LAB_DIR}" >&2' EXIT
 # This machine reaches the Services of edge-1. The route disappears with the node.
 ip route add 198.19.0.0/16 via 198.18.0.102 dev lab-node2 src 198.18.0.2 onlink
 
@@ -53,7 +58,7 @@ lab exec node-1 -- ctr --namespace k8s.io images import --local - <"_output/real
 helm install cinder-operator charts/cinder-operator -n c5c3-system --create-namespace \
   --set image.tag=real --set 'extraArgs={--default-image-pull-policy=IfNotPresent}'
 
-# After a change of a pod, the kubelet mounts its new certificate without a delay.
+# Annotate the pods, so that the kubelet mounts the certificate of the webhook now.
 edge -n kube-system wait --for=create --timeout 5m secret/mariadb-operator-webhook-cert
 edge -n kube-system annotate pods --all lab/refresh=1
 
@@ -67,4 +72,5 @@ done
 step "waiting for the servers"
 edge -n openstack wait --for=condition=Ready --timeout 5m mariadb/mariadb pod/ceph-0 pod/keystone
 edge -n openstack wait --for=condition=AllReplicasReady --timeout 5m rabbitmqcluster/rabbitmq
+trap - EXIT
 step "the environment is ready; KUBECONFIG=${KUBECONFIG}"

@@ -120,5 +120,5 @@ func (f *fixture) upgrades(t *testing.T) {
 	f.expectRelease(t, nextRelease)
 	f.checksTheImage(t)
 	f.restoreAndDelete(t, before)
-	f.delete(t, created...) // so many requests at once need more connections than the database allows
+	f.delete(t, created...) // all at once: the services must wait for free database connections
 }

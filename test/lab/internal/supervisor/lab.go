@@ -90,7 +90,7 @@ type member struct {
 func (l *lab) prepare() error {
 	if l.opts.Nodes == NodesReal {
 		if err := l.ports.Claim("real-nodes"); err != nil {
-			return errors.New("another lab on this machine has real nodes, and their addresses would be the same")
+			return errors.New("another lab on this machine has real nodes, and their addresses would be the same; `lab list` shows it, and `lab down` ends it")
 		}
 	}
 	names := []string{Hub}
