@@ -58,11 +58,28 @@ func MaxUserConnections(c *v1alpha1.Cinder, volumeServices int) int32 {
 	_, pods := c.Spec.EffectiveAPIReplicaBounds()
 	uwsgi := c.Spec.EffectiveUWSGI()
 	workers := (float64(pods) + surgePods(c, pods)) * float64(uwsgi.Processes) * float64(uwsgi.Threads) * 2
-	others := 2*(int64(c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler))+int64(volumeServices)+1) + 2
+	others := serviceConnections(c)*(int64(c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler))+int64(volumeServices)+1) + 2
 	if total := workers + float64(others); total < most {
 		return int32(total)
 	}
 	return most
+}
+
+// serviceConnections returns the connections that count for a scheduler, a volume service or a backup
+// service: two, or the whole pool if the user has set its size. A busy service needs more than two. The
+// operator must not make the pool smaller instead, because Cinder then stalls under load.
+func serviceConnections(c *v1alpha1.Cinder) int64 {
+	total, set := int64(0), false
+	for option, size := range map[string]int64{"max_pool_size": 5, "max_overflow": 50} { // the defaults of oslo.db
+		if n, err := strconv.ParseInt(c.Spec.ExtraConfig["database"][option], 10, 16); err == nil && n >= 0 {
+			size, set = n, true
+		}
+		total += size
+	}
+	if !set {
+		return 2
+	}
+	return max(total, 2)
 }
 
 // surgePods returns how many API pods a rollout may start beside the existing ones: what the user

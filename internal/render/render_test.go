@@ -124,3 +124,16 @@ func TestConnectionLimit_CoversTheWholeTopology(t *testing.T) {
 		t.Errorf("a huge ceiling gets %d", got)
 	}
 }
+
+func TestMaxUserConnections_FollowsThePoolThatTheUserSets(t *testing.T) {
+	for want, options := range map[int32]map[string]string{
+		24:  {"max_overflow": "many"},
+		108: {"max_overflow": "20", "max_pool_size": "10"},
+		183: {"max_overflow": "50"},
+	} {
+		c := &v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{ExtraConfig: map[string]map[string]string{"database": options}}}
+		if got := render.MaxUserConnections(c, 1); got != want {
+			t.Errorf("with %v the limit is %d, want %d", options, got, want)
+		}
+	}
+}

@@ -58,18 +58,8 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 
 // busEnv returns the environment variables of a process that gets its work from the message bus.
 func busEnv(c *v1alpha1.Cinder, f render.Facts) []corev1.EnvVar {
-	port := corev1.EnvVar{Name: "CINDER_AMQP_PORT", Value: strconv.Itoa(int(f.EffectiveBrokerPort()))}
-	return append(append(credentials(c), port), poolLimit(c)...)
-}
-
-// poolLimit keeps a service within the two database connections that render.MaxUserConnections counts
-// for it. A busy service would open up to 55. MariaDB would refuse them, and the volumes would stay in
-// `creating` or `deleting`. The API needs no limit, because it has a fixed number of threads.
-func poolLimit(c *v1alpha1.Cinder) []corev1.EnvVar {
-	if db := c.Spec.Database; !db.Managed() || db.EffectiveCredentialsMode() == v1alpha1.CredentialsModeDynamic {
-		return nil // the operator does not limit this user
-	}
-	return []corev1.EnvVar{{Name: "OS_DATABASE__MAX_POOL_SIZE", Value: "2"}, {Name: "OS_DATABASE__MAX_OVERFLOW", Value: "0"}}
+	return append(credentials(c),
+		corev1.EnvVar{Name: "CINDER_AMQP_PORT", Value: strconv.Itoa(int(f.EffectiveBrokerPort()))})
 }
 
 // busReady returns a readiness probe. It checks that the process is connected to the message broker

@@ -291,25 +291,3 @@ func TestTemplate_ReportsItsMounts(t *testing.T) {
 		t.Errorf("an empty template mounts %q, %v", name, keys)
 	}
 }
-
-func TestBusProcesses_StayWithinTheConnectionLimitOfAManagedDatabase(t *testing.T) {
-	mariadb := &v1alpha1.ClusterRefSpec{Name: "mariadb"}
-	for name, tc := range map[string]struct {
-		database       v1alpha1.DatabaseSpec
-		size, overflow string
-	}{
-		"the operator creates the user":    {v1alpha1.DatabaseSpec{ClusterRef: mariadb}, "2", "0"},
-		"another program creates the user": {database: v1alpha1.DatabaseSpec{ClusterRef: mariadb, CredentialsMode: v1alpha1.CredentialsModeDynamic}},
-		"the database is not managed":      {database: v1alpha1.DatabaseSpec{Host: "db"}},
-	} {
-		c, f := full()
-		c.Spec.Database = tc.database
-		backup, _ := workload.Backup(c, f)
-		for _, d := range []*appsv1.Deployment{workload.Scheduler(c, f), workload.Volume(c, f, f.Backends[0]), backup} {
-			env := environment(d.Spec.Template)
-			if size, overflow := env["OS_DATABASE__MAX_POOL_SIZE"].Value, env["OS_DATABASE__MAX_OVERFLOW"].Value; size != tc.size || overflow != tc.overflow {
-				t.Errorf("%s: %s has the pool size %q and the overflow %q", name, d.Name, size, overflow)
-			}
-		}
-	}
-}

@@ -120,5 +120,5 @@ func (f *fixture) upgrades(t *testing.T) {
 	f.expectRelease(t, nextRelease)
 	f.checksTheImage(t)
 	f.restoreAndDelete(t, before)
-	f.delete(t, created...) // all at once: the services must wait for free database connections
+	f.delete(t, created...) // all at once, which needs many database connections
 }

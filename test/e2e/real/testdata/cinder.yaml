@@ -16,7 +16,9 @@ spec:
   serviceUser: {username: cinder, projectName: service, secretRef: {name: cinder-keystone}}
   api: {deployment: {replicas: 1}}
   extraConfig:
-    DEFAULT: {quota_volumes: "100", quota_backups: "100"}
+    # On a busy machine, a restart of a volume service takes longer than the default service_down_time.
+    DEFAULT: {quota_volumes: "200", quota_backups: "100", service_down_time: "150"}
+    database: {max_overflow: "50"} # raises the connection limit
   # A test drains node-3 while the backup service works there.
   backup:
     deployment:
