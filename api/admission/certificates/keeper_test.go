@@ -126,17 +126,28 @@ func TestKeeper_KeepsPreviousAuthoritiesForAWhile(t *testing.T) {
 	if !bytes.Equal(secret.Data[keyAuthority], pending.CertPEM) {
 		t.Fatal("another authority was made")
 	}
-	for _, tt := range []struct {
+	before := k.current()
+	next, err := keyPair(secret)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, tt := range map[string]struct {
 		handover time.Duration
+		served   *tls.Certificate
 		kept     bool
-	}{{time.Hour, true}, {time.Nanosecond, false}} {
+	}{
+		"during the handover": {time.Hour, next, true},
+		"after it":            {time.Nanosecond, next, false},
+		"after it, while the old certificate is served": {time.Nanosecond, before, true},
+	} {
 		k.opts.Timing.Handover = tt.handover
+		k.serve(tt.served, nil)
 		after := secret.DeepCopy()
 		if _, err := k.renew(after, nil, true); err != nil {
 			t.Fatal(err)
 		}
 		if kept := len(after.Data[keyPrevious]) > 0; kept != tt.kept {
-			t.Errorf("after %s the authorities before are kept: %t, want %t", tt.handover, kept, tt.kept)
+			t.Errorf("%s: the previous authorities are kept: %t, want %t", name, kept, tt.kept)
 		}
 	}
 }
