@@ -54,9 +54,7 @@ func TestCaches_ThatFailRepeatedlyAreRenewedWithBackoff(t *testing.T) {
 func TestFailingCalls_WakeControllersLessAndLessOften(t *testing.T) {
 	// The test closes connections at once. Long timeouts ensure that no call counts as
 	// unresponsive.
-	f := newFleet(t, func(o *Options) {
-		o.CallTimeout, o.ProbeTimeout, o.UnresponsiveAfter = 20*time.Second, 20*time.Second, 20*time.Second
-	})
+	f := newFleet(t, longTimeouts, func(o *Options) { o.ProbeInterval = 500 * time.Millisecond })
 	s := newStage(t, targetConfig, func(_ http.ResponseWriter, r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, "/configmaps/cut") {
 			panic(http.ErrAbortHandler)

@@ -112,7 +112,7 @@ func awaitAccount(t *testing.T, target Target, account saToken) {
 }
 
 func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	first, second := account(t), account(t)
 	ns := newNamespace(t, targetAdmin)
 	edited := child(t, ns, "edited")
@@ -198,9 +198,10 @@ func TestRefusedCredential_IsRetriedAfterThePause(t *testing.T) {
 		http.Error(w, "who are you", http.StatusUnauthorized)
 		return true
 	})
+	first := time.Now() // a pause counts from the start of an attempt, which is before its request arrives
 	f.register("edge", s.kubeconfig(t))
 	f.unavailable("edge", CauseUnauthorized)
-	first := <-asked
+	<-asked
 	var last time.Time
 	for range count {
 		select {
@@ -261,7 +262,7 @@ func TestReconnect_HappensBeforeTheOldConnectionEnds(t *testing.T) {
 		"namespaces": {kubeconfig: kubeconfig(t, targetConfig, old.url()), more: map[string]string{v1alpha1.RegistrationKeyNamespaces: "default,kube-system"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFleet(t, func(o *Options) { o.CallTimeout = 20 * time.Second })
+			f := newFleet(t, longTimeouts)
 			f.register("edge", kubeconfig(t, targetConfig, old.url()))
 			before := f.connected("edge").(*remote.Connection)
 			running, returned, err := before.Begin(t.Context())
@@ -322,7 +323,7 @@ func TestReconnect_HappensBeforeTheOldConnectionEnds(t *testing.T) {
 }
 
 func TestTokenRotation_LeaksNothing(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	relays := []*relay{newRelay(t, targetConfig), newRelay(t, targetConfig)}
 	tokens := []saToken{account(t), account(t)}
 	ns := newNamespace(t, targetAdmin)

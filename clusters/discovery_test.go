@@ -25,7 +25,7 @@ func TestDiscovery_NeedsTheAggregatedAPI(t *testing.T) {
 		_, _ = io.WriteString(w, `{"kind":"APIVersions","versions":["v1"]}`)
 		return true
 	})
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("old", s.kubeconfig(t))
 	f.shows("old", "Connected", string(remote.StateUnreachable))
 	if got := f.unavailable("old", CauseUnreachable); !strings.Contains(got, informers.ErrOldCluster.Error()) {

@@ -67,6 +67,12 @@ func quick() Timing {
 	}
 }
 
+// longTimeouts is for tests in which no call may time out, even on a busy machine.
+func longTimeouts(o *Options) {
+	const long = 20 * time.Second
+	o.ProbeTimeout, o.CallTimeout, o.UnresponsiveAfter, o.WatchTimeout, o.SyncTimeout = long, long, long, long, long
+}
+
 // fleet is a registry on the hub that records its events.
 type fleet struct {
 	*Registry
@@ -194,6 +200,17 @@ func (f *fleet) listen(ctx context.Context) {
 			f.t.Fatal(err)
 		}
 	}
+}
+
+// awaitChanged waits for a further notification about a cluster. It comes shortly after the new status.
+func (f *fleet) awaitChanged(name string, before int) {
+	f.t.Helper()
+	eventually(f.t, 20*time.Second, func(context.Context) error {
+		if f.changed(name) == before {
+			return fmt.Errorf("the controllers were not notified of a change of %q", name)
+		}
+		return nil
+	})
 }
 
 func (f *fleet) changed(name string) int {

@@ -94,7 +94,7 @@ func (f *fleet) awaitCached(kind string, n float64) {
 
 func TestInputs_AreWatchedOnlyInNamespacesInUse(t *testing.T) {
 	use := &tenants{}
-	f := newFleet(t, use.option)
+	f := newFleet(t, longTimeouts, use.option)
 	inUse, elsewhere := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
 	password := secretIn(t, inUse, "password", "one")
 	for i := range 100 {
@@ -168,7 +168,7 @@ func (f *fleet) cachedObjects(cluster, kind string) float64 {
 
 func TestInputs_UnusedNamespacesLeakNothing(t *testing.T) {
 	use := &tenants{}
-	f := newFleet(t, use.option)
+	f := newFleet(t, longTimeouts, use.option)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	// A failed list makes the operator create new caches.
@@ -211,7 +211,7 @@ func TestInputs_UnusedNamespacesLeakNothing(t *testing.T) {
 
 func TestInputs_AreReadLiveWhileTheWatchIsForbidden(t *testing.T) {
 	use := &tenants{}
-	f := newFleet(t, use.option)
+	f := newFleet(t, longTimeouts, use.option)
 	ns := newNamespace(t, targetAdmin)
 	key := client.ObjectKeyFromObject(secretIn(t, ns, "password", "one"))
 	getOnly := []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"secrets"}, Verbs: []string{"get"}}}
@@ -253,7 +253,7 @@ func TestInputs_NamespacedOperatorWatchesOneNamespace(t *testing.T) {
 	ns, other := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
 	use := &tenants{}
 	use.set(ns, other)
-	f := newFleet(t, use.option, func(o *Options) { o.Namespace = ns })
+	f := newFleet(t, longTimeouts, use.option, func(o *Options) { o.Namespace = ns })
 	who := account(t)
 	edge := withToken(who.token)
 	f.register("edge", kubeconfig(t, targetConfig, "", edge))

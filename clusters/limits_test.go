@@ -184,15 +184,23 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
+			var connected atomic.Bool
 			f := newFleet(t, func(o *Options) {
 				o.Limits = tt.limits
 				o.ProbeTimeout, o.CallTimeout, o.SyncTimeout, o.RetryMax = 10*time.Second, 10*time.Second, time.Minute, 2*time.Second
-				o.NamespacesInUse = func(context.Context, string) ([]string, error) { return []string{inUse}, nil }
+				o.NamespacesInUse = func(context.Context, string) ([]string, error) {
+					if tt.servesFirst && !connected.Load() {
+						return nil, nil
+					}
+					return []string{inUse}, nil
+				}
 			})
 			s := newStage(t, targetConfig, tt.act)
 			f.register("edge", s.kubeconfig(t))
 			if tt.servesFirst {
 				f.connected("edge")
+				connected.Store(true)
+				f.NamespacesChanged("edge")
 			}
 			tc := f.shows("edge", v1alpha1.ConditionConnected, string(remote.StateSyncFailed))
 			if c := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionConnected); c.Message != tt.message+"; "+transport.LimitRemedy {
@@ -229,7 +237,7 @@ func endlessPages(path, kind, version, items string) func(w http.ResponseWriter,
 }
 
 func TestInputs_DoNotKeepHugeContent(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	huge := strings.Repeat("eHh4", 1<<20)
 	name := types.NamespacedName{Namespace: newNamespace(t, targetAdmin), Name: "input"}
 	if err := targetAdmin.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: name.Namespace, Name: name.Name}}); err != nil {
@@ -245,11 +253,9 @@ func TestInputs_DoNotKeepHugeContent(t *testing.T) {
 		return true
 	})
 	f.register("edge", s.kubeconfig(t))
-	var in *informers.InputReader
-	eventually(t, 20*time.Second, func(ctx context.Context) error {
-		// A read that took too long has made the operator reconnect.
-		in = inputsOf(t, f.connected("edge"))
-		_, watched := in.Watched()
+	in := inputsOf(t, f.connected("edge"))
+	eventually(t, time.Minute, func(ctx context.Context) error {
+		namespaces, synced := in.Watched()
 		secret, err := in.Secret(ctx, name)
 		if err != nil {
 			return err
@@ -257,7 +263,7 @@ func TestInputs_DoNotKeepHugeContent(t *testing.T) {
 		if len(secret.Data["x"]) != 3<<20 {
 			return fmt.Errorf("%d bytes were read", len(secret.Data["x"]))
 		}
-		if !watched {
+		if len(namespaces) == 0 || !synced { // the reader never caches an object that it does not watch
 			return errNotYet
 		}
 		return nil
@@ -365,7 +371,7 @@ func TestWatchesThatEndAtOnce_AreOpenedOnceASecond(t *testing.T) {
 		}
 		return true
 	})
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("edge", s.kubeconfig(t))
 	conn := f.connected("edge")
 	eventually(t, 20*time.Second, func(context.Context) error {

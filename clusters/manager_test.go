@@ -122,7 +122,7 @@ func TestManager_RestartCausesNoWrites(t *testing.T) {
 	before := first.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	first.stop()
 
-	second := idleFleet(t, func(o *Options) { o.ClustersNamespace = first.namespace })
+	second := idleFleet(t, longTimeouts, func(o *Options) { o.ClustersNamespace, o.ConnectGrace = first.namespace, time.Minute })
 	second.namespace, second.described["edge"] = first.namespace, before
 	var seen []error
 	second.start()
@@ -180,7 +180,5 @@ func TestManager_ReconnectsANameRegisteredAgain(t *testing.T) {
 		}
 		return nil
 	})
-	if f.up("edge") != 1 {
-		t.Errorf("up is %v", f.up("edge"))
-	}
+	f.awaitUp("edge", v1alpha1.TargetClusterSourceSecret, 1)
 }

@@ -199,7 +199,7 @@ func TestShutdown_IsNotReportedAsAnOutage(t *testing.T) {
 }
 
 func TestOutage_IsNoticedAndEndsWhenTheServerReturns(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	r := newRelay(t, targetConfig)
 	ns := newNamespace(t, targetAdmin)
 	child(t, ns, "there")

@@ -96,7 +96,7 @@ func (f *fleet) lacks(name string, want ...string) *v1alpha1.TargetCluster {
 }
 
 func TestPermissions_MissingOnesAreListedWithoutBlocking(t *testing.T) {
-	f := newFleet(t, withPermissions)
+	f := newFleet(t, longTimeouts, withPermissions)
 	sa, role := limited(t, childRules)
 	f.register("edge", kubeconfig(t, targetConfig, "", withToken(tokenOf(t, sa))))
 	target := f.connected("edge")
@@ -116,9 +116,7 @@ func TestPermissions_MissingOnesAreListedWithoutBlocking(t *testing.T) {
 	if f.connected("edge") != target {
 		t.Error("a right that was given made a new connection")
 	}
-	if f.changed("edge") == before {
-		t.Error("controllers were not notified of the new permissions")
-	}
+	f.awaitChanged("edge", before)
 
 	role.Rules = append(role.Rules, rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"namespaces"}, ResourceNames: []string{"kube-system"}, Verbs: []string{"get"}})
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
@@ -205,7 +203,7 @@ func TestMissingPermissions_FailsWithoutAnAnswer(t *testing.T) {
 }
 
 func TestPermissions_AreReviewedAgainForAnotherAccount(t *testing.T) {
-	f := newFleet(t, withPermissions, func(o *Options) { o.DiscoverEvery = 1_000_000 })
+	f := newFleet(t, longTimeouts, withPermissions, func(o *Options) { o.DiscoverEvery = 1_000_000 })
 	f.register("edge", kubeconfig(t, targetConfig, "", withToken(account(t).token)))
 	f.lacks("edge")
 	sa, _ := limited(t, childRules)

@@ -29,7 +29,7 @@ var (
 func withReferences(o *Options) { o.References = []schema.GroupVersionKind{gvkNamespace, gvkClaim} }
 
 func TestReferences_CacheOnlyTheStatus(t *testing.T) {
-	f := newFleet(t, withReferences)
+	f := newFleet(t, longTimeouts, withReferences)
 	for name, admin := range map[string]client.Client{"": hubAdmin, "edge": targetAdmin} {
 		target := f.Hub()
 		if name != "" {
@@ -62,7 +62,7 @@ func TestReferences_CacheOnlyTheStatus(t *testing.T) {
 }
 
 func TestReferences_ForbiddenReadIsReported(t *testing.T) {
-	f := newFleet(t, withReferences)
+	f := newFleet(t, longTimeouts, withReferences)
 	ns := newNamespace(t, targetAdmin)
 	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "limited"}}
 	if err := targetAdmin.Create(t.Context(), sa); err != nil {
@@ -107,7 +107,7 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 }
 
 func TestReferences_UnchangedStatusCausesNoEvent(t *testing.T) {
-	f := newFleet(t, withReferences)
+	f := newFleet(t, longTimeouts, withReferences)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: newNamespace(t, targetAdmin), Name: "claim"}}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -111,9 +112,7 @@ func TestRegistry_DeregistersByLabelOrDeletion(t *testing.T) {
 				}
 				return nil
 			})
-			if f.changed("edge") == notified {
-				t.Error("controllers were not notified")
-			}
+			f.awaitChanged("edge", notified)
 			if len(f.awaitRecorded("ClusterDisconnected")) != 1 {
 				t.Errorf("events: %v", f.recorded(""))
 			}
@@ -188,12 +187,15 @@ func (f *fleet) upBySource(cluster string) map[string]float64 {
 	return out
 }
 
-func (f *fleet) up(cluster string) float64 {
+// awaitUp waits until the metric has only this series for a cluster. It changes shortly after the status.
+func (f *fleet) awaitUp(cluster string, source v1alpha1.TargetClusterSource, want float64) {
 	f.t.Helper()
-	for _, value := range f.upBySource(cluster) {
-		return value
-	}
-	return -1
+	eventually(f.t, 20*time.Second, func(context.Context) error {
+		if up := f.upBySource(cluster); !maps.Equal(up, map[string]float64{string(source): want}) {
+			return fmt.Errorf("up is %v, want %v from %s", up, want, source)
+		}
+		return nil
+	})
 }
 
 func TestRegistry_RefusalHidesTheValueAndEndsWithACorrection(t *testing.T) {
@@ -232,9 +234,7 @@ func TestRegistry_RefusalHidesTheValueAndEndsWithACorrection(t *testing.T) {
 		if _, err := f.ResolveForDeletion(t.Context(), &v1alpha1.TargetClusterRefSpec{Name: "edge"}, "default"); err == nil {
 			t.Error("it resolves for a deletion")
 		}
-		if f.up("edge") != 0 {
-			t.Errorf("up is %v", f.up("edge"))
-		}
+		f.awaitUp("edge", v1alpha1.TargetClusterSourceSecret, 0)
 	})
 }
 
@@ -358,9 +358,9 @@ func TestResolve_ReportsStartingUntilRegistrationsAreRead(t *testing.T) {
 }
 
 func TestRegistry_SendsNoEventsWhileNothingChanges(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
-	f.connected("edge")
+	f.settled(f.connected("edge"))
 	before := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	changes, probes := f.changed("edge"), f.probes("edge")
 	eventually(t, 20*time.Second, func(context.Context) error {

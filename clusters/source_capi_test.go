@@ -6,7 +6,6 @@ package clusters
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -184,9 +183,7 @@ func TestClusterAPI_SecretOfTheSameNameTakesPrecedence(t *testing.T) {
 		return nil
 	})
 	f.connected("edge")
-	if up := f.upBySource("edge"); !maps.Equal(up, map[string]float64{string(v1alpha1.TargetClusterSourceClusterAPI): 1}) {
-		t.Errorf("the series of the cluster are %v", up)
-	}
+	f.awaitUp("edge", v1alpha1.TargetClusterSourceClusterAPI, 1)
 	if len(f.recorded("ClusterDisconnected")) != 0 {
 		t.Errorf("events: %v", f.recorded(""))
 	}

@@ -19,8 +19,8 @@ import (
 )
 
 func TestSyncFailed_IsReportedWithAStableMessage(t *testing.T) {
-	f := newFleet(t, func(o *Options) {
-		o.SyncTimeout, o.RetryMin, o.RetryMax = 500*time.Millisecond, 10*time.Millisecond, 10*time.Millisecond
+	f := newFleet(t, longTimeouts, func(o *Options) {
+		o.SyncTimeout, o.RetryMin, o.RetryMax = 2*time.Second, 10*time.Millisecond, 10*time.Millisecond
 	})
 	var attempts atomic.Int64
 	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
@@ -40,7 +40,7 @@ func TestSyncFailed_IsReportedWithAStableMessage(t *testing.T) {
 	if want := " cannot be listed and watched: answered 500 InternalError"; !strings.HasSuffix(message, want) {
 		t.Errorf("the condition says %q, want a kind and %q", message, want)
 	}
-	eventually(t, 30*time.Second, func(context.Context) error {
+	eventually(t, time.Minute, func(context.Context) error {
 		if n := attempts.Load(); n < 8 {
 			return fmt.Errorf("%d attempts", n)
 		}

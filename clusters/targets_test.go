@@ -64,7 +64,7 @@ func newWidget(namespace, name string) *unstructured.Unstructured {
 }
 
 func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	ns := newNamespace(t, targetAdmin)
@@ -117,7 +117,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 }
 
 func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	ns := newNamespace(t, targetAdmin)
 	mine := child(t, ns, "mine")
 	foreign := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "foreign", Labels: map[string]string{"a": "b"}}}
@@ -178,7 +178,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 }
 
 func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	ns := newNamespace(t, targetAdmin)
@@ -196,6 +196,9 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: on.ns, Name: "password"}, StringData: map[string]string{"v": "one"}}
 			if err := on.admin.Create(t.Context(), secret); err != nil {
 				t.Fatal(err)
+			}
+			if on.Target == target {
+				awaitWatched(t, inputsOf(t, target), on.ns)
 			}
 			f.reads(t, on.Target, key, "one")
 			before := f.requests("edge", "200")
@@ -252,7 +255,7 @@ func (f *fleet) reads(t *testing.T, from Target, key types.NamespacedName, want 
 }
 
 func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	ns := newNamespace(t, targetAdmin)
 	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "limited-" + ns}, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{""}, Resources: []string{"configmaps", "secrets"}, Verbs: []string{"get", "list", "watch", "create", "patch", "delete"}},
@@ -296,7 +299,7 @@ func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
 }
 
 func TestClient_ReportsAMissingNamespace(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	cm := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "nowhere", Name: "a", Labels: ours}}
@@ -317,7 +320,7 @@ func TestClient_ReportsAMissingNamespace(t *testing.T) {
 }
 
 func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
-	f := newFleet(t, func(o *Options) { o.Limits.Cached = 8 << 20 })
+	f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Cached = 8 << 20 })
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	full, other := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
@@ -378,10 +381,8 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 		}
 		return target.Client().Get(ctx, client.ObjectKeyFromObject(cm), &corev1.ConfigMap{})
 	})
+	f.awaitChanged("", 0)
 	before := f.changed("")
-	if before == 0 {
-		t.Error("controllers were not notified that the hub's caches are filled")
-	}
 	defer widgetCRD(t, hubConfig)()
 	eventually(t, 10*time.Second, func(context.Context) error {
 		if ok, err := target.Serves(widget); !ok || f.changed("") == before {
@@ -392,7 +393,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 }
 
 func TestServiceProxy_DistinguishesAPIServerFromService(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	ns := newNamespace(t, targetAdmin)
