@@ -454,3 +454,12 @@ func TestHealth_AServiceIsReadyAfterAnOutageWhenItReportsAgain(t *testing.T) {
 		p.eventually(step.want)
 	}
 }
+
+func TestHealth_AServiceBecomesReadyAfterAQueryHangs(t *testing.T) {
+	t.Parallel()
+	p := newPod(t, "cinder-volume")
+	p.mkdir(p.export)
+	p.mkdir("tmp/database-hangs-once")
+	p.start("CINDER_HEALTH_DEADLINE=10")
+	p.eventually("")
+}

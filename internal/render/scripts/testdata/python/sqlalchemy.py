@@ -3,6 +3,8 @@
 """As much of SQLAlchemy as the health script uses, on a file of SQLite."""
 
 import contextlib
+import os
+import signal
 import sqlite3
 import types
 import urllib.parse
@@ -26,6 +28,9 @@ class Engine:
 
     @contextlib.contextmanager
     def connect(self):
+        with contextlib.suppress(FileNotFoundError):
+            os.rmdir(self.path + "-hangs-once")
+            signal.pause()
         connection = sqlite3.connect("file:%s?mode=rw" % self.path, uri=True)
         try:
             yield types.SimpleNamespace(execute=lambda query, values: Rows(connection.execute(query, values)))
