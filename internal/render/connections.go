@@ -71,8 +71,11 @@ func MaxUserConnections(c *v1alpha1.Cinder, volumeServices int) int32 {
 func serviceConnections(c *v1alpha1.Cinder) int64 {
 	total, set := int64(0), false
 	for option, size := range map[string]int64{"max_pool_size": 5, "max_overflow": 50} { // the defaults of oslo.db
-		if n, err := strconv.ParseInt(c.Spec.ExtraConfig["database"][option], 10, 16); err == nil && n >= 0 {
-			size, set = n, true
+		n, err := strconv.ParseInt(c.Spec.ExtraConfig["database"][option], 10, 16)
+		set = set || err == nil
+		// A pool without a limit counts like the default one, because other services share the server.
+		if unlimited := n < 0 || n == 0 && option == "max_pool_size"; err == nil && !unlimited {
+			size = n
 		}
 		total += size
 	}

@@ -130,6 +130,8 @@ func TestMaxUserConnections_FollowsThePoolThatTheUserSets(t *testing.T) {
 		24:  {"max_overflow": "many"},
 		108: {"max_overflow": "20", "max_pool_size": "10"},
 		183: {"max_overflow": "50"},
+		186: {"max_overflow": "-1", "max_pool_size": "6"},
+		33:  {"max_overflow": "0", "max_pool_size": "0"},
 	} {
 		c := &v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{ExtraConfig: map[string]map[string]string{"database": options}}}
 		if got := render.MaxUserConnections(c, 1); got != want {
