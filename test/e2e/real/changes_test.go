@@ -32,7 +32,7 @@ func (f *fixture) duringABackup(t *testing.T, backend string, change func()) {
 		f.exec(t, "ceph-0", "rbd", "config", "pool", "set", "backups", "rbd_qos_write_bps_limit", bytesPerSecond)
 	}
 	// Cinder copies the whole GiB of an NFS volume, and only the 32 MiB of data of a Ceph volume.
-	limit(map[string]string{"nfs-a": "60000000", "rbd-a": "1500000"}[backend])
+	limit(map[string]string{"nfs-a": "60000000", "rbd-a": "2500000"}[backend])
 	b := f.startBackup(t, backend)
 	harness.Eventually(t, time.Minute, "the backup writes to Ceph", func(context.Context) error {
 		if images := f.exec(t, "ceph-0", "rbd", "list", "backups"); !strings.Contains(images, b.source.id) {

@@ -73,7 +73,7 @@ func newFleet(t *testing.T) *fixture {
 }
 
 // deploy applies the Cinder with its backends, and waits until it is Ready.
-func (f *fixture) deploy(t *testing.T) {
+func (f *fixture) deploy(t *testing.T, changes ...func(*v1alpha1.Cinder)) {
 	t.Helper()
 	began := time.Now()
 	f.logIn(t)
@@ -82,6 +82,9 @@ func (f *fixture) deploy(t *testing.T) {
 		f.createCephUser(t, "volumes", "volumes")
 		f.createCephUser(t, "backups", "backups")
 		f.apply(t, "cinder.yaml")
+		for _, change := range changes {
+			harness.Change(t, f.lab.Hub, f.cinder, change)
+		}
 		f.lab.WaitFor(t, timeout, f.cinder, harness.Want{Type: v1alpha1.ConditionDatabaseReady, Reason: v1alpha1.ReasonDBSyncInProgress})
 		f.midway(t)
 	}

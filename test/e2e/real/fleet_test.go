@@ -13,6 +13,7 @@ import (
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/snapshots"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -22,16 +23,16 @@ import (
 func TestFleet(t *testing.T) {
 	f := newFleet(t)
 	f.measure(t)
-	f.deploy(t)
+	f.deploy(t, restartFaster)
 	f.run(t, "the image passes its check", f.checksTheImage)
 	f.run(t, "a request without a token gets 401", f.asksForAToken)
 	f.run(t, "snapshot on Ceph", f.keepsDataInASnapshot)
 	f.run(t, "backups on NFS", func(t *testing.T) { f.backUpAndRestore(t, backends...) })
 	f.run(t, "backups on Ceph", func(t *testing.T) {
 		f.switchToCephBackups(t)
-		f.backUpAndRestore(t, backends...)
+		f.backUpAndRestore(t, "nfs-b") // the cases "backup during" do the same for the other backends
 	})
-	f.run(t, "detach of a backend with a volume", func(t *testing.T) { f.holdsABackendWithAVolume(t, "nfs-b") })
+	f.run(t, "detach with a volume, then without", func(t *testing.T) { f.holdsABackendWithAVolume(t, "nfs-b") })
 	f.run(t, "backup during a rollout", f.finishesABackupDuringARollout)
 	f.run(t, "backup during a key rotation", f.finishesABackupDuringAKeyRotation)
 	f.run(t, "backup during a drain", f.finishesABackupDuringADrain)
@@ -40,12 +41,16 @@ func TestFleet(t *testing.T) {
 		f.run(t, "abort in "+string(phase), func(t *testing.T) { f.abortsAnUpgrade(t, phase) })
 	}
 	f.run(t, "upgrade", f.upgrades)
-	f.run(t, "detach of an empty backend", func(t *testing.T) {
-		f.lab.Hub.Delete(t, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a")})
-		f.waitDetached(t, "rbd-a")
-	})
 	f.run(t, "purge", f.purges)
 	t.Run("deletion", f.dropsItsDatabase)
+}
+
+// restartFaster shortens the many restarts of TestFleet. TestFaults keeps the defaults.
+func restartFaster(c *v1alpha1.Cinder) {
+	c.Spec.ExtraConfig["DEFAULT"]["report_interval"] = "3"
+	c.Spec.API.UWSGI = &v1alpha1.UWSGISpec{Processes: ptr.To[int32](1)}
+	c.Spec.Backup.Deployment.PreStopSleepSeconds = ptr.To[int64](1)
+	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](1)}}
 }
 
 func (f *fixture) checksTheImage(t *testing.T) {
@@ -71,6 +76,9 @@ func (f *fixture) keepsDataInASnapshot(t *testing.T) {
 	snapshot := resource{"snapshots", s.ID}
 	f.waitStatus(t, "available", snapshot)
 	f.fill(t, source)
+	if f.checksum(t, source) == want {
+		t.Fatal("other data has the same checksum")
+	}
 	clone := f.requestVolume(t, "rbd-a", volumes.CreateOpts{SnapshotID: s.ID})
 	f.waitStatus(t, "available", clone.resource)
 	f.expectChecksum(t, clone, want)

@@ -53,7 +53,7 @@ func (f *fixture) measure(t *testing.T) {
 				}
 				components[name].sample(&pod)
 			}
-		}, time.Second)
+		}, 2*time.Second)
 	})
 	t.Cleanup(func() {
 		sampler.Wait()

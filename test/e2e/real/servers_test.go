@@ -95,10 +95,25 @@ with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx("volumes"), sys
 func (f *fixture) checksum(t *testing.T, v volume) string {
 	t.Helper()
 	if v.onCeph() {
-		return f.exec(t, "ceph-0", "bash", "-o", "pipefail", "-c", `rbd export --no-progress "volumes/$0" - | cksum`, v.storageName())
+		return f.exec(t, "ceph-0", "sh", "-c", `rbd export --no-progress "volumes/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, v.storageName(), sparseChecksum)
 	}
-	return command(t, "sh", "-c", `cksum <"$0"`, filepath.Join(f.export(v.backend), v.storageName()))
+	return command(t, "python3", "-c", sparseChecksum, filepath.Join(f.export(v.backend), v.storageName()))
 }
+
+// sparseChecksum hashes the size of a file and each MiB that has data, with its offset. It does not
+// read holes, because most of a volume is empty.
+const sparseChecksum = `
+import errno, hashlib, os, sys
+file, zeros = os.open(sys.argv[1], os.O_RDONLY), bytes(1 << 20)
+size, digest = os.fstat(file).st_size, hashlib.sha256()
+try:
+    for offset in range(0, size, len(zeros)):
+        if os.lseek(file, offset, os.SEEK_DATA) < offset + len(zeros) and (data := os.pread(file, len(zeros), offset)) != zeros:
+            digest.update(b"%d:" % offset + data)
+except OSError as error:
+    if error.errno != errno.ENXIO:  # the rest is a hole
+        raise
+print(size, digest.hexdigest())`
 
 // command runs a program on this machine.
 func command(t *testing.T, name string, args ...string) string {

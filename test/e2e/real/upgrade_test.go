@@ -68,7 +68,7 @@ func (f *fixture) abortsAnUpgrade(t *testing.T, phase v1alpha1.UpgradePhase) {
 		v1alpha1.UpgradePhaseExpanding: "db-expand", v1alpha1.UpgradePhaseMigrating: "db-migrate",
 		v1alpha1.UpgradePhaseRollingUpdate: "scheduler", v1alpha1.UpgradePhaseContracting: "db-contract",
 	}[phase]
-	harness.Eventually(t, time.Minute, component+" runs with the new image", func(ctx context.Context) error {
+	harness.Eventually(t, time.Minute, component+" runs with the new image", harness.Seldom(func(ctx context.Context) error {
 		pods, err := f.listPods(ctx)
 		for _, pod := range pods {
 			if strings.HasPrefix(pod.Name, "cinder-"+component) && pod.Status.Phase == corev1.PodRunning && strings.HasSuffix(pod.Spec.Containers[0].Image, nextRelease) {
@@ -76,7 +76,7 @@ func (f *fixture) abortsAnUpgrade(t *testing.T, phase v1alpha1.UpgradePhase) {
 			}
 		}
 		return cmp.Or(err, errors.New("there is no such pod"))
-	})
+	}))
 	f.setRelease(t, release)
 	if f.cinder.Status.UpgradePhase != phase {
 		t.Errorf("the abort came in the phase %q", f.cinder.Status.UpgradePhase)

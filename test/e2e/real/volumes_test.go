@@ -127,7 +127,9 @@ func (f *fixture) createVolume(t *testing.T, backend string) volume {
 // expectNewVolumes creates and deletes a volume with each driver.
 func (f *fixture) expectNewVolumes(t *testing.T) {
 	t.Helper()
-	f.delete(t, f.createVolume(t, "nfs-a").resource, f.createVolume(t, "rbd-a").resource)
+	both := []resource{f.requestVolume(t, "nfs-a", volumes.CreateOpts{}).resource, f.requestVolume(t, "rbd-a", volumes.CreateOpts{}).resource}
+	f.waitStatus(t, "available", both...)
+	f.delete(t, both...)
 }
 
 // backup remembers the data that it must contain.

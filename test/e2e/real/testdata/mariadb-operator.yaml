@@ -4,5 +4,6 @@
 # Values for the Helm chart of mariadb-operator. Its webhook checks the objects that cinder-operator creates.
 image: &image {repository: registry.example.org/lab/mariadb-operator, tag: "1"}
 nodeSelector: &node {kubernetes.io/hostname: node-2}
-webhook: {image: *image, nodeSelector: *node}
-certController: {image: *image, nodeSelector: *node}
+resources: &resources {requests: {cpu: 50m}} # without a request, a pod starts last on a busy node
+webhook: {image: *image, nodeSelector: *node, resources: *resources}
+certController: {image: *image, nodeSelector: *node, resources: *resources}
