@@ -266,16 +266,24 @@ func TestHealth_ReadyNamesWhatKeepsAServiceFromWorking(t *testing.T) {
 	}
 }
 
-// A scheduler that started at the same time may have missed the first report of the service.
-func TestHealth_AVolumeServiceIsAskedForItsCapabilitiesBeforeItIsReady(t *testing.T) {
+// A scheduler that started at the same time may have missed the first report of a service. The first
+// report of a backup service says that it does not work yet.
+func TestHealth_AServiceIsAskedForItsCapabilitiesBeforeItIsReady(t *testing.T) {
 	t.Parallel()
-	p := newPod(t, "cinder-volume")
-	p.mkdir(p.export)
-	p.start()
-	p.eventually("")
+	for binary, queue := range map[string]string{"cinder-volume": "cinder-volume.cinder@nfs-a", "cinder-backup": "cinder-backup.cinder-backup"} {
+		p := newPod(t, binary)
+		p.mkdir(p.export)
+		p.start()
+		p.eventually("")
+		p.expectCapabilityRequests(queue, 1)
+	}
+}
+
+func (p *pod) expectCapabilityRequests(queue string, count int) {
+	p.t.Helper()
 	sent, err := os.ReadFile(filepath.Join(p.dir, "tmp", "messages"))
-	if want := "cinder-volume.cinder@nfs-a publish_service_capabilities {} --config-dir " + p.dir + "/etc\n"; err != nil || string(sent) != want {
-		t.Errorf("the messages are %q (%v), want %q", sent, err, want)
+	if want := strings.Repeat(queue+" publish_service_capabilities {} --config-dir "+p.dir+"/etc\n", count); err != nil || string(sent) != want {
+		p.t.Errorf("the messages are %q (%v), want %q", sent, err, want)
 	}
 }
 
@@ -453,6 +461,7 @@ func TestHealth_AServiceIsReadyAfterAnOutageWhenItReportsAgain(t *testing.T) {
 		}
 		p.eventually(step.want)
 	}
+	p.expectCapabilityRequests("cinder-volume.cinder@nfs-a", 2)
 }
 
 func TestHealth_AServiceBecomesReadyAfterAQueryHangs(t *testing.T) {

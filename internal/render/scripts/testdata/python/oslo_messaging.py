@@ -5,7 +5,11 @@
 import os
 import types
 
-Target = types.SimpleNamespace
+
+def Target(topic, version, server=None):
+    """Return the name of the queue."""
+    del version
+    return topic + "." + server if server else topic
 
 
 def get_rpc_transport(options):
@@ -17,6 +21,6 @@ def get_rpc_client(transport, target):
         if os.environ.get("BROKEN_MESSAGING"):
             raise OSError
         with open(os.path.join(os.environ["TMPDIR"], "messages"), "a", encoding="utf-8") as file:
-            print(target.topic, method, context, *transport.arguments, file=file)
+            print(target, method, context, *transport.arguments, file=file)
 
     return types.SimpleNamespace(cast=cast)
