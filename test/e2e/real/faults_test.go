@@ -38,7 +38,7 @@ func TestFaults(t *testing.T) {
 	interrupted := func(name string, test func(*testing.T)) {
 		f.run(t, "API server killed during "+name, with(f.killAPIServer, test))
 	}
-	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-a") })
+	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-b", "rbd-a") })
 	f.switchToCephBackups(t)
 	kept := []backup{f.startBackup(t, "nfs-a"), f.startBackup(t, "rbd-a")}
 	f.waitStatus(t, "available", kept[0].resource, kept[1].resource)
@@ -60,6 +60,7 @@ func TestFaults(t *testing.T) {
 	for _, b := range kept {
 		f.expectChecksum(t, b.source, b.checksum)
 	}
+	f.restoresIntoExisting = true
 	f.restoreAndDelete(t, kept...)
 	f.run(t, "operator killed during a detach", with(f.killOperator, func(t *testing.T) { f.holdsABackendWithAVolume(t, "rbd-a") }))
 }
