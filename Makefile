@@ -212,14 +212,17 @@ real-assets:
 	@$(MAKE) -j2 real-packages real-programs
 real-packages:
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 >/dev/null
-real-programs: lab-assets
+real-programs: export GOGC = 400
+real-programs: lab
+	@$(LAB) assets >/dev/null
 	@test/e2e/real/images.sh coredns mariadb-operator rabbitmq-operator external-secrets >/dev/null
 	@hack/tool.sh helm >/dev/null
 	@echo "building the image of the operator and the kubectl plugin"
 	@VERSION=real OUTPUT=$(OUTPUT)/real hack/image.sh >/dev/null
-	@CGO_ENABLED=0 go build -o $(BIN)/ ./cmd/kubectl-cinder
+	@CGO_ENABLED=0 go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
 
-FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 90m
+# The operator runs from its image, so the race detector would check only the test, after minutes of building.
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 CGO_ENABLED=0 go test -vet=off ./test/e2e/real -v -count=1 -timeout 90m
 
 .PHONY: e2e-real
 e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, a drain, upgrades (as root on Debian).
@@ -249,8 +252,8 @@ dashboard-pictures: ## Draw the dashboards for the documentation, with the data 
 .PHONY: lab
 lab: ## Build the lab's command line, _output/bin/lab.
 	@mkdir -p $(BIN)
-	@# It finds what it builds by the folder that it was compiled in, wherever it runs.
-	@cd test/lab && GOFLAGS="$(filter-out -trimpath,$(GOFLAGS))" go build -o $(LAB) .
+	@# With the settings and the dependencies of the operator's image, both share the build cache.
+	@cd test/lab && CGO_ENABLED=0 go build -ldflags "-w -X 'c5c3.io/cinder-operator/test/lab/internal/build.compiledIn=$${PWD}'" -o $(LAB) .
 
 .PHONY: lab-assets
 lab-assets: lab ## Build the Kubernetes components that the lab runs (once per version).

@@ -15,7 +15,7 @@ set -euo pipefail
 name=${1:?usage: tool.sh NAME}
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 module="${root}/hack/tools/${name}"
-tags=
+tags= gcflags=-dwarf=false
 
 case "${name}" in
   chainsaw) package=github.com/kyverno/chainsaw requirement=github.com/kyverno/chainsaw ;;
@@ -23,7 +23,8 @@ case "${name}" in
   dashboards) package=. requirement=github.com/grafana/grafana-foundation-sdk/go ;;
   crd-ref-docs) package=github.com/elastic/crd-ref-docs requirement=github.com/elastic/crd-ref-docs ;;
   golangci-lint) package=. requirement=github.com/golangci/golangci-lint/v2 ;;
-  helm) package=helm.sh/helm/v4/cmd/helm requirement=helm.sh/helm/v4 ;;
+  # Without optimisation, the build is much faster, and Helm is fast enough.
+  helm) package=helm.sh/helm/v4/cmd/helm requirement=helm.sh/helm/v4 gcflags="-N -l ${gcflags}" ;;
   helm-docs) package=github.com/norwoodj/helm-docs/cmd/helm-docs requirement=github.com/norwoodj/helm-docs ;;
   helm-unittest) package=github.com/helm-unittest/helm-unittest/cmd/helm-unittest requirement=github.com/helm-unittest/helm-unittest ;;
   image) package=. requirement=github.com/google/go-containerregistry ;;
@@ -66,7 +67,7 @@ if [[ ! -x "${binary}" ]]; then
     # GOFLAGS and GOWORK of the caller would change what is built. With GOGC, the
     # compiler needs more memory and less time.
     (cd "${module}" && GOFLAGS= GOWORK=off CGO_ENABLED=0 GOGC=400 nice -n "${TOOL_NICE:-5}" \
-      go build -mod=readonly -buildvcs=false -trimpath -tags "${tags}" ${TOOL_BUILD_ARGS:-} -ldflags '-s -w' -o "${temporary}" "${package}") >&2
+      go build -mod=readonly -buildvcs=false -trimpath -tags "${tags}" -gcflags "all=${gcflags}" -ldflags '-s -w' -o "${temporary}" "${package}") >&2
     mv "${temporary}" "${binary}"
   fi
   flock -u 9

@@ -4,9 +4,9 @@
 #
 # Makes a container image without a container engine, and prints its folder:
 #
-#   image.sh NAME PACKAGE...                 from Debian packages
-#   image.sh NAME --go MODULE@VERSION PATH   from the Go program at PATH in a module
-#   image.sh NAME --go MODULE@VERSION FILE   from a Go file that imports this module
+#   image.sh NAME PACKAGE...                          from Debian packages
+#   image.sh NAME --go MODULE@VERSION PATH [COMMAND]  from the Go program at PATH in a module;
+#                                                     COMMAND changes its source first
 #
 # The folder is in the user's cache folder. It contains:
 #
@@ -26,8 +26,7 @@ readonly suite=${SUITE:-forky} content=$*
 
 cache="${XDG_CACHE_HOME:-${HOME}/.cache}/cinder-operator/images"
 digest=$({
-  echo "${name} ${suite}"
-  if [[ ${3-} == *.go ]]; then echo "$2" && cat "$3"; else echo "${content}"; fi
+  echo "${name} ${suite} ${content}"
   grep -v '^ *#' "${BASH_SOURCE[0]}"
 } | sha256sum | cut -c1-12)
 image="${cache}/$(basename "${name/:/-}")-${digest}"
@@ -49,8 +48,10 @@ cd "${new}"
 if [[ $1 == --go ]]; then
   export GOFLAGS= GOWORK=off CGO_ENABLED=0 GOGC=400
   go mod download "$2"
+  cp -r --no-preserve=mode "$(go list -m -f '{{.Dir}}' "$2")" source
+  (cd source && bash -c "${4-}")
   # The go.sum of the module pins its dependencies. Without optimisation, the build is much faster.
-  go build -C "$(go list -m -f '{{.Dir}}' "$2")" -buildvcs=false -trimpath \
+  go build -C source -buildvcs=false -trimpath \
     -gcflags 'all=-N -l -dwarf=false' -ldflags '-s -w' -o "${files}/program" "$3"
   command='"Entrypoint": ["/program"], "User": "65532"'
 else

@@ -35,6 +35,8 @@ cinder() {
 }
 
 lab() { "${image}" "registry.example.org/lab/${name}:1" "$@"; }
+# This command removes the imports of all other plugins, which take minutes to build.
+readonly only_kubernetes="sed -i '/^\t_ /{/\/kubernetes\"/!d}'"
 
 for name; do
   case ${name} in
@@ -45,8 +47,8 @@ for name; do
     # test/lab/internal/crds/catalog.go has the CRDs of the same versions.
     mariadb-operator) lab --go github.com/mariadb-operator/mariadb-operator@v0.38.1 ./cmd/controller ;;
     rabbitmq-operator) lab --go github.com/rabbitmq/cluster-operator/v2@v2.16.0 . ;;
-    external-secrets) lab --go github.com/external-secrets/external-secrets@v0.16.2 . ;;
-    coredns) lab --go github.com/coredns/coredns@v1.15.0 "${PWD}/testdata/coredns.go" ;;
+    external-secrets) lab --go github.com/external-secrets/external-secrets@v0.16.2 . "${only_kubernetes} pkg/*/register/register.go" ;;
+    coredns) lab --go github.com/coredns/coredns@v1.15.0 . "${only_kubernetes} core/plugin/zplugin.go" ;;
     *) echo "images.sh: there is no image ${name}" >&2 && exit 2 ;;
   esac
 done

@@ -32,9 +32,9 @@ type Binaries struct {
 // Path is the path of one of the components in Assets.
 func (b Binaries) Path(component string) string { return filepath.Join(b.Assets, component) }
 
-// All returns the binaries, building what the cache lacks. Progress goes to out as lines. It returns early with an
-// error when ctx ends.
-func All(ctx context.Context, out io.Writer) (Binaries, error) {
+// Ensure returns the binaries, and builds those that the cache lacks. Only fake nodes need kwok. Progress goes to out
+// as lines. Ensure returns early with an error when ctx ends.
+func Ensure(ctx context.Context, out io.Writer, withKwok bool) (Binaries, error) {
 	sources, err := Sources()
 	if err != nil {
 		return Binaries{}, err
@@ -49,14 +49,17 @@ func All(ctx context.Context, out io.Writer) (Binaries, error) {
 		kube, err = Kube.ensure(ctx, sources, cache, out)
 		return err
 	})
-	group.Go(func() (err error) {
-		kwok, err = Kwok.ensure(ctx, sources, cache, out)
-		return err
-	})
+	if withKwok {
+		group.Go(func() error {
+			dir, err := Kwok.ensure(ctx, sources, cache, out)
+			kwok = filepath.Join(dir, Kwok.Name)
+			return err
+		})
+	}
 	if err := group.Wait(); err != nil {
 		return Binaries{}, err
 	}
-	return Binaries{Assets: kube, Kwok: filepath.Join(kwok, Kwok.Name)}, nil
+	return Binaries{Assets: kube, Kwok: kwok}, nil
 }
 
 // ensure returns the folder in the cache that holds the piece. The folder appears by a rename, so one that is there
@@ -117,7 +120,7 @@ func (p Piece) build(ctx context.Context, module, dir string) error {
 	if err := os.Chmod(tmp, 0o755); err != nil {
 		return err
 	}
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-mod=readonly"}
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-mod=readonly", "-gcflags=all=-dwarf=false"}
 	if p.Tags != "" {
 		args = append(args, "-tags", p.Tags)
 	}

@@ -16,6 +16,9 @@ const SourcesEnv = "CINDER_LAB_SOURCES"
 // CacheEnv names the folder that holds what was built.
 const CacheEnv = "CINDER_LAB_CACHE"
 
+// compiledIn is the folder of this module. The Makefile sets it, because -trimpath removes it from the program.
+var compiledIn string
+
 // Sources finds the folder that holds the modules `kube` and `kwok`: the one that SourcesEnv names, the one this
 // program was compiled from, or one above the working directory. They cannot be embedded: they are modules of their own.
 func Sources() (string, error) {
@@ -23,7 +26,9 @@ func Sources() (string, error) {
 	if dir := os.Getenv(SourcesEnv); dir != "" {
 		tried = append(tried, dir)
 	} else {
-		if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {
+		if compiledIn != "" {
+			tried = append(tried, compiledIn)
+		} else if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {
 			tried = append(tried, filepath.Dir(filepath.Dir(filepath.Dir(file))))
 		}
 		if dir, err := os.Getwd(); err == nil {

@@ -19,7 +19,7 @@ func newBuild() *cobra.Command {
 			"The cache lies outside the clone, in the user's cache folder or where " + build.CacheEnv + " says.",
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := build.All(cmd.Context(), cmd.ErrOrStderr())
+			_, err := build.Ensure(cmd.Context(), cmd.ErrOrStderr(), true)
 			return err
 		},
 	}
@@ -31,7 +31,7 @@ func newAssets() *cobra.Command {
 		Short: "Print the folder of etcd, kube-apiserver and kubectl, for envtest's KUBEBUILDER_ASSETS; builds if needed",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			binaries, err := build.All(cmd.Context(), cmd.ErrOrStderr())
+			binaries, err := build.Ensure(cmd.Context(), cmd.ErrOrStderr(), false)
 			if err != nil {
 				return err
 			}

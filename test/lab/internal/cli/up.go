@@ -122,7 +122,7 @@ func (u *upOptions) run(cmd *cobra.Command, o *options) error {
 	}
 	start := time.Now()
 	if !running {
-		binaries, err := build.All(cmd.Context(), cmd.ErrOrStderr())
+		binaries, err := build.Ensure(cmd.Context(), cmd.ErrOrStderr(), u.nodes == supervisor.NodesFake)
 		if err != nil {
 			return err
 		}
