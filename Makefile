@@ -221,8 +221,8 @@ real-programs: lab
 	@VERSION=real OUTPUT=$(OUTPUT)/real hack/image.sh >/dev/null
 	@CGO_ENABLED=0 go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
 
-# The operator runs from its image, so the race detector would check only the test, after minutes of building.
-FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 CGO_ENABLED=0 go test -vet=off ./test/e2e/real -v -count=1 -timeout 90m
+# No -race: it takes minutes to build, and would not check the operator, which runs from its image.
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 CGO_ENABLED=0 go test -vet=off -ldflags=-w ./test/e2e/real -v -count=1 -timeout 90m
 
 .PHONY: e2e-real
 e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, a drain, upgrades (as root on Debian).
@@ -252,7 +252,7 @@ dashboard-pictures: ## Draw the dashboards for the documentation, with the data 
 .PHONY: lab
 lab: ## Build the lab's command line, _output/bin/lab.
 	@mkdir -p $(BIN)
-	@# With the settings and the dependencies of the operator's image, both share the build cache.
+	@# The lab has the build flags and the dependency versions of the operator's image, so Go reuses compiled packages.
 	@cd test/lab && CGO_ENABLED=0 go build -ldflags "-w -X 'c5c3.io/cinder-operator/test/lab/internal/build.compiledIn=$${PWD}'" -o $(LAB) .
 
 .PHONY: lab-assets

@@ -73,7 +73,7 @@ func serviceConnections(c *v1alpha1.Cinder) int64 {
 	for option, size := range map[string]int64{"max_pool_size": 5, "max_overflow": 50} { // the defaults of oslo.db
 		n, err := strconv.ParseInt(c.Spec.ExtraConfig["database"][option], 10, 16)
 		set = set || err == nil
-		// A pool without a limit counts like the default one, because other services share the server.
+		// An unlimited value counts as the default. The account needs a limit, because it shares the server.
 		if unlimited := n < 0 || n == 0 && option == "max_pool_size"; err == nil && !unlimited {
 			size = n
 		}

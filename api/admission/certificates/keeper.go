@@ -183,7 +183,7 @@ func (k *keeper) renew(secret *corev1.Secret, configs []configuration, all bool)
 		if len(previous) == 0 || now.Before(made(secret).Add(k.opts.Timing.Handover)) {
 			return renewal{}, nil
 		}
-		// This replica still needs a previous CA if it has seen the new certificate late, or not yet.
+		// Keep the previous CAs while this replica serves a certificate that one of them signed.
 		if current := k.current(); current != nil && signedBy(current, parsed(previous), now) {
 			return renewal{}, nil
 		}

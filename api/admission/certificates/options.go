@@ -45,7 +45,7 @@ type Timing struct {
 	// change of either starts a check at once. Default 1 minute.
 	Interval time.Duration
 	// Handover is how long the webhook configurations keep the previous CAs after a new certificate
-	// was created. Default 10 minutes.
+	// was created, at least. Default 10 minutes.
 	Handover time.Duration
 	// Settle is how long replicas still serve a certificate of a previous CA after the Secret has a
 	// new one. In this time, every API server reads the new CA from the webhook configurations.

@@ -126,6 +126,7 @@ func (f *fixture) usesNewPasswords(t *testing.T) {
 	harness.Change(t, f.target, &corev1.Secret{ObjectMeta: named("passwords")}, func(s *corev1.Secret) {
 		s.Data["database"], s.Data["keystone"] = password, password
 	})
+	f.kubectl(t, "annotate", "externalsecrets", "--all", "--overwrite", "force-sync="+time.Now().Format(time.RFC3339))
 
 	harness.Eventually(t, timeout, "all pods have the new passwords", harness.Seldom(func(context.Context) error {
 		now := f.pods(t)

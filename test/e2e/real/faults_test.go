@@ -38,12 +38,13 @@ func TestFaults(t *testing.T) {
 	interrupted := func(name string, test func(*testing.T)) {
 		f.run(t, "API server killed during "+name, with(f.killAPIServer, test))
 	}
-	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-b", "rbd-a") })
+	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-a") })
 	f.switchToCephBackups(t)
+	f.waitCephBackups(t)
 	kept := []backup{f.startBackup(t, "nfs-a"), f.startBackup(t, "rbd-a")}
 	f.waitStatus(t, "available", kept[0].resource, kept[1].resource)
 
-	interrupted("a detach", func(t *testing.T) { f.holdsABackendWithAVolume(t, "nfs-b") })
+	interrupted("a detach", func(t *testing.T) { f.detachesAfterTheLastVolume(t, "nfs-b") })
 	interrupted("a rollout", f.finishesABackupDuringARollout)
 	for _, o := range []outage{
 		{"link cut", f.cutLink, 90 * time.Second, unavailable("edge-1")},
@@ -60,9 +61,8 @@ func TestFaults(t *testing.T) {
 	for _, b := range kept {
 		f.expectChecksum(t, b.source, b.checksum)
 	}
-	f.restoresIntoExisting = true
 	f.restoreAndDelete(t, kept...)
-	f.run(t, "operator killed during a detach", with(f.killOperator, func(t *testing.T) { f.holdsABackendWithAVolume(t, "rbd-a") }))
+	f.run(t, "operator killed during a detach", with(f.killOperator, func(t *testing.T) { f.detachesAfterTheLastVolume(t, "rbd-a") }))
 }
 
 type outage struct {

@@ -41,8 +41,6 @@ type fixture struct {
 	target        *harness.Cluster
 	cinder        *v1alpha1.Cinder
 	api, keystone *gophercloud.ServiceClient
-	// restoresIntoExisting makes every restore write into an existing volume, which is slower.
-	restoresIntoExisting bool
 	// fault runs at the next call of midway, if it is set.
 	fault func(*testing.T)
 }

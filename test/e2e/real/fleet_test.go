@@ -26,13 +26,17 @@ func TestFleet(t *testing.T) {
 	f.deploy(t, restartFaster)
 	f.run(t, "the image passes its check", f.checksTheImage)
 	f.run(t, "a request without a token gets 401", f.asksForAToken)
-	f.run(t, "snapshot on Ceph", f.keepsDataInASnapshot)
 	f.run(t, "backups on NFS", func(t *testing.T) { f.backUpAndRestore(t, backends...) })
+	f.switchToCephBackups(t)
+	f.run(t, "snapshot on Ceph", f.keepsDataInASnapshot) // while the backup service restarts
 	f.run(t, "backups on Ceph", func(t *testing.T) {
-		f.switchToCephBackups(t)
+		f.waitCephBackups(t)
 		f.backUpAndRestore(t, "nfs-b") // the cases "backup during" do the same for the other backends
 	})
-	f.run(t, "detach with a volume, then without", func(t *testing.T) { f.holdsABackendWithAVolume(t, "nfs-b") })
+	f.run(t, "detach of an empty backend", func(t *testing.T) {
+		f.lab.Hub.Delete(t, &v1alpha1.CinderBackend{ObjectMeta: named("nfs-b")})
+		f.waitDetached(t, "nfs-b")
+	})
 	f.run(t, "backup during a rollout", f.finishesABackupDuringARollout)
 	f.run(t, "backup during a key rotation", f.finishesABackupDuringAKeyRotation)
 	f.run(t, "backup during a drain", f.finishesABackupDuringADrain)
@@ -41,6 +45,7 @@ func TestFleet(t *testing.T) {
 		f.run(t, "abort in "+string(phase), func(t *testing.T) { f.abortsAnUpgrade(t, phase) })
 	}
 	f.run(t, "upgrade", f.upgrades)
+	f.run(t, "detach of a backend with a volume", func(t *testing.T) { f.holdsABackendWithAVolume(t, "rbd-a") })
 	f.run(t, "purge", f.purges)
 	t.Run("deletion", f.dropsItsDatabase)
 }
@@ -90,6 +95,9 @@ func (f *fixture) keepsDataInASnapshot(t *testing.T) {
 func (f *fixture) switchToCephBackups(t *testing.T) {
 	f.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named("nfs-backups")})
 	f.apply(t, "rbd-backups.yaml")
+}
+
+func (f *fixture) waitCephBackups(t *testing.T) {
 	f.lab.WaitFor(t, timeout, f.cinder, harness.Want{Type: v1alpha1.ConditionBackupBackendReady, Status: metav1.ConditionTrue, Message: "rbd-backups"})
 	f.waitReady(t)
 }
@@ -100,12 +108,15 @@ func (f *fixture) holdsABackendWithAVolume(t *testing.T, name string) {
 	f.lab.Hub.Delete(t, backend)
 	f.lab.WaitFor(t, timeout, backend, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "Cinder still has 1 volume"})
 	f.delete(t, last.resource)
+}
+
+func (f *fixture) detachesAfterTheLastVolume(t *testing.T, name string) {
+	f.holdsABackendWithAVolume(t, name)
 	// Delete the Job, so that the operator counts the volumes again now.
 	f.kubectl(t, "delete", "job", "cinder-"+name+"-usage")
 	f.kubectl(t, "wait", "--for=create", "job/cinder-"+name+"-usage")
 	f.midway(t)
-	f.waitDetached(t, backend.Name)
-	f.waitReady(t)
+	f.waitDetached(t, name)
 }
 
 func (f *fixture) waitDetached(t *testing.T, backend string) {
@@ -115,6 +126,7 @@ func (f *fixture) waitDetached(t *testing.T, backend string) {
 	if slices.Contains(hosts, "cinder@"+backend) || !slices.Contains(hosts, "cinder@nfs-a") {
 		t.Errorf("Cinder's registry has the services %v after the detach of %s", hosts, backend)
 	}
+	f.waitReady(t)
 }
 
 // The purge removes only old rows, so the test makes all deleted rows a year older.

@@ -79,19 +79,23 @@ func (f *fixture) export(backend string) string {
 }
 
 // fill writes 32 MiB of random data into a volume. It writes to the storage, as a hypervisor does.
+// The data has a large hole, because a restore must not move the data after it.
 func (f *fixture) fill(t *testing.T, v volume) {
 	t.Helper()
 	if v.onCeph() {
 		f.exec(t, "ceph-0", "python3", "-c", `
 import os, rados, rbd, sys
 with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx("volumes"), sys.argv[1]) as image:
-    image.write(os.urandom(32 << 20), 64 << 20)`, v.storageName())
+    for offset in 64, 512:
+        image.write(os.urandom(16 << 20), offset << 20)`, v.storageName())
 		return
 	}
-	command(t, "dd", "if=/dev/urandom", "of="+filepath.Join(f.export(v.backend), v.storageName()), "bs=1M", "count=32", "seek=64", "conv=notrunc")
+	for _, offset := range []string{"64", "512"} {
+		command(t, "dd", "if=/dev/urandom", "of="+filepath.Join(f.export(v.backend), v.storageName()), "bs=1M", "count=16", "seek="+offset, "conv=notrunc")
+	}
 }
 
-// checksum reads a whole volume from the storage.
+// checksum returns the size of a volume and a hash of its data, as the storage has them.
 func (f *fixture) checksum(t *testing.T, v volume) string {
 	t.Helper()
 	if v.onCeph() {

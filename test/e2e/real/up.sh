@@ -25,7 +25,7 @@ install_mariadb_operator() {
   cp -r "$(go list -m -f '{{.Dir}}' "${module}")/deploy/charts" "${charts}"
   mkdir "${charts}/mariadb-operator/charts"
   mv "${charts}/mariadb-operator-crds" "${charts}/mariadb-operator/charts"
-  sed -i '/initialDelaySeconds/d' "${charts}"/mariadb-operator/templates/*/deployment.yaml # the chart has no value for it
+  sed -i '/initialDelaySeconds/d' "${charts}"/mariadb-operator/templates/*/deployment.yaml # the chart has no setting for this delay
   helm --kube-context edge-1 install mariadb-operator "${charts}/mariadb-operator" -n kube-system -f "${here}/testdata/mariadb-operator.yaml"
 }
 
@@ -71,7 +71,7 @@ for cluster in edge-1 edge-2; do
 done
 
 step "waiting for the servers"
-# mariadb-operator has failed without its webhook. With the annotation, it tries again now.
+# mariadb-operator backs off while its webhook is down. The annotation makes it retry now.
 edge -n kube-system rollout status deployment/mariadb-operator-webhook --timeout 5m
 timeout 60 sh -c 'until kubectl --context edge-1 -n openstack annotate mariadb/mariadb lab/refresh=1 2>/dev/null; do sleep 1; done'
 edge -n openstack wait --for=condition=Ready --timeout 5m mariadb/mariadb pod/ceph-0 pod/keystone

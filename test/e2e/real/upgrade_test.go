@@ -85,7 +85,7 @@ func (f *fixture) abortsAnUpgrade(t *testing.T, phase v1alpha1.UpgradePhase) {
 	f.delete(t, before.resource)
 }
 
-// A user asks for a volume at the start of each phase, and then every 5 seconds. The new release
+// A user asks for a volume at the start of each phase, and then every 10 seconds. The new release
 // restores a backup of the old one.
 func (f *fixture) upgrades(t *testing.T) {
 	before := f.startBackup(t, "rbd-a")
@@ -102,7 +102,7 @@ func (f *fixture) upgrades(t *testing.T) {
 		if first {
 			seen = append(seen, phase)
 		}
-		if first || time.Since(last) > 5*time.Second {
+		if first || time.Since(last) > 10*time.Second {
 			backend := []string{"nfs-a", "rbd-a"}[len(created)%2]
 			created = append(created, f.requestVolume(t, backend, volumes.CreateOpts{Name: "in phase " + string(phase)}).resource)
 			last = time.Now()

@@ -8,7 +8,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -111,9 +110,7 @@ func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
 func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.CreateOpts) volume {
 	t.Helper()
 	opts.Size, opts.VolumeType = 1, backend
-	api := *f.api
-	api.Type, api.Microversion = "volume", "3.47" // the first version with BackupID
-	v, err := volumes.Create(t.Context(), &api, opts, nil).Extract()
+	v, err := volumes.Create(t.Context(), f.api, opts, nil).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,35 +152,20 @@ func (f *fixture) startBackup(t *testing.T, backend string) backup {
 	return backup{resource{"backups", b.ID}, source, checksum}
 }
 
-// startRestore starts to restore a backup into another volume of the same backend. That is an
-// existing volume on nfs-a, and a new one elsewhere.
-func (f *fixture) startRestore(t *testing.T, b backup) volume {
-	t.Helper()
-	if b.source.backend != "nfs-a" && !f.restoresIntoExisting {
-		return f.requestVolume(t, b.source.backend, volumes.CreateOpts{BackupID: b.id})
-	}
-	v := f.createVolume(t, b.source.backend)
-	if err := backups.RestoreFromBackup(t.Context(), f.api, b.id, backups.RestoreOpts{VolumeID: v.id}).Err; err != nil {
-		t.Fatal(err)
-	}
-	return v
-}
-
 // restoreAndDelete restores each backup into another volume and compares the data. Then it deletes the
-// backups and their volumes.
+// backups and their volumes. docs/how-to/back-up-volumes.md says why it creates the volume first.
 func (f *fixture) restoreAndDelete(t *testing.T, all ...backup) {
 	t.Helper()
 	restored := make([]volume, len(all))
 	for i, b := range all {
 		f.waitStatus(t, "available", b.resource, b.source.resource)
-		restored[i] = f.startRestore(t, b)
+		restored[i] = f.createVolume(t, b.source.backend)
+		if err := backups.RestoreFromBackup(t.Context(), f.api, b.id, backups.RestoreOpts{VolumeID: restored[i].id}).Err; err != nil {
+			t.Fatal(err)
+		}
 	}
 	for i, b := range all {
-		f.waitStatus(t, "available", restored[i].resource, b.resource)
-		if v := restored[i]; v.backend == "nfs-b" {
-			// Cinder leaves the file of a new NFS volume too short. This is the repair of docs/how-to/back-up-volumes.md.
-			command(t, "truncate", "--no-create", "--size", ">1G", filepath.Join(f.export(v.backend), v.storageName()))
-		}
+		f.waitStatus(t, "available", b.resource, restored[i].resource)
 		f.expectChecksum(t, restored[i], b.checksum)
 		f.delete(t, b.resource)
 		f.delete(t, b.source.resource, restored[i].resource)

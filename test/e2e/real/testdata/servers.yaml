@@ -135,7 +135,6 @@ apiVersion: external-secrets.io/v1
 kind: ExternalSecret
 metadata: {name: cinder-database}
 spec:
-  refreshInterval: 3s
   secretStoreRef: {kind: ClusterSecretStore, name: lab}
   data: [{secretKey: password, remoteRef: {key: passwords, property: database}}]
 ---
@@ -143,6 +142,5 @@ apiVersion: external-secrets.io/v1
 kind: ExternalSecret
 metadata: {name: cinder-keystone}
 spec:
-  refreshInterval: 3s
   secretStoreRef: {kind: ClusterSecretStore, name: lab}
   data: [{secretKey: password, remoteRef: {key: passwords, property: keystone}}]

@@ -16,7 +16,7 @@ const SourcesEnv = "CINDER_LAB_SOURCES"
 // CacheEnv names the folder that holds what was built.
 const CacheEnv = "CINDER_LAB_CACHE"
 
-// compiledIn is the folder of this module. The Makefile sets it, because -trimpath removes it from the program.
+// compiledIn is the path of test/lab. The Makefile sets it, because -trimpath removes source paths.
 var compiledIn string
 
 // Sources finds the folder that holds the modules `kube` and `kwok`: the one that SourcesEnv names, the one this
