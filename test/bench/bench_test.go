@@ -1,14 +1,13 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package bench compares the operator of this tree with the operator of another commit, on the same
-// clusters in the same run. "make bench BASE=<commit>" runs it. The results are ratios, because
+// Package bench compares the operator of this tree with the operator of another commit, in the same
+// run. "make bench BASE=<commit>" runs it. The results are ratios, because
 // absolute times depend on the machine.
 package bench
 
 import (
 	"encoding/json"
-	"flag"
 	"fmt"
 	"os"
 	"testing"
@@ -26,14 +25,20 @@ const (
 	resultsVariable = "CINDER_BENCH_RESULTS"
 )
 
+// lab is the lab of the benchmark that runs.
 var lab *harness.Lab
 
+// startLab starts a lab for one benchmark, and returns its registered target cluster.
+func startLab(b *testing.B) *harness.Cluster {
+	b.Helper()
+	lab = harness.Start(b, harness.Options{Targets: 1})
+	edge := lab.Targets["edge-1"]
+	lab.Register(b, edge.Name, edge)
+	return edge
+}
+
 func TestMain(m *testing.M) {
-	flag.Parse()
-	if flag.Lookup("test.bench").Value.String() == "" {
-		os.Exit(m.Run()) // a lab is only needed for benchmarks
-	}
-	code := harness.Main(m, harness.Options{Targets: 1}, &lab)
+	code := m.Run()
 	if err := results.write(os.Getenv(resultsVariable)); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		code = 1

@@ -29,8 +29,7 @@ import (
 // several Cinders at once. It compares both operators with a client that knows the children
 // beforehand: the client writes them in the same order, and waits for the same Job.
 func BenchmarkCreate(b *testing.B) {
-	edge := lab.Targets["edge-1"]
-	lab.Register(b, "edge-1", edge)
+	edge := startLab(b)
 	for _, cinders := range []int{1, 10, 100} {
 		b.Run(fmt.Sprintf("cinders=%d", cinders), func(b *testing.B) {
 			took := map[string]time.Duration{}
@@ -48,7 +47,7 @@ func BenchmarkCreate(b *testing.B) {
 				for _, c := range crs {
 					deploy(b, c)
 				}
-				waitAllReady(b, ns, cinders)
+				waitAllReady(b, crs)
 				took[p.name] = lastCreate(b, mark, ns).Sub(began)
 				children = childrenOf(b, edge, ns, "cinder-0")
 				for controller, n := range reconciles(b, op) {

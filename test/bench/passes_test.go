@@ -4,13 +4,11 @@
 package bench
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
@@ -23,51 +21,51 @@ import (
 const (
 	fleetTimeout = 20 * time.Minute
 	idleTime     = 10 * time.Second
-	// changesPerCinder is how often the benchmark changes each Cinder.
-	changesPerCinder = 10
+	// changes is the number of passes that the benchmark causes, in all Cinders together.
+	changes = 1500
 )
 
 // BenchmarkUnchangedPass measures a pass that finds nothing to do, beside few and beside many
-// Cinders in the namespace, and the patches that a restarted operator sends.
+// Cinders in the namespace, and the patches that a restarted operator sends. Each operator has its own
+// lab, because it would replace the pods of the other one.
 func BenchmarkUnchangedPass(b *testing.B) {
-	edge := lab.Targets["edge-1"]
-	ns := lab.Namespace(b, "passes", edge)
-	lab.Register(b, "edge-1", edge)
-	cpu := map[string]float64{}
-	deployed := 0
-	for _, cinders := range []int{100, 500} {
-		b.Run(fmt.Sprintf("cinders=%d", cinders), func(b *testing.B) {
-			for _, p := range programs(b) {
-				op := p.start(b)
-				for ; deployed < cinders; deployed++ {
-					deploy(b, newCinder(b, ns, deployed))
+	sizes := []int{100, 500}
+	base := map[int]float64{}
+	for _, p := range programs(b) {
+		b.Run(p.name, func(b *testing.B) {
+			edge := startLab(b)
+			ns := lab.Namespace(b, "passes", edge)
+			op := p.start(b)
+			var fleet []*v1alpha1.Cinder
+			cpu := map[int]float64{}
+			for _, size := range sizes {
+				for i := len(fleet); i < size; i++ {
+					fleet = append(fleet, newCinder(b, ns, i))
+					deploy(b, fleet[i])
 				}
-				waitAllReady(b, ns, cinders)
-				waitIdle(b, op, cinders)
+				waitAllReady(b, fleet)
+				waitIdle(b, op, size)
 				op.Stop(b)
 
 				mark := edge.Mark(b)
 				op = p.start(b)
-				waitIdle(b, op, cinders)
+				waitIdle(b, op, size)
+				cpu[size] = cpuPerPass(b, op, fleet)
 				patches := 0
 				for _, r := range mark.Writes(b) {
 					if r.Verb == "patch" && r.ObjectRef.Namespace == ns {
 						patches++
 					}
 				}
-				perPass := cpuPerPass(b, op, ns)
-				op.Stop(b)
-				cpu[fmt.Sprint(p.name, cinders)] = perPass
-				results.report(b, p.name+"-ms/pass", 1000*perPass)
-				results.report(b, p.name+"-patches/restart", float64(patches)/float64(cinders))
+				results.report(b, fmt.Sprint("ms/pass-", size), 1000*cpu[size])
+				results.report(b, fmt.Sprint("patches/restart-", size), float64(patches)/float64(size))
+				if base[size] > 0 {
+					results.report(b, fmt.Sprint("now/base-", size), cpu[size]/base[size])
+				}
 			}
-			results.report(b, "cpu-ratio", cpu[fmt.Sprint("now", cinders)]/cpu[fmt.Sprint("base", cinders)])
+			results.report(b, "growth", cpu[sizes[1]]/cpu[sizes[0]])
+			base = cpu
 		})
-	}
-	for _, p := range programs(b) {
-		if few, many := cpu[p.name+"100"], cpu[p.name+"500"]; few > 0 && many > 0 {
-			results.report(b, p.name+"-growth", many/few)
-		}
 	}
 }
 
@@ -92,24 +90,12 @@ func deploy(b *testing.B, c *v1alpha1.Cinder) {
 	lab.Hub.Create(b, harness.Backend(c, c.Name+"-nfs"))
 }
 
-func waitAllReady(b *testing.B, namespace string, want int) {
+// waitAllReady watches one Cinder after the other. Lists of all Cinders would slow the hub down.
+func waitAllReady(b *testing.B, cinders []*v1alpha1.Cinder) {
 	b.Helper()
-	harness.Eventually(b, fleetTimeout, fmt.Sprintf("%d Cinders are Ready", want), harness.Seldom(func(ctx context.Context) error {
-		var list v1alpha1.CinderList
-		if err := lab.Hub.Client.List(ctx, &list, client.InNamespace(namespace)); err != nil {
-			return err
-		}
-		ready := 0
-		for _, c := range list.Items {
-			if meta.IsStatusConditionTrue(c.Status.Conditions, v1alpha1.ConditionReady) {
-				ready++
-			}
-		}
-		if ready < want {
-			return fmt.Errorf("%d are", ready)
-		}
-		return nil
-	}))
+	for _, c := range cinders {
+		lab.WaitReady(b, fleetTimeout, c)
+	}
 }
 
 func passes(b *testing.B, op *harness.Operator) float64 {
@@ -124,8 +110,10 @@ func waitIdle(b *testing.B, op *harness.Operator, cinders int) {
 	b.Helper()
 	last := 0.0
 	for end := time.Now().Add(fleetTimeout); time.Now().Before(end); <-time.After(5 * time.Second) {
-		now := passes(b, op)
-		if last > 0 && now-last < float64(cinders)/4 {
+		metrics := op.Scrape(b)
+		// A pass that waits for the connection does not reach this step.
+		now := metrics.Sum("cinder_operator_reconcile_duration_seconds_count", "sub_reconciler", "HPA")
+		if last >= float64(cinders) && now-last < float64(cinders)/4 && metrics.Sum("workqueue_depth") == 0 {
 			return
 		}
 		last = now
@@ -135,26 +123,22 @@ func waitIdle(b *testing.B, op *harness.Operator, cinders int) {
 
 // cpuPerPass changes an annotation of every Cinder several times, and returns the CPU time of the
 // operator in seconds for each pass that follows. It subtracts the CPU time of an idle operator.
-func cpuPerPass(b *testing.B, op *harness.Operator, namespace string) float64 {
+func cpuPerPass(b *testing.B, op *harness.Operator, fleet []*v1alpha1.Cinder) float64 {
 	b.Helper()
-	var list v1alpha1.CinderList
-	if err := lab.Hub.Client.List(b.Context(), &list, client.InNamespace(namespace)); err != nil {
-		b.Fatal(err)
-	}
 	cpu := func() float64 { return op.Scrape(b).Sum("process_cpu_seconds_total") }
 	used := cpu()
 	<-time.After(idleTime)
 	idle := (cpu() - used) / idleTime.Seconds()
 	began, ran := time.Now(), passes(b, op)
 	used = cpu()
-	for round := range changesPerCinder {
+	for round := range changes / len(fleet) {
 		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{"example.org/round":"%d-%d"}}}`, time.Now().UnixNano(), round))
-		for i := range list.Items {
-			if err := lab.Hub.Client.Patch(b.Context(), &list.Items[i], patch); err != nil {
+		for _, c := range fleet {
+			if err := lab.Hub.Client.Patch(b.Context(), c, patch); err != nil {
 				b.Fatal(err)
 			}
 		}
 	}
-	waitIdle(b, op, len(list.Items))
+	waitIdle(b, op, len(fleet))
 	return (cpu() - used - idle*time.Since(began).Seconds()) / (passes(b, op) - ran)
 }
