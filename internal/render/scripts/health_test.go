@@ -471,4 +471,8 @@ func TestHealth_AServiceBecomesReadyAfterAQueryHangs(t *testing.T) {
 	p.mkdir("tmp/database-hangs-once")
 	p.start("CINDER_HEALTH_DEADLINE=10")
 	p.eventually("")
+	// The query that hangs removes this folder.
+	if _, err := os.Stat(filepath.Join(p.dir, "tmp/database-hangs-once")); err == nil {
+		t.Error("no query has hung, so this test shows nothing")
+	}
 }

@@ -81,12 +81,17 @@ func (f *fixture) finishesABackupDuringARollout(t *testing.T) {
 // The test follows docs/how-to/rotate-credentials.md.
 func (f *fixture) finishesABackupDuringAKeyRotation(t *testing.T) {
 	f.createCephUser(t, "volumes2", "volumes")
+	f.createCephUser(t, "backups2", "backups")
 	f.duringABackup(t, "rbd-a", func() {
 		harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a")}, func(b *v1alpha1.CinderBackend) {
 			b.Spec.RBD.User, b.Spec.RBD.KeySecretRef.Name = "volumes2", "ceph-volumes2"
 		})
+		harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackupBackend{ObjectMeta: named("rbd-backups")}, func(b *v1alpha1.CinderBackupBackend) {
+			b.Spec.RBD.User, b.Spec.RBD.KeySecretRef.Name = "backups2", "ceph-backups2"
+		})
 	})
 	f.exec(t, "ceph-0", "ceph", "auth", "rm", "client.volumes")
+	f.exec(t, "ceph-0", "ceph", "auth", "rm", "client.backups") // the backups of later cases need the new key
 	f.expectNewVolumes(t)
 }
 

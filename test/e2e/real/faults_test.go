@@ -33,6 +33,7 @@ func TestFaults(t *testing.T) {
 			if f.fault != nil {
 				t.Error("the case has not called midway")
 			}
+			f.waitReady(t)
 		}
 	}
 	interrupted := func(name string, test func(*testing.T)) {
@@ -41,8 +42,9 @@ func TestFaults(t *testing.T) {
 	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-a") })
 	f.switchToCephBackups(t)
 	f.waitCephBackups(t)
-	kept := []backup{f.startBackup(t, "nfs-a"), f.startBackup(t, "rbd-a")}
-	f.waitStatus(t, "available", kept[0].resource, kept[1].resource)
+	// These volumes and their backups must survive the faults that follow.
+	onNFS, onCeph := f.startBackup(t, "nfs-a"), f.startBackup(t, "rbd-a")
+	f.waitStatus(t, "available", onNFS.resource, onCeph.resource)
 
 	interrupted("a detach", func(t *testing.T) { f.detachesAfterTheLastVolume(t, "nfs-b") })
 	interrupted("a rollout", f.finishesABackupDuringARollout)
@@ -58,11 +60,13 @@ func TestFaults(t *testing.T) {
 	}
 	interrupted("an upgrade", f.upgrades)
 
-	for _, b := range kept {
+	checkAndDelete := func(b backup) {
 		f.expectChecksum(t, b.source, b.checksum)
+		f.restoreAndDelete(t, b)
 	}
-	f.restoreAndDelete(t, kept...)
+	checkAndDelete(onCeph)
 	f.run(t, "operator killed during a detach", with(f.killOperator, func(t *testing.T) { f.detachesAfterTheLastVolume(t, "rbd-a") }))
+	checkAndDelete(onNFS)
 }
 
 type outage struct {
