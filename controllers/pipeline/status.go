@@ -6,11 +6,11 @@ package pipeline
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -45,9 +45,8 @@ func (s *StatusWriter) Write(ctx context.Context, c client.Client, obj client.Ob
 		return fmt.Errorf("write status of %s/%s: the pass was stopped: %w", obj.GetNamespace(), obj.GetName(), err)
 	}
 	setTransitionTimes(s.conditions(obj), *s.conditions(s.stored), metav1.NewTime(s.now().Truncate(time.Second)))
-	same, err := sameStatus(s.stored, obj)
-	if err != nil || same {
-		return err
+	if equality.Semantic.DeepEqual(statusOf(s.stored), statusOf(obj)) {
+		return nil
 	}
 	// The base of the patch is the stored object with the new resourceVersion, because the pass may have
 	// patched the metadata, for example a finalizer.
@@ -64,22 +63,7 @@ func (s *StatusWriter) Write(ctx context.Context, c client.Client, obj client.Ob
 	return nil
 }
 
-func sameStatus(a, b client.Object) (bool, error) {
-	sa, err := statusOf(a)
-	if err != nil {
-		return false, err
-	}
-	sb, err := statusOf(b)
-	if err != nil {
-		return false, err
-	}
-	return equality.Semantic.DeepEqual(sa, sb), nil
-}
-
-func statusOf(obj client.Object) (any, error) {
-	u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
-	if err != nil {
-		return nil, fmt.Errorf("read status of %s/%s: %w", obj.GetNamespace(), obj.GetName(), err)
-	}
-	return u["status"], nil
+// statusOf returns the field Status of a typed object.
+func statusOf(obj client.Object) any {
+	return reflect.ValueOf(obj).Elem().FieldByName("Status").Interface()
 }
