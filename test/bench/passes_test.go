@@ -20,7 +20,8 @@ import (
 
 const (
 	fleetTimeout = 20 * time.Minute
-	idleTime     = 10 * time.Second
+	// probeInterval is the time between two health probes of a Cinder.
+	probeInterval = 30 * time.Second
 	// changes is the number of passes that the benchmark causes, in all Cinders together.
 	changes = 1500
 )
@@ -121,24 +122,35 @@ func waitIdle(b *testing.B, op *harness.Operator, cinders int) {
 	b.Fatalf("the operator still works after %s", fleetTimeout)
 }
 
-// cpuPerPass changes an annotation of every Cinder several times, and returns the CPU time of the
-// operator in seconds for each pass that follows. It subtracts the CPU time of an idle operator.
+// load returns the CPU time and the passes of the operator for each second, while work runs. It measures
+// whole probe intervals, so that health probes have the same share in each measurement.
+func load(b *testing.B, op *harness.Operator, work func()) (cpuRate, passRate float64) {
+	b.Helper()
+	// A scrape costs more in a larger fleet, so no scrape is between the two readings of the CPU time.
+	ran := passes(b, op)
+	began, used := time.Now(), op.CPUSeconds(b)
+	work()
+	<-time.After(probeInterval - time.Since(began)%probeInterval)
+	seconds := time.Since(began).Seconds()
+	cpuRate = (op.CPUSeconds(b) - used) / seconds
+	return cpuRate, (passes(b, op) - ran) / seconds
+}
+
+// cpuPerPass changes an annotation of every Cinder several times. It returns the additional CPU time in
+// seconds for each additional pass, compared with an idle operator.
 func cpuPerPass(b *testing.B, op *harness.Operator, fleet []*v1alpha1.Cinder) float64 {
 	b.Helper()
-	cpu := func() float64 { return op.Scrape(b).Sum("process_cpu_seconds_total") }
-	used := cpu()
-	<-time.After(idleTime)
-	idle := (cpu() - used) / idleTime.Seconds()
-	began, ran := time.Now(), passes(b, op)
-	used = cpu()
-	for round := range changes / len(fleet) {
-		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{"example.org/round":"%d-%d"}}}`, time.Now().UnixNano(), round))
-		for _, c := range fleet {
-			if err := lab.Hub.Client.Patch(b.Context(), c, patch); err != nil {
-				b.Fatal(err)
+	idleCPU, idlePasses := load(b, op, func() {})
+	busyCPU, busyPasses := load(b, op, func() {
+		for range changes / len(fleet) {
+			patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{"example.org/round":"%d"}}}`, time.Now().UnixNano()))
+			for _, c := range fleet {
+				if err := lab.Hub.Client.Patch(b.Context(), c, patch); err != nil {
+					b.Fatal(err)
+				}
 			}
 		}
-	}
-	waitIdle(b, op, len(fleet))
-	return (cpu() - used - idle*time.Since(began).Seconds()) / (passes(b, op) - ran)
+	})
+	b.Logf("%d Cinders: idle %.3f cores and %.1f passes/s, busy %.3f cores and %.1f passes/s", len(fleet), idleCPU, idlePasses, busyCPU, busyPasses)
+	return (busyCPU - idleCPU) / (busyPasses - idlePasses)
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/prometheus/procfs"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -147,30 +148,34 @@ func (s Samples) MatchConditions(c *v1alpha1.Cinder) error {
 	return nil
 }
 
-// Memory returns the current and the maximum resident memory of the process, in MiB.
-func (o *Operator) Memory(t testing.TB) (now, peak int) {
+func (o *Operator) process(t testing.TB) procfs.Proc {
 	t.Helper()
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", o.cmd.Process.Pid))
+	p, err := procfs.NewProc(o.cmd.Process.Pid)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for line := range strings.Lines(string(b)) {
-		f := strings.Fields(line)
-		if len(f) < 2 {
-			continue
-		}
-		kib, _ := strconv.Atoi(f[1])
-		switch f[0] {
-		case "VmRSS:":
-			now = kib >> 10
-		case "VmHWM:":
-			peak = kib >> 10
-		}
+	return p
+}
+
+// CPUSeconds returns the CPU time that the process has used. Unlike a scrape, it causes no work in the
+// process.
+func (o *Operator) CPUSeconds(t testing.TB) float64 {
+	t.Helper()
+	stat, err := o.process(t).Stat()
+	if err != nil {
+		t.Fatal(err)
 	}
-	if now == 0 || peak == 0 {
-		t.Fatalf("no memory figures in %s", b)
+	return stat.CPUTime()
+}
+
+// Memory returns the current and the maximum resident memory of the process, in MiB.
+func (o *Operator) Memory(t testing.TB) (now, peak int) {
+	t.Helper()
+	status, err := o.process(t).NewStatus()
+	if err != nil || status.VmRSS == 0 {
+		t.Fatalf("the operator has no memory figures: %v", err)
 	}
-	return now, peak
+	return int(status.VmRSS >> 20), int(status.VmHWM >> 20)
 }
 
 // ForgetPeak resets the maximum that Memory returns.
