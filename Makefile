@@ -171,7 +171,7 @@ suite: lab-assets e2e-operator ## The operator's unit, integration and end-to-en
 
 # The tests that soak runs with more cases than suite. Parts of their names are enough.
 SOAK_KILLS := KilledAtAnyWrite
-SOAK_ISOLATION := BesideBlackHoles|HoldsAtMostOneWorker|LeavesWorkersToOthers|SilentAPIsDelay|HubHoldsBack
+SOAK_ISOLATION := BesideBlackHoles|HoldsAtMostOneWorker|LeavesWorkersToOthers|SilentAPIsDelay|UnreadRegistrations
 
 # The 50 lifecycles must take less than 8 minutes, so they run without the race
 # detector. suite runs the same test with it.

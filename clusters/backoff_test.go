@@ -63,7 +63,7 @@ func TestFailingCalls_WakeControllersLessAndLessOften(t *testing.T) {
 	})
 	f.register("edge", s.kubeconfig(t))
 	target := f.connected("edge")
-	f.settled(target)
+	f.waitForProbes(target)
 	// Each notification causes a new call, as in a reconciler.
 	const intervals = 20
 	messages := map[string]int{}

@@ -19,7 +19,7 @@ import (
 
 // A registration changes its server and its token together, while the operator still connects with
 // the former ones.
-func TestAChangedServerReceivesNoTokenOfTheFormerOne(t *testing.T) {
+func TestRegistry_AChangedServerGetsNoTokenOfTheFormerOne(t *testing.T) {
 	var mu sync.Mutex
 	received := map[string]map[string]bool{}
 	server := func(name string) *stage {

@@ -129,7 +129,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 		}
 		return nil
 	})
-	f.settled(target)
+	f.waitForProbes(target)
 	begun := len(watchesOf(t, first.user))
 	if begun < 5 {
 		t.Fatalf("%d watches begun, which are not all", begun)
@@ -153,7 +153,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 		return nil
 	})
 	f.reads(t, target, client.ObjectKeyFromObject(secret), "two")
-	f.settled(target)
+	f.waitForProbes(target)
 	if f.connected("edge") != target {
 		t.Error("a new token made a new connection")
 	}
@@ -338,7 +338,7 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 		}
 	}
 	use()
-	f.settled(last)
+	f.waitForProbes(last)
 	before := footprint(t, f)
 	for i := 1; i <= 200; i++ {
 		f.register("edge", rotation(i))
@@ -356,7 +356,7 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 		awaitAccount(t, last, tokens[i%2])
 		use()
 	}
-	f.settled(last)
+	f.waitForProbes(last)
 	var after resources
 	// The HTTP/2 client keeps the buffers of a closed connection until its next ping times out,
 	// after 45 s.

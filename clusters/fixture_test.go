@@ -124,7 +124,6 @@ func idleFleet(t *testing.T, change ...func(*Options)) *fleet {
 			ChildSelector: labels.SelectorFromSet(ours),
 		},
 		ClustersNamespace: f.namespace,
-		Recorder:          f,
 		Metrics:           f.metrics,
 	}
 	for _, c := range change {
@@ -152,7 +151,7 @@ func (f *fleet) start() {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	if err := f.SetHub(hub); err != nil {
+	if err := f.SetHub(hub, f); err != nil {
 		f.t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())

@@ -118,7 +118,7 @@ func TestConnect_CancelledAttemptsLeakNothing(t *testing.T) {
 	lists := []string{"default,kube-system", "default,kube-public"}
 	config := kubeconfig(t, targetConfig, "")
 	f.register("edge", config, map[string]string{"namespaces": lists[0]})
-	f.settled(f.connected("edge"))
+	f.waitForProbes(f.connected("edge"))
 	before := runtime.NumGoroutine()
 	for i := 1; i <= 12; i++ {
 		sent := f.requests("edge", "200")
@@ -131,7 +131,7 @@ func TestConnect_CancelledAttemptsLeakNothing(t *testing.T) {
 			return nil
 		})
 	}
-	f.settled(f.connected("edge"))
+	f.waitForProbes(f.connected("edge"))
 	eventually(t, 20*time.Second, func(context.Context) error {
 		if now := runtime.NumGoroutine(); now > before+2 {
 			return fmt.Errorf("%d goroutines, before %d", now, before)

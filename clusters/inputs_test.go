@@ -186,7 +186,7 @@ func TestInputs_UnusedNamespacesLeakNothing(t *testing.T) {
 	for i := range names {
 		names[i] = newNamespace(t, targetAdmin)
 	}
-	f.settled(target)
+	f.waitForProbes(target)
 	before := runtime.NumGoroutine()
 	use.set(names...)
 	open(len(names))
@@ -223,7 +223,7 @@ func TestInputs_AreReadLiveWhileTheWatchIsForbidden(t *testing.T) {
 	if inputsOf(t, target).CachedContents() != 0 {
 		t.Error("unwatched content is cached")
 	}
-	f.settled(target)
+	f.waitForProbes(target)
 	if f.connected("edge") != target {
 		t.Error("a namespace that may not be watched made a new connection")
 	}
@@ -269,7 +269,7 @@ func TestInputs_NamespacedOperatorWatchesOneNamespace(t *testing.T) {
 	if err := target.Client().Get(t.Context(), client.ObjectKeyFromObject(hidden), &corev1.ConfigMap{}); err == nil {
 		t.Error("a child of another namespace is cached")
 	}
-	f.settled(target)
+	f.waitForProbes(target)
 	all := watchesOf(t, who.user)
 	for _, path := range all {
 		if !strings.Contains(path, "/namespaces/"+ns+"/") {

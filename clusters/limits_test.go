@@ -94,7 +94,7 @@ func TestLimits_AllowALargeFleet(t *testing.T) {
 	if err := target.Client().List(t.Context(), list); err != nil || len(list.Items) != children {
 		t.Errorf("%d children are cached, %v", len(list.Items), err)
 	}
-	f.settled(target)
+	f.waitForProbes(target)
 	if now, err := f.resolve("edge", "default"); now != target {
 		t.Errorf("the connection did not last: %v", err)
 	}

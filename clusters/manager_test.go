@@ -40,7 +40,6 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 			ChildSelector: selector,
 		},
 		ClustersNamespace: f.namespace,
-		Recorder:          f,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -52,7 +51,7 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := f.SetHub(mgr.GetLocalManager()); err != nil {
+	if err := f.SetHub(mgr.GetLocalManager(), f); err != nil {
 		t.Fatal(err)
 	}
 
@@ -138,7 +137,7 @@ func TestManager_RestartCausesNoWrites(t *testing.T) {
 			t.Errorf("a Cinder would report %v", err)
 		}
 	}
-	second.settled(second.connected("edge"))
+	second.waitForProbes(second.connected("edge"))
 	after, err := second.targetCluster("edge")
 	if err != nil {
 		t.Fatal(err)

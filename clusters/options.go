@@ -8,7 +8,6 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/client-go/tools/events"
 )
 
 // DefaultClustersNamespace is the default value of the flag --clusters-namespace.
@@ -30,8 +29,6 @@ type Options struct {
 	// OnDeregistered is called with the name of a deregistered cluster, after its connection and
 	// its goroutines have ended.
 	OnDeregistered func(cluster string)
-	// Recorder records events on registrations. Default: the recorder of the hub.
-	Recorder events.EventRecorder
 	// Metrics registers the metrics of target clusters. Default: the metrics are not exported.
 	Metrics prometheus.Registerer
 }

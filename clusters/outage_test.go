@@ -28,7 +28,7 @@ import (
 
 func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {
 	for name, strike := range map[string]func(*relay){
-		"a server that is silent": func(r *relay) { r.silence(true) },
+		"a server that is silent": func(r *relay) { r.setHanging(true) },
 		"a server that is gone":   func(r *relay) { r.stop() },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -322,7 +322,7 @@ func TestUnresponsiveCluster_BlocksOnlyTheFirstCall(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, r.url()))
 	target := f.connected("edge")
 	notified := f.changed("edge")
-	r.silence(true)
+	r.setHanging(true)
 
 	began := time.Now()
 	err := target.APIReader().Get(t.Context(), client.ObjectKey{Name: "kube-system"}, &corev1.Namespace{})
@@ -344,7 +344,7 @@ func TestUnresponsiveCluster_BlocksOnlyTheFirstCall(t *testing.T) {
 	if took := time.Since(began); took > 200*time.Millisecond {
 		t.Errorf("20 further passes took %s", took)
 	}
-	r.silence(false)
+	r.setHanging(false)
 	r.cut()
 	f.connected("edge")
 	eventually(t, 10*time.Second, func(context.Context) error {
@@ -408,8 +408,8 @@ func TestResolve_ReportsStartingDuringTheGracePeriod(t *testing.T) {
 	f.unavailable("edge", CauseUnreachable)
 }
 
-// settled waits until the connection has served for a few probes.
-func (f *fleet) settled(target Target) {
+// waitForProbes waits until the connection has served for a few probes.
+func (f *fleet) waitForProbes(target Target) {
 	f.t.Helper()
 	n := f.probes(target.Name())
 	eventually(f.t, 10*time.Second, func(context.Context) error {

@@ -112,8 +112,8 @@ func (r *relay) cut() {
 	}
 }
 
-// silence makes all existing and new connections hang.
-func (r *relay) silence(on bool) {
+// setHanging makes all existing and new connections hang.
+func (r *relay) setHanging(on bool) {
 	r.mu.Lock()
 	r.mute = on
 	r.mu.Unlock()

@@ -63,7 +63,7 @@ func New(opts Options) (*Registry, error) {
 		return nil, err
 	}
 	r := &Registry{
-		opts: opts, events: newBroadcaster(), recorder: recorder{opts.Recorder},
+		opts: opts, events: newBroadcaster(),
 		accessors: map[string]*remote.Accessor{}, removedAccessors: map[string]<-chan struct{}{}, unresolvedNames: sets.New[string](),
 	}
 	if r.metrics, err = remote.NewMetrics(opts.Metrics); err != nil {
@@ -78,24 +78,19 @@ func New(opts Options) (*Registry, error) {
 }
 
 // SetHub sets the hub, the cluster that holds the custom resources. It is the manager's local
-// cluster, and NewCache should make its cache. SetHub must be called before Start.
-func (r *Registry) SetHub(cl cluster.Cluster) error {
+// cluster, and NewCache should make its cache. Events on registrations go to eventRecorder. Call
+// SetHub before Start. New cannot take the hub, because the manager is made with the Registry.
+func (r *Registry) SetHub(cl cluster.Cluster, eventRecorder events.EventRecorder) error {
 	h, err := newHub(cl, r.opts, r.events.objectChanged)
 	if err != nil {
 		return err
 	}
-	if r.recorder.EventRecorder == nil {
-		r.recorder = recorder{cl.GetEventRecorder("cinder-operator")}
-	}
+	r.recorder = recorder{eventRecorder}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.hub = h
 	return nil
 }
-
-// SetRecorder sets the recorder for events on registrations, if it does not exist yet when New is
-// called. SetRecorder must be called before SetHub, which otherwise uses the hub's recorder.
-func (r *Registry) SetRecorder(to events.EventRecorder) { r.recorder = recorder{to} }
 
 // Hub returns the hub, or nil before SetHub. Cached reads from the hub fail before Start.
 func (r *Registry) Hub() Target {
@@ -357,7 +352,7 @@ func (r *Registry) deregister(name string) {
 	accessor.NotifyChanged()
 }
 
-// notifyUnresolved makes the controllers resolve those clusters again that Resolve could not judge
+// notifyUnresolved makes the controllers resolve those clusters again that were unknown
 // before the registrations were read.
 func (r *Registry) notifyUnresolved() {
 	r.mu.Lock()

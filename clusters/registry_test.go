@@ -360,7 +360,7 @@ func TestResolve_ReportsStartingUntilRegistrationsAreRead(t *testing.T) {
 func TestRegistry_SendsNoEventsWhileNothingChanges(t *testing.T) {
 	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
-	f.settled(f.connected("edge"))
+	f.waitForProbes(f.connected("edge"))
 	before := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	changes, probes := f.changed("edge"), f.probes("edge")
 	eventually(t, 20*time.Second, func(context.Context) error {

@@ -110,7 +110,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 		}
 		return nil
 	})
-	f.settled(target)
+	f.waitForProbes(target)
 	if f.connected("edge") != target {
 		t.Error("a kind that came and went made a new connection")
 	}

@@ -78,8 +78,8 @@ func TestExtraConfig_CatalogChangeDoesNotBlockOtherUpdates(t *testing.T) {
 		"spec.extraConfig[nowhere]: [nowhere]: no such section in the cinder 2026.1 option catalog",
 	}
 	for name, tc := range map[string]struct {
-		change func(*v1alpha1.Cinder)
-		judged bool
+		change  func(*v1alpha1.Cinder)
+		checked bool
 	}{
 		"a label":                {func(c *v1alpha1.Cinder) { c.Labels = map[string]string{"a": "b"} }, false},
 		"another field":          {func(c *v1alpha1.Cinder) { c.Spec.Region = "one" }, false},
@@ -91,7 +91,7 @@ func TestExtraConfig_CatalogChangeDoesNotBlockOtherUpdates(t *testing.T) {
 			obj := stored.DeepCopy()
 			tc.change(obj)
 			warnings, errs := ValidateCinder(obj, stored, CinderFacts{})
-			if !tc.judged {
+			if !tc.checked {
 				wantErrors(t, errs, nil)
 				wantWarnings(t, warnings, missing)
 				return

@@ -135,7 +135,7 @@ groups:
       runbook_url: docs/runbooks/CinderChildrenAbandoned.md
 - name: cinder-operator-cinders
   rules:
-  # The clusters that the operator can judge; the sample without a label is the hub.
+  # The connected clusters. The sample without a label is the hub.
   - record: cinder_operator:connected_clusters
     expr: |-
       label_replace(max by (cluster) (cinder_operator_target_cluster_up) == 1, "target_cluster", "$1", "cluster", "(.+)")

@@ -121,9 +121,9 @@ func flagSet(o *options) *pflag.FlagSet {
 	fs.BoolVar(&o.RequireAllowedNamespaces, "require-allowed-namespaces", o.RequireAllowedNamespaces,
 		"a registration without allowedNamespaces admits no namespace instead of all")
 	fs.BoolVar(&o.AllowInsecureTargets, "allow-insecure-targets", o.AllowInsecureTargets,
-		"admit registrations that do not verify the server's certificate; for a lab only")
+		"allow registrations that do not verify the server's certificate; for a lab only")
 	fs.BoolVar(&o.AllowLocalTargets, "allow-local-targets", o.AllowLocalTargets,
-		"admit registrations whose server or proxy is a loopback or link-local address")
+		"allow registrations whose server or proxy is a loopback or link-local address")
 	fs.DurationVar(&o.AbandonAfter, "abandon-after", o.AbandonAfter,
 		"how long a deleted Cinder waits for its deregistered cluster before its children there are given up")
 	fs.DurationVar(&o.ConnectGrace, "connect-grace", o.ConnectGrace,

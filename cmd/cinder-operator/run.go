@@ -114,8 +114,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	local := mgr.GetLocalManager()
 	owners.cache = local.GetCache()
 	recorder := noteRecorder{local.GetEventRecorderFor(controllerName)} //nolint:staticcheck // see noteRecorder
-	registry.SetRecorder(recorder)
-	if err := registry.SetHub(local); err != nil {
+	if err := registry.SetHub(local, recorder); err != nil {
 		return fmt.Errorf("set up the hub: %w", err)
 	}
 

@@ -16,7 +16,7 @@ rules:
   resources: [leases]
   resourceNames: [cinder-operator.c5c3.io]
   verbs: [get, update]
-# Who became leader is told in an event of the older API.
+# A new leader records an event in the core API group.
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]

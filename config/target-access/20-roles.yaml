@@ -52,9 +52,8 @@ rules:
 - apiGroups: [""]
   resources: [services/proxy]
   verbs: [get]
-# What a Cinder names and others own: its database, its broker and its secret store have to be ready, and its cache lists
-# its servers. A missing Secret is
-# told from one that was announced and not synced yet.
+# The operator reads the state of the database, broker, cache and secret store that a Cinder names.
+# An ExternalSecret explains why its Secret is missing.
 - apiGroups: [external-secrets.io]
   resources: [externalsecrets, secretstores]
   verbs: [get, list, watch]

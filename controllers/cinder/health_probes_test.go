@@ -179,9 +179,9 @@ func TestHealthProbes_ReconcileOnlyOnAChangedResult(t *testing.T) {
 	h := newHealthProbes(askFor(time.Minute), Intervals{HealthCheck: time.Millisecond, HealthCheckTTL: time.Millisecond}.withDefaults())
 	wakes := probing(t, h)
 	a := apiOf("edge-1", "openstack", "cinder", server.URL)
-	// settled waits for some more probes of the API and returns the number of requests in the
+	// queuedAfterProbes waits for some more probes of the API and returns the number of requests in the
 	// queue.
-	settled := func() int {
+	queuedAfterProbes := func() int {
 		for until, deadline := asked.Load()+5, time.Now().Add(time.Minute); asked.Load() < until; {
 			if time.Now().After(deadline) {
 				t.Fatal("the API is not probed again")
@@ -191,7 +191,7 @@ func TestHealthProbes_ReconcileOnlyOnAChangedResult(t *testing.T) {
 		return wakes.Len()
 	}
 	h.result(a, true, true) // as reported before the operator started
-	if n := settled(); n != 0 {
+	if n := queuedAfterProbes(); n != 0 {
 		t.Error("a healthy Cinder is reconciled although nothing changed")
 	}
 	for _, c := range []struct {
@@ -199,7 +199,7 @@ func TestHealthProbes_ReconcileOnlyOnAChangedResult(t *testing.T) {
 		reason string
 	}{{http.StatusServiceUnavailable, v1alpha1.ReasonAPIUnhealthy}, {http.StatusOK, ""}} {
 		status.Store(c.status)
-		if n := settled(); n != 1 {
+		if n := queuedAfterProbes(); n != 1 {
 			t.Fatalf("%d Cinders are to be reconciled after the API answered %d", n, c.status)
 		}
 		req, _ := wakes.Get()
@@ -210,7 +210,7 @@ func TestHealthProbes_ReconcileOnlyOnAChangedResult(t *testing.T) {
 		if found := h.result(a, false, true); found == nil || found.reason != c.reason {
 			t.Errorf("the result is %+v, want %q", found, c.reason)
 		}
-		if n := settled(); n != 0 {
+		if n := queuedAfterProbes(); n != 0 {
 			t.Errorf("the Cinder is reconciled again although the API goes on answering %d", c.status)
 		}
 	}

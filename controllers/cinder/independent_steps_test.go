@@ -205,7 +205,7 @@ func TestBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 	secret := func(name string) *corev1.Secret {
 		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}
 	}
-	admit := f.refuse("no Secret for nfs-a", admissionv1.RuleWithOperations{
+	allow := f.refuse("no Secret for nfs-a", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Create},
 		Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"*"}, Resources: []string{"secrets"}},
 	}, "!object.metadata.name.startsWith('cinder-backend-nfs-a-')", func(ctx context.Context) error {
@@ -226,7 +226,7 @@ func TestBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 		t.Errorf("%d Secrets of the backend are left, want one", n)
 	}
 
-	admit()
+	allow()
 	f.eventually("the new Secret in use", func(context.Context) error {
 		if f.deployment(was.Name).Generation == was.Generation {
 			return errors.New("the Deployment is as it was")
@@ -263,7 +263,7 @@ func TestConfiguration_ErrorDoesNotBlockOtherSteps(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
 	f.install()
-	admit := f.refuse("no new configuration", admissionv1.RuleWithOperations{
+	allow := f.refuse("no new configuration", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Create},
 		Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"*"}, Resources: []string{"configmaps"}},
 	}, "!object.metadata.name.startsWith('cinder-config-')", func(ctx context.Context) error {
@@ -274,6 +274,6 @@ func TestConfiguration_ErrorDoesNotBlockOtherSteps(t *testing.T) {
 	})
 	f.awaitSaysUnknown(v1alpha1.ConditionSecretsReady, "no new configuration")
 	f.awaitNewPassword("cinder-volume-nfs-a", "cinder-backup", cinderName)
-	admit()
+	allow()
 	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionTrue, v1alpha1.ReasonSecretsAvailable)
 }

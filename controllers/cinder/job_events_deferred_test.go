@@ -78,7 +78,7 @@ func TestJobEvents_FailedAnnotationIsReportedOnce(t *testing.T) {
 	f := onHub(t)
 	f.secrets()
 	f.cinder()
-	admit := f.refuseToRemember()
+	allow := f.refuseToRemember()
 	f.backend("nfs-a")
 	f.backupBackend("nfs-b")
 	f.endJob("cinder-db-sync", true)
@@ -89,7 +89,7 @@ func TestJobEvents_FailedAnnotationIsReportedOnce(t *testing.T) {
 		t.Errorf("there is an event for a Job that was not recorded: %+v", list)
 	}
 
-	admit()
+	allow()
 	f.awaitOneEvent("DatabaseSynced", corev1.EventTypeNormal)
 	f.passes()
 	f.awaitOneEvent("DBSyncEmissionDeferred", corev1.EventTypeWarning)

@@ -216,7 +216,7 @@ func startOperator(cfg *rest.Config) (func() error, error) {
 		cancel()
 		return nil, err
 	}
-	if err := registry.SetHub(mgr.GetLocalManager()); err != nil {
+	if err := registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")); err != nil {
 		cancel()
 		return nil, err
 	}

@@ -49,7 +49,7 @@ func serveNamespace(t *testing.T, ns string) {
 		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
 	})
 	must(err)
-	must(registry.SetHub(mgr.GetLocalManager()))
+	must(registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")))
 	must(cinder.SetupWithManager(mgr, cinder.Options{
 		Registry:   registry,
 		Projector:  projection.New(projection.Options{Scheme: suite.scheme, HubUID: hubID}),

@@ -155,7 +155,7 @@ func TestRestarts(t *testing.T) {
 		s := withStorage(t)
 		for _, line := range cinderRestarts {
 			before := s.templates()
-			s.settled(line.cinder)
+			s.changeAndWait(line.cinder)
 			s.wantRestarts(line, before, "volume-nfs-a", "volume-rbd-a")
 		}
 	})
@@ -176,7 +176,7 @@ func TestRestarts(t *testing.T) {
 				})
 			}
 			// After one more complete pass all restarts are visible.
-			s.settled(func(c *v1alpha1.Cinder) {
+			s.changeAndWait(func(c *v1alpha1.Cinder) {
 				c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(int32(100 + i))}
 			})
 			own := []string{"volume-rbd-a"}
@@ -213,12 +213,12 @@ func withStorage(t *testing.T) *storage {
 		}
 		return err
 	})
-	s.settled(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](99)} })
+	s.changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](99)} })
 	return s
 }
 
-// settled changes the Cinder and waits until a complete pass has handled the change.
-func (s *storage) settled(change func(*v1alpha1.Cinder)) {
+// changeAndWait changes the Cinder and waits until a complete pass has handled the change.
+func (s *storage) changeAndWait(change func(*v1alpha1.Cinder)) {
 	s.Helper()
 	cr := s.get()
 	s.edit(cr, func() { change(cr) })

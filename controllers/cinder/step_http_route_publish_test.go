@@ -78,7 +78,7 @@ func TestAPI_KeepsAuthenticationUntilTheRouteIsGone(t *testing.T) {
 	var route gatewayv1.HTTPRoute
 	f.awaitChild(&route, cinderName)
 
-	admit := f.refuse("no route goes", admissionv1.RuleWithOperations{
+	allow := f.refuse("no route goes", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Delete},
 		Rule:       admissionv1.Rule{APIGroups: []string{gatewayv1.GroupName}, APIVersions: []string{"*"}, Resources: []string{"httproutes"}},
 	}, "false", func(ctx context.Context) error { return f.children.Delete(ctx, &route, client.DryRunAll) })
@@ -91,7 +91,7 @@ func TestAPI_KeepsAuthenticationUntilTheRouteIsGone(t *testing.T) {
 	if !workload.AsksKeystone(api.Spec.Template) {
 		t.Error("the API runs without authentication while the route is there")
 	}
-	admit()
+	allow()
 	f.eventually("an API that asks nobody", func(ctx context.Context) error {
 		f.awaitChild(&api, cinderName)
 		if workload.AsksKeystone(api.Spec.Template) {

@@ -122,11 +122,11 @@ func (r *Reconciler) readCredentials(ctx context.Context, p *Pass, name string, 
 		if err := p.Scope.CheckNamespace(ctx); err != nil {
 			return nil, "", err
 		}
-		announced, err := externalSecretHint(ctx, p, name)
-		if announced == "" {
-			announced = fmt.Sprintf("; create it with a value under %s", quotedKeys(keys))
+		hint, err := externalSecretHint(ctx, p, name)
+		if hint == "" {
+			hint = fmt.Sprintf("; create it with a value under %s", quotedKeys(keys))
 		}
-		return nil, fmt.Sprintf("Secret %s/%s does not exist on %s%s", p.Cinder.Namespace, name, p.Target, announced), err
+		return nil, fmt.Sprintf("Secret %s/%s does not exist on %s%s", p.Cinder.Namespace, name, p.Target, hint), err
 	}
 	if err != nil {
 		return nil, "", fmt.Errorf("get Secret %s/%s on %s: %w", p.Cinder.Namespace, name, p.Target, err)

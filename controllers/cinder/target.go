@@ -74,7 +74,7 @@ func checkClusterIdentity(cr *v1alpha1.Cinder, target clusters.Target) error {
 	remedy := "register the former cluster again"
 	if clusters.IsFallbackUID(target.UID()) {
 		// The account may have lost the permission on the same cluster.
-		remedy = "grant its account the right to get the namespace kube-system, without which it cannot be told from others, or " + remedy
+		remedy = "grant its account the right to get the namespace kube-system, which identifies the cluster, or " + remedy
 	}
 	return &clusters.UnavailableError{
 		Cluster: target.Name(),

@@ -108,7 +108,7 @@ func (s *watchFixture) serve() {
 		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
 	})
 	must(err)
-	must(registry.SetHub(mgr.GetLocalManager()))
+	must(registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")))
 	must(cinder.SetupWithManager(mgr, cinder.Options{
 		Registry:   &probedRegistry{Registry: registry, health: newHealth()},
 		Projector:  projection.New(projection.Options{Scheme: suite.scheme, HubUID: hubID}),

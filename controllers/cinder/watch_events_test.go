@@ -80,7 +80,7 @@ func (s *watchFixture) watchCases() []watchCase {
 		{kind: "ClusterSecretStore", not: "target", everywhere: true, condition: v1alpha1.ConditionSecretsReady, reason: v1alpha1.ReasonSecretStoreNotReady,
 			happens: func() { s.sayReady(clusterStoreKind, s.store().Name, "False", "InvalidProviderConfig", "sealed") },
 			undone:  func() { s.sayReady(clusterStoreKind, s.store().Name, "True", "Valid", "store validated") }},
-		s.announced(),
+		s.externalSecretCase(),
 
 		{kind: "CinderBackend",
 			happens: func() {
@@ -203,8 +203,8 @@ func (s *watchFixture) rotated(secret, deployment string) watchCase {
 		}}
 }
 
-// announced changes the ExternalSecret of a missing Secret.
-func (s *watchFixture) announced() watchCase {
+// externalSecretCase changes the ExternalSecret of a missing Secret.
+func (s *watchFixture) externalSecretCase() watchCase {
 	return watchCase{kind: "ExternalSecret", not: "target",
 		first: func() {
 			s.remove(s.children, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.ns, Name: "db"}})

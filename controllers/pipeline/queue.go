@@ -61,19 +61,19 @@ func (q *fairQueue) take(r prioritizedRequest) bool {
 	cluster, _ := q.cluster(r.NamespacedName)
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.admits(cluster) {
+	if q.hasWorkerFor(cluster) {
 		q.running[r.Request] = cluster
 		return true
 	}
-	// At least one other worker works on this cluster: otherwise admits would have returned true. Done
+	// At least one other worker works on this cluster: otherwise hasWorkerFor would have returned true. Done
 	// releases the request when that worker has finished.
 	q.held[cluster] = append(q.held[cluster], r)
 	return false
 }
 
-// admits reports whether a cluster may take another worker: more workers must be free than already
+// hasWorkerFor reports whether a cluster may take another worker: more workers must be free than already
 // work on this cluster. So other clusters always find a free worker. The caller holds mu.
-func (q *fairQueue) admits(cluster string) bool {
+func (q *fairQueue) hasWorkerFor(cluster string) bool {
 	taken := 0
 	for _, c := range q.running {
 		if c == cluster {
@@ -98,7 +98,7 @@ func (q *fairQueue) release(ended mcreconcile.Request) (next []prioritizedReques
 	defer q.mu.Unlock()
 	delete(q.running, ended)
 	for cluster, held := range q.held {
-		if !q.admits(cluster) {
+		if !q.hasWorkerFor(cluster) {
 			continue
 		}
 		first := slices.MaxFunc(held, func(a, b prioritizedRequest) int { return a.priority - b.priority })

@@ -234,7 +234,7 @@ func clusterReplaced(parent *v1alpha1.Cinder, target clusters.Target) (condition
 	}, true
 }
 
-// setCondition sets one condition from a verdict.
+// setCondition sets one condition of the satellite.
 func (s satellite) setCondition(condition string, v conditionResult) {
 	pipeline.SetCondition(s.conditions, s.GetGeneration(), condition, v.status, v.reason, v.message)
 }

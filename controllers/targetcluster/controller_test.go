@@ -94,7 +94,7 @@ func startOperator(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := registry.SetHub(mgr.GetLocalManager()); err != nil {
+	if err := registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")); err != nil {
 		t.Fatal(err)
 	}
 	err = targetcluster.SetupWithManager(mgr, targetcluster.Options{

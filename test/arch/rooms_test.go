@@ -3,7 +3,7 @@
 
 package arch
 
-// module is the path of the module whose imports are judged.
+// module is the path of the module whose imports are checked.
 const module = "c5c3.io/cinder-operator"
 
 // A room is a folder with everything below it, and what may be imported there.

@@ -62,7 +62,7 @@ func TestCertificate_DeletedSecretIsCreatedAgain(t *testing.T) {
 }
 
 func TestCertificate_EmptySecretIsFilledAgain(t *testing.T) {
-	secret := settled(t)
+	secret := waitForRotation(t)
 	before := secret.Data[corev1.TLSCertKey]
 	for key := range secret.Data {
 		secret.Data[key] = nil
@@ -98,7 +98,7 @@ func ended(t *testing.T, secret *corev1.Secret) (cert, key []byte) {
 }
 
 func TestCertificate_ExpiredOneIsRenewedByTheSameAuthority(t *testing.T) {
-	secret := settled(t)
+	secret := waitForRotation(t)
 	cert, certKey := ended(t, secret)
 	authority := secret.Data["ca.crt"]
 	secret.Data[corev1.TLSCertKey], secret.Data[corev1.TLSPrivateKeyKey] = cert, certKey
@@ -112,7 +112,7 @@ func TestCertificate_ExpiredOneIsRenewedByTheSameAuthority(t *testing.T) {
 }
 
 func TestCertificate_OverwrittenAuthorityIsRestored(t *testing.T) {
-	want := settled(t).Data["ca.crt"]
+	want := waitForRotation(t).Data["ca.crt"]
 	config := &admissionregistrationv1.ValidatingWebhookConfiguration{}
 	key := client.ObjectKey{Name: installation}
 	if err := admin.Get(t.Context(), key, config); err != nil {
@@ -146,7 +146,7 @@ func TestCertificate_OverwrittenAuthorityIsRestored(t *testing.T) {
 // After a migration from cert-manager, the Secret has a valid authority whose key the operator does
 // not have.
 func TestCertificate_AuthorityRotationRefusesNoRequest(t *testing.T) {
-	secret := settled(t)
+	secret := waitForRotation(t)
 	old := secret.Data["ca.crt"]
 	delete(secret.Data, "ca.key")
 	if err := admin.Update(t.Context(), secret); err != nil {

@@ -45,8 +45,8 @@ func handedOver(ctx context.Context) (bool, error) {
 		bytes.Equal(trusted[0], authority) && bytes.Equal(trusted[1], authority), err
 }
 
-// settled waits until the rotation of an earlier test is complete, and returns the Secret.
-func settled(t *testing.T) *corev1.Secret {
+// waitForRotation waits until the rotation of an earlier test is complete, and returns the Secret.
+func waitForRotation(t *testing.T) *corev1.Secret {
 	t.Helper()
 	if err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, limit, true, handedOver); err != nil {
 		t.Fatalf("the authority is not handed over: %v", err)
@@ -122,7 +122,7 @@ func (w *witness) until(t *testing.T, what string, there func(ctx context.Contex
 // The Secret changes faster than new certificates become active, and more often than old
 // authorities are kept.
 func TestHandover_RefusesNoRequestWhileTheSecretIsDeleted(t *testing.T) {
-	settled(t)
+	waitForRotation(t)
 	w := &witness{}
 	for i := range 8 {
 		secret := certificateSecret(t)
@@ -203,7 +203,7 @@ func forbidValidating(t *testing.T) (giveBack func()) {
 }
 
 func TestHandover_KeepsTheCertificateUntilTheNextOneIsTrusted(t *testing.T) {
-	secret := settled(t)
+	secret := waitForRotation(t)
 	old := secret.Data["ca.crt"]
 	giveBack := forbidValidating(t)
 	delete(secret.Data, "ca.key")
@@ -218,7 +218,7 @@ func TestHandover_KeepsTheCertificateUntilTheNextOneIsTrusted(t *testing.T) {
 	})
 	// By then the new certificate would be in use.
 	end := time.Now().Add(3 * time.Second)
-	w.until(t, "it would have settled", func(context.Context) (bool, error) { return time.Now().After(end), nil })
+	w.until(t, "the rotation would be complete", func(context.Context) (bool, error) { return time.Now().After(end), nil })
 	if now := certificateSecret(t); now.ResourceVersion != secret.ResourceVersion {
 		t.Error("the Secret was written before its authority was trusted")
 	}
@@ -236,7 +236,7 @@ func TestHandover_KeepsTheCertificateUntilTheNextOneIsTrusted(t *testing.T) {
 }
 
 func TestHandover_IsImmediateWithoutAValidCertificate(t *testing.T) {
-	secret := settled(t)
+	secret := waitForRotation(t)
 	giveBack := forbidValidating(t)
 	cert, key := ended(t, secret)
 	delete(secret.Data, "ca.key")

@@ -116,7 +116,7 @@
   resources: [leases]
   resourceNames: [cinder-operator.c5c3.io]
   verbs: [get, update]
-# Who became leader is told in an event of the older API.
+# A new leader records an event in the core API group.
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
@@ -187,9 +187,8 @@
 - apiGroups: [""]
   resources: [services/proxy]
   verbs: [get]
-# What a Cinder names and others own: its database, its broker and its secret store have to be ready, and its cache lists
-# its servers. A missing Secret is
-# told from one that was announced and not synced yet.
+# The operator reads the state of the database, broker, cache and secret store that a Cinder names.
+# An ExternalSecret explains why its Secret is missing.
 - apiGroups: [external-secrets.io]
   resources: [externalsecrets, secretstores]
   verbs: [get, list, watch]

@@ -31,7 +31,8 @@ import (
 // WatchFactory makes watches for objects that are not children. Each watch has its own namespace
 // and label selector, and can be stopped alone. A controller-runtime cache cannot do this: its
 // namespaces are fixed, and it can leave goroutines behind when an informer stops before it is
-// synchronised.
+// synchronised. The informer factories of client-go do not let the Tracker observe each list and
+// watch call.
 type WatchFactory struct {
 	metadata metadata.Interface
 	dynamic  dynamic.Interface

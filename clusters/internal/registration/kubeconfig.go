@@ -22,7 +22,7 @@ import (
 	"c5c3.io/cinder-operator/clusters/internal/transport"
 )
 
-// kubeconfigLimit is the maximum size of a kubeconfig in bytes. parseRegistration refuses a larger
+// kubeconfigLimit is the maximum size of a kubeconfig in bytes. parseKubeconfig refuses a larger
 // one before it parses the YAML.
 const kubeconfigLimit = 1 << 20
 
@@ -39,11 +39,11 @@ type rawRegistration struct {
 	UnknownKeys string
 }
 
-// parseRegistration checks a registration and returns the data from which a client may be created.
+// parseKubeconfig checks the kubeconfig and the namespace lists of a registration.
 // It accepts only kubeconfig keys that are known to be harmless, and refuses every other key. A
 // kubeconfig can name programs to run and files to read, and client-go would run and read them in
 // the operator's pod.
-func parseRegistration(data rawRegistration, opts ParseOptions) (*Registration, *Refusal) {
+func parseKubeconfig(data rawRegistration, opts ParseOptions) (*Registration, *Refusal) {
 	if len(data.Kubeconfig) == 0 {
 		return nil, &Refusal{v1alpha1.ReasonKubeconfigMissing, v1alpha1.RegistrationKeyKubeconfig, cmp.Or(data.Missing, "is missing or empty")}
 	}

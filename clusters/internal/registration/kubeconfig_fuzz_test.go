@@ -16,7 +16,7 @@ const canary = "c4nary/of the document"
 
 // An accepted kubeconfig must not contain anything that client-go would execute or read from a
 // file. The error for a refused one must not contain any value.
-func FuzzAdmit(f *testing.F) {
+func FuzzParseKubeconfig(f *testing.F) {
 	const document = `{"current-context":"m","contexts":[{"name":"m","context":{"cluster":"c","user":"u"}}],
 "clusters":[{"name":"c","cluster":{"server":"https://api.example.org:6443"CLUSTER}}],"users":[{"name":"u","user":{"token":"TOKEN"USER}}]}`
 	for _, seed := range [][2]string{
@@ -43,7 +43,7 @@ func FuzzAdmit(f *testing.F) {
 	f.Add([]byte{0xff, 0xfe})
 
 	f.Fuzz(func(t *testing.T, kubeconfig []byte) {
-		got, refusal := parseRegistration(rawRegistration{Kubeconfig: kubeconfig}, ParseOptions{})
+		got, refusal := parseKubeconfig(rawRegistration{Kubeconfig: kubeconfig}, ParseOptions{})
 		if (got == nil) == (refusal == nil) {
 			t.Fatalf("registration %v and refusal %v", got, refusal)
 		}
@@ -55,19 +55,19 @@ func FuzzAdmit(f *testing.F) {
 		}
 		switch {
 		case got.Server == nil || got.Server.Scheme != "https" || got.Server.Hostname() == "" || got.Server.User != nil:
-			t.Errorf("admitted with server %v", got.Server)
+			t.Errorf("accepted with server %v", got.Server)
 		case isLocalHost(got.Server.Hostname()), got.Proxy != nil && isLocalHost(got.Proxy.Hostname()):
-			t.Errorf("admitted with a local address: %v, %v", got.Server, got.Proxy)
+			t.Errorf("accepted with a local address: %v, %v", got.Server, got.Proxy)
 		case got.Insecure:
-			t.Error("admitted without verification")
+			t.Error("accepted without verification")
 		case got.Token == "" && (len(got.Cert) == 0 || len(got.Key) == 0):
-			t.Error("admitted without a credential")
+			t.Error("accepted without a credential")
 		case strings.ContainsAny(got.Token+got.ServerName, "\r\n\x00"):
-			t.Error("admitted with a line break")
+			t.Error("accepted with a line break")
 		}
 		doc := map[string]any{}
 		if err := yaml.UnmarshalStrict(kubeconfig, &doc); err != nil {
-			t.Fatalf("admitted although it does not parse: %v", err)
+			t.Fatalf("accepted although it does not parse: %v", err)
 		}
 		context := entry(doc, "contexts", "context", doc["current-context"])
 		wantKeys(t, entry(doc, "clusters", "cluster", context["cluster"]), "server", "proxy-url", "tls-server-name", "certificate-authority-data", "insecure-skip-tls-verify")
@@ -112,7 +112,7 @@ func wantKeys(t *testing.T, fields map[string]any, allowed ...string) {
 			}
 		}
 		if !slices.Contains(allowed, key) {
-			t.Errorf("admitted with %q", key)
+			t.Errorf("accepted with %q", key)
 		}
 	}
 }

@@ -159,9 +159,9 @@ func TestParseKubeconfig_Refuses(t *testing.T) {
 
 func checkRefused(t *testing.T, data rawRegistration, opts ParseOptions, reason, field string) {
 	t.Helper()
-	reg, refusal := parseRegistration(data, opts)
+	reg, refusal := parseKubeconfig(data, opts)
 	if refusal == nil {
-		t.Fatalf("admitted as %+v, want %s", reg, reason)
+		t.Fatalf("accepted as %+v, want %s", reg, reason)
 	}
 	if reg != nil {
 		t.Error("a refused registration was handed out")
@@ -187,7 +187,7 @@ func TestParseKubeconfig_RefusesLocalAddresses(t *testing.T) {
 			t.Run(key+" "+host, func(t *testing.T) {
 				data := rawRegistration{Kubeconfig: document(t, fields{key: fmt.Sprintf("https://%s:6443", host)}, nil)}
 				checkRefused(t, data, ParseOptions{AllowInsecure: true}, v1alpha1.ReasonLocalAddressRefused, "clusters[0].cluster."+key)
-				if _, refusal := parseRegistration(data, ParseOptions{AllowLocal: true}); refusal != nil {
+				if _, refusal := parseKubeconfig(data, ParseOptions{AllowLocal: true}); refusal != nil {
 					t.Errorf("with local addresses allowed: %s", refusal)
 				}
 			})
@@ -198,7 +198,7 @@ func TestParseKubeconfig_RefusesLocalAddresses(t *testing.T) {
 func TestParseKubeconfig_TakesHostsThatOnlyLookLocal(t *testing.T) {
 	for _, host := range []string{"localhost.example.org", "mylocalhost", "10.0.0.1", "192.168.0.1", "[2001:db8::1]", "172.16.0.1", "abc.def", "cafe", "12.example.org"} {
 		data := rawRegistration{Kubeconfig: document(t, fields{"server": "https://" + host}, nil)}
-		if _, refusal := parseRegistration(data, ParseOptions{}); refusal != nil {
+		if _, refusal := parseKubeconfig(data, ParseOptions{}); refusal != nil {
 			t.Errorf("%s: %s", host, refusal)
 		}
 	}
@@ -214,7 +214,7 @@ func TestParseKubeconfig_TakesWhatTheListAllows(t *testing.T) {
 		AllowedNamespaces: ptrTo("team, *"),
 		APIServerCIDRs:    ptrTo("192.0.2.7/24, 2001:db8::/32"),
 	}
-	reg, refusal := parseRegistration(data, ParseOptions{})
+	reg, refusal := parseKubeconfig(data, ParseOptions{})
 	if refusal != nil {
 		t.Fatal(refusal)
 	}
@@ -248,7 +248,7 @@ func TestParseKubeconfig_LooksAtTheCurrentContextOnly(t *testing.T) {
 			fields{"name": "good", "user": fields{"token": "t"}},
 		},
 	})
-	reg, refusal := parseRegistration(rawRegistration{Kubeconfig: raw}, ParseOptions{})
+	reg, refusal := parseKubeconfig(rawRegistration{Kubeconfig: raw}, ParseOptions{})
 	if refusal != nil {
 		t.Fatal(refusal)
 	}
@@ -259,7 +259,7 @@ func TestParseKubeconfig_LooksAtTheCurrentContextOnly(t *testing.T) {
 
 func TestParseKubeconfig_TakesUnverifiedTLSWhereTheOperatorWasToldTo(t *testing.T) {
 	data := rawRegistration{Kubeconfig: document(t, fields{"insecure-skip-tls-verify": true}, nil)}
-	reg, refusal := parseRegistration(data, ParseOptions{AllowInsecure: true})
+	reg, refusal := parseKubeconfig(data, ParseOptions{AllowInsecure: true})
 	if refusal != nil {
 		t.Fatal(refusal)
 	}

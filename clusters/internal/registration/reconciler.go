@@ -303,7 +303,7 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 
 func (r *Reconciler) parse(source v1alpha1.TargetClusterSource, from *unstructured.Unstructured, raw rawRegistration) *Parsed {
 	p := &Parsed{Source: source, Ref: referenceTo(from), UnknownKeys: raw.UnknownKeys}
-	p.Reg, p.Refusal = parseRegistration(raw, r.ParseOptions)
+	p.Reg, p.Refusal = parseKubeconfig(raw, r.ParseOptions)
 	return p
 }
 

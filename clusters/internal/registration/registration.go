@@ -225,7 +225,7 @@ type ParseOptions struct {
 // ParseSecret parses a registration Secret by the same rules as the operator. It does
 // not call any cluster. Exactly one of the results is nil.
 func ParseSecret(secret *corev1.Secret, opts ParseOptions) (*Registration, *Refusal) {
-	return parseRegistration(rawFromSecret(secret), opts)
+	return parseKubeconfig(rawFromSecret(secret), opts)
 }
 
 // Read reads the registration of a target cluster from the hub: from the registration

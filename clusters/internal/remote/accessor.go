@@ -463,8 +463,8 @@ func (a *Accessor) onProbeSucceeded(conn *Connection) {
 		a.retryBackoff.Reset()
 	}
 	// New caches count as healthy only after they have had time to fail again.
-	settled := time.Now().After(a.rebuildAfter)
-	renew := settled && conn.tracker.AnyFailed()
+	mayRebuild := time.Now().After(a.rebuildAfter)
+	renew := mayRebuild && conn.tracker.AnyFailed()
 	if conn.discoveryRequested.Swap(false) || renew || a.probeCount%a.opts.DiscoverEvery == 0 {
 		if err := conn.rediscover(); err != nil {
 			a.log().Error(err, "Discovery failed")
@@ -477,7 +477,7 @@ func (a *Accessor) onProbeSucceeded(conn *Connection) {
 	// backoff. A new connection lists and watches at once.
 	if renew && conn.tracker.AnyFailed() {
 		a.cachesStale, a.reconnectReason = true, "CachesStale"
-	} else if settled && !renew {
+	} else if mayRebuild && !renew {
 		a.rebuildBackoff.Reset()
 	}
 }

@@ -65,7 +65,7 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	tr.token.Store(&at.Token)
 	tlsConfig := &tls.Config{
 		MinVersion: tls.VersionTLS12, ServerName: at.ServerName,
-		InsecureSkipVerify: at.Insecure, //nolint:gosec // only where the operator was started to admit it
+		InsecureSkipVerify: at.Insecure, //nolint:gosec // only where the operator was started to allow it
 	}
 	if len(at.CA) > 0 {
 		tlsConfig.RootCAs = x509.NewCertPool()

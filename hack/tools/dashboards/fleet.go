@@ -43,8 +43,8 @@ var remedies = []struct{ runbook, label, value string }{
 	{"CinderTargetClusterDown", "cinder", ""},
 }
 
-// judged adds the runbook of each problem, and how severe the alert of the same name is.
-func judged(problems string) string {
+// withRunbook adds the runbook of each problem, and how severe the alert of the same name is.
+func withRunbook(problems string) string {
 	for _, r := range remedies {
 		problems = set(problems, "runbook", r.runbook, r.label, r.value)
 	}
@@ -118,7 +118,7 @@ var (
 // worst lists what is wrong, in the order in which somebody should look at it.
 func worst() *table.PanelBuilder {
 	return list("Current problems", "Everything that is wrong now, the worst first. Click a Cinder for its conditions, and the runbook for what to do. The time is grey for the first 5 minutes: much ends by itself.",
-		[]*prometheus.DataqueryBuilder{rows(judged(problems))},
+		[]*prometheus.DataqueryBuilder{rows(withRunbook(problems))},
 		column{"severity", "Severity", []dashboard.DynamicConfigValue{width(100), filled(),
 			property("mappings", []dashboard.ValueMapping{means("critical", "critical", vermilion), means("warning", "warning", orange)})}},
 		regionColumn,

@@ -27,9 +27,9 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	}
 	key := client.ObjectKey{Namespace: e.ClustersNamespace, Name: name}
 	source := v1alpha1.TargetClusterSourceSecret
-	mirror := &v1alpha1.TargetCluster{}
-	if err := hub.Get(ctx, key, mirror); err == nil && mirror.Status.Source != "" {
-		source = mirror.Status.Source
+	targetCluster := &v1alpha1.TargetCluster{}
+	if err := hub.Get(ctx, key, targetCluster); err == nil && targetCluster.Status.Source != "" {
+		source = targetCluster.Status.Source
 	}
 	// The operator already checks the registration against its own flags. The plugin accepts every
 	// registration that the user may read.

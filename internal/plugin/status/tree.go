@@ -64,7 +64,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	if c.Annotations[v1alpha1.AnnotationPaused] == "true" {
 		root.Text += ", paused"
 	}
-	t := &teller{env: env, s: s}
+	t := &treeBuilder{env: env, s: s}
 	if cause := inspect.CauseOf(c); cause != nil {
 		t.cause = cause.Message
 	}
@@ -78,15 +78,15 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	return root
 }
 
-// teller builds the tree of one Cinder.
-type teller struct {
+// treeBuilder builds the tree of one Cinder.
+type treeBuilder struct {
 	env *cli.Env
 	s   *inspect.Subject
 	// cause is the message in the first line of the output. The tree refers to it with "see above".
 	cause string
 }
 
-func (t *teller) message(message string) string {
+func (t *treeBuilder) message(message string) string {
 	if t.cause == "" || message == "" {
 		return message
 	}
@@ -98,7 +98,7 @@ func (t *teller) message(message string) string {
 
 // conditions adds one line for each condition that is not True. All True conditions share one line.
 // All conditions that wait for an earlier one share another.
-func (t *teller) conditions(parent *output.Node) {
+func (t *treeBuilder) conditions(parent *output.Node) {
 	good, pending := 0, 0
 	for _, typ := range append(v1alpha1.CinderSubConditions(), v1alpha1.ConditionExtraConfigHealthy) {
 		c := meta.FindStatusCondition(t.s.Cinder.Status.Conditions, typ)
@@ -133,7 +133,7 @@ func count(n int, noun string) string {
 }
 
 // satellites adds the volume backends and the backup backends.
-func (t *teller) satellites(root *output.Node) {
+func (t *treeBuilder) satellites(root *output.Node) {
 	var ready []string
 	one := func(kind, name string, deleted *metav1.Time, all []metav1.Condition) {
 		c := meta.FindStatusCondition(all, v1alpha1.ConditionReady)
@@ -174,7 +174,7 @@ func fold(parent *output.Node, names []string, are string) {
 	}
 }
 
-func (t *teller) cluster(root *output.Node) *output.Node {
+func (t *treeBuilder) cluster(root *output.Node) *output.Node {
 	s, name := t.s, t.s.ClusterName()
 	switch {
 	case s.Unregistered:
@@ -198,7 +198,7 @@ func (t *teller) cluster(root *output.Node) *output.Node {
 }
 
 // children adds the Deployments, the Jobs, and their pods with problems.
-func (t *teller) children(parent *output.Node) {
+func (t *treeBuilder) children(parent *output.Node) {
 	s := t.s
 	if s.On == nil {
 		return
@@ -273,7 +273,7 @@ func ended(job *batchv1.Job, how batchv1.JobConditionType) bool {
 	})
 }
 
-func (t *teller) pods(node *output.Node, job *batchv1.Job) {
+func (t *treeBuilder) pods(node *output.Node, job *batchv1.Job) {
 	if job.Spec.Selector == nil {
 		return
 	}
@@ -282,6 +282,6 @@ func (t *teller) pods(node *output.Node, job *batchv1.Job) {
 	}
 }
 
-func (t *teller) pod(node *output.Node, pod *corev1.Pod) {
+func (t *treeBuilder) pod(node *output.Node, pod *corev1.Pod) {
 	node.Add(output.Bad, "Pod %s, %s old: %s", pod.Name, t.env.Age(pod.CreationTimestamp), t.s.PodTrouble(pod))
 }

@@ -92,7 +92,7 @@ not say again stays as it is.`,
 	r.scope(flags)
 	flags.StringVar(&r.server, "server", "", "Address by which the hub reaches the target (default for a new registration: that of the context)")
 	flags.StringVar(&r.serverName, "tls-server-name", "", "Name to look for in the server's certificate, if it is not the host of the address")
-	flags.BoolVar(&r.allowLocal, "allow-local-targets", false, "Admit a loopback or link-local address, for an operator that runs with the flag of the same name")
+	flags.BoolVar(&r.allowLocal, "allow-local-targets", false, "Allow a loopback or link-local address, for an operator that runs with the flag of the same name")
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Check, print what would be written without the token, and write nothing")
 	flags.BoolVar(&r.force, "force", false, "Write over the registration of another cluster, or shut out Cinders that use this one")
 	flags.DurationVar(&r.timeout, "timeout", 2*time.Minute, "How long to wait until the operator is connected")
@@ -190,7 +190,7 @@ func (r *register) prepare(ctx context.Context) error {
 	if err := draft.connectTo(r.endpoint); err != nil {
 		return err
 	}
-	return draft.admitted(r.allowLocal)
+	return draft.validate(r.allowLocal)
 }
 
 // leadsToTarget reports whether the previous registration belongs to the target cluster. It returns

@@ -143,8 +143,8 @@ func (r *registration) connectTo(e endpoint) error {
 	return nil
 }
 
-// admitted returns an error if the operator would refuse the registration.
-func (r *registration) admitted(allowLocal bool) error {
+// validate returns an error if the operator would refuse the registration.
+func (r *registration) validate(allowLocal bool) error {
 	_, refusal := clusters.ParseRegistrationSecret(r.secret, clusters.ParseOptions{AllowLocal: allowLocal})
 	if refusal == nil {
 		return nil

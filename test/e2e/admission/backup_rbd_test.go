@@ -14,7 +14,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestAnRBDBackupBackendIsValidatedRenderedAndRotated(t *testing.T) {
+func TestRBDBackupBackend_IsValidatedRenderedAndRotated(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	namespace := lab.Namespace(t, "backup-rbd", edge)
 	publishAPIServer(t, edge)

@@ -16,7 +16,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestAMissingOrExpiredCertificateIsRenewedWithoutARestart(t *testing.T) {
+func TestWebhookCertificate_IsRenewedWithoutARestart(t *testing.T) {
 	operator := lab.StartWithWebhooks(t, "--namespace", "nowhere")
 	lab.Hub.Apply(t, "config", "webhook", "manifests.yaml")
 	lab.WebhooksAnswer(t, time.Minute)
@@ -44,7 +44,7 @@ func TestAMissingOrExpiredCertificateIsRenewedWithoutARestart(t *testing.T) {
 
 // The lab has the CRDs of cert-manager, but not cert-manager. The test itself creates the
 // certificate authority and the Secret, and writes the authority into the webhook configurations.
-func TestANewCertificateOfCertManagerIsServedWithoutARestart(t *testing.T) {
+func TestWebhookCertificate_OfCertManagerIsReloaded(t *testing.T) {
 	withoutWebhooks(t)
 	lab.Hub.Delete(t, webhookSecret())
 	lab.Run(t, "crds", harness.HubName, "cert-manager")

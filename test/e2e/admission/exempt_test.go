@@ -44,7 +44,7 @@ func invalidObjects(namespace string) []client.Object {
 	return out
 }
 
-func TestTheOperatorAndDeletionsDoNotNeedTheWebhooks(t *testing.T) {
+func TestWebhooks_AreNotNeededByTheOperatorOrForDeletions(t *testing.T) {
 	namespace := lab.Namespace(t, "exempt")
 	operator := lab.StartWithWebhooks(t, "--namespace", "nowhere")
 	lab.Hub.Apply(t, "config", "webhook", "manifests.yaml")

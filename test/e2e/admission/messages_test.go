@@ -21,7 +21,7 @@ var unreachable = map[string]string{
 
 // Each message of a rule in api/admission needs a manifest that expects it. This test fails for a
 // new rule without a manifest.
-func TestEveryMessageOfARuleIsExpectedByAManifest(t *testing.T) {
+func TestCorpus_CoversEveryMessage(t *testing.T) {
 	var expected strings.Builder
 	for _, c := range loadCorpora(t, corpora) {
 		for _, r := range c.rejections {

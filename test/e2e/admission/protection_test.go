@@ -26,7 +26,7 @@ import (
 // Some rules of the webhooks protect other users than the author of an object. Without the
 // webhooks, the API server stores objects that violate these rules. The operator must then ignore
 // the forbidden values, and a condition must name them.
-func TestRulesThatProtectOthersHoldWithoutTheWebhooks(t *testing.T) {
+func TestSecurityRules_HoldWithoutTheWebhooks(t *testing.T) {
 	withoutWebhooks(t)
 	lab.StartOperator(t)
 	stored := map[client.Object]manifest{}

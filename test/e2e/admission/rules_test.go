@@ -93,7 +93,7 @@ func with(a, b map[string]verbs) map[string]verbs {
 	return out
 }
 
-func TestEveryRuleOfTheWebhooksHasARejectedCreationAndARejectedUpdate(t *testing.T) {
+func TestCorpus_CoversEveryRuleOnCreateAndUpdate(t *testing.T) {
 	have := map[string]map[string][]string{}
 	for _, c := range loadCorpora(t, corpora) {
 		for _, r := range c.rejections {

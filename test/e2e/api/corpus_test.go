@@ -43,7 +43,7 @@ type manifestCase struct {
 	expect []string                   // "FIELD: MESSAGE" of each expected cause
 }
 
-func TestEveryInvalidManifestIsRejectedForTheReasonItNames(t *testing.T) {
+func TestInvalidManifests_AreRejectedForTheirReason(t *testing.T) {
 	covered := map[string]map[constraintKey]bool{}
 	schemas := loadSchemas(t)
 	for _, c := range loadCases(t, "invalid") {
@@ -108,7 +108,7 @@ func TestEveryValidManifestIsAccepted(t *testing.T) {
 	}
 }
 
-func TestEveryInvalidManifestHasAValidCounterpart(t *testing.T) {
+func TestInvalidManifests_HaveAValidCounterpart(t *testing.T) {
 	names := func(validity string) map[string]bool {
 		out := map[string]bool{}
 		for _, c := range loadCases(t, validity) {

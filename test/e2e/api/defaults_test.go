@@ -118,7 +118,7 @@ func TestUnsetReplicasStayUnset(t *testing.T) {
 	}
 }
 
-func TestAnEmptySchedulingFieldSurvivesAWriteByTheOperator(t *testing.T) {
+func TestDefaults_AnEmptySchedulingFieldSurvivesAWrite(t *testing.T) {
 	spec := minimalCinder()
 	spec["jobs"] = map[string]any{"priorityClassName": "", "nodeSelector": map[string]any{}, "tolerations": []any{}, "affinity": map[string]any{}}
 	stored := created(t, object(v1alpha1.KindCinder, "opt-out", spec))

@@ -50,7 +50,7 @@ func TestTheAPIServerServesEveryDefinition(t *testing.T) {
 	}
 }
 
-func TestDefinitionsHaveTheirNamesVersionsAndColumns(t *testing.T) {
+func TestCRDs_HaveTheirNamesVersionsAndColumns(t *testing.T) {
 	wanted := map[string][]column{
 		v1alpha1.KindCinder: {
 			{"Ready", ready("status"), false}, {"Reason", ".status.reason", false}, {"Release", ".status.installedRelease", false}, {"Endpoint", ".status.endpoint", false},
@@ -109,7 +109,7 @@ func TestDefinitionsHaveTheirNamesVersionsAndColumns(t *testing.T) {
 // annotationLimit is the largest size of all annotations of an object, in bytes.
 const annotationLimit = 256 << 10
 
-func TestDefinitionsFitIntoTheAnnotationOfAClientSideApply(t *testing.T) {
+func TestCRDs_FitIntoAClientSideApply(t *testing.T) {
 	for _, crd := range loadCRDs(t) {
 		raw, err := json.Marshal(crd)
 		if err != nil {

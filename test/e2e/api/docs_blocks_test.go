@@ -165,7 +165,7 @@ func isComplete(text string) bool {
 	return err == nil && !strings.Contains(string(out), "here-document")
 }
 
-func TestEveryBlockOfTheDocumentationHasALanguage(t *testing.T) {
+func TestDocs_EveryCodeBlockHasALanguage(t *testing.T) {
 	root := lab.Root()
 	run := 0
 	for _, page := range pages(t, root) {

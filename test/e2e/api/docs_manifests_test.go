@@ -16,7 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-func TestEveryManifestOfTheDocumentationIsAccepted(t *testing.T) {
+func TestDocs_EveryManifestIsAccepted(t *testing.T) {
 	root := lab.Root()
 	checked := 0
 	for _, page := range pages(t, root) {

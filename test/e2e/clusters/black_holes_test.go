@@ -12,7 +12,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestABlackHoleDelaysNothingOnTheOtherTarget(t *testing.T) {
+func TestBlackHole_DoesNotDelayAnotherTarget(t *testing.T) {
 	healthy, hole := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	for _, kind := range []string{"tcp", "tls"} {
 		t.Run(kind, func(t *testing.T) {
@@ -34,7 +34,7 @@ func TestABlackHoleDelaysNothingOnTheOtherTarget(t *testing.T) {
 	}
 }
 
-func TestHealthyClustersAreServedBesideBlackHoles(t *testing.T) {
+func TestHealthyClusters_AreServedBesideBlackHoles(t *testing.T) {
 	// The fewer workers there are, the sooner black holes could block all of them.
 	perKind, workerCounts := 3, []int{1}
 	if harness.Soak() {

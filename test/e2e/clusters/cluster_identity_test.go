@@ -15,7 +15,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestAnotherClusterBehindAKnownNameIsHeldUntilItIsAccepted(t *testing.T) {
+func TestReplacedCluster_HoldsTheCinderUntilItIsAccepted(t *testing.T) {
 	first, second := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	ns := lab.Namespace(t, "mixed-up", first, second)
 	deleteNamespaceAtEnd(t, ns, first)
@@ -77,7 +77,7 @@ func TestAnotherClusterBehindAKnownNameIsHeldUntilItIsAccepted(t *testing.T) {
 	})
 }
 
-func TestADeletedCinderIsHeldWhileAnotherClusterStandsBehindTheName(t *testing.T) {
+func TestReplacedCluster_HoldsADeletedCinder(t *testing.T) {
 	first, second := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	ns := lab.Namespace(t, "mixed-up-late", first, second)
 	deleteNamespaceAtEnd(t, ns, first)

@@ -21,7 +21,7 @@ import (
 
 // The informers of the cluster are synchronised. Only the lists that the operator reads to delete
 // children and to count orphans have endless pages.
-func TestADeletionWithEndlessPagesHoldsNoWorker(t *testing.T) {
+func TestDeletion_EndlessPagesBlockNoWorker(t *testing.T) {
 	// freed is how long one deletion may hold the only worker.
 	const freed = 75 * time.Second
 	home, edge := lab.Targets["edge-1"], lab.Targets["edge-2"]

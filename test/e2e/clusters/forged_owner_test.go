@@ -21,7 +21,7 @@ import (
 )
 
 // Somebody on a target labels objects as the children of Cinders that they do not belong to.
-func TestForgedOwnersStartNoPassAndTheirObjectsStay(t *testing.T) {
+func TestForgedOwners_StartNoPassAndDeleteNothing(t *testing.T) {
 	home, edge := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	ns := lab.Namespace(t, "forged", home, edge)
 	other := lab.Namespace(t, "forged-elsewhere", edge)

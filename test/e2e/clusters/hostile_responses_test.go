@@ -33,7 +33,7 @@ const (
 	maxGrowth = 3 * maxHeap
 )
 
-func TestHostileResponsesNeitherExhaustMemoryNorDelayOtherClusters(t *testing.T) {
+func TestHostileResponses_NeitherExhaustMemoryNorDelayOtherClusters(t *testing.T) {
 	home, edge := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	ns := lab.Namespace(t, "attacked", home, edge)
 	lab.Register(t, "home", home)

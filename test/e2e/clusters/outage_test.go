@@ -25,7 +25,7 @@ const (
 	healTimeout = 15 * time.Second
 )
 
-func TestATargetThatGoesAndComesBack(t *testing.T) {
+func TestOutage_TheTargetStopsAndReturns(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "outage", edge)
 	op := lab.StartOperator(t) // with the default probes
@@ -72,7 +72,7 @@ func TestATargetThatGoesAndComesBack(t *testing.T) {
 	expectRepair(t, edge, cinder, 5*time.Second)
 }
 
-func TestAConnectedTargetThatTurnsIntoABlackHoleIsNoticedAndHeals(t *testing.T) {
+func TestOutage_ABlackHoleIsNoticedAndHeals(t *testing.T) {
 	edge := lab.Targets["edge-2"]
 	ns := lab.Namespace(t, "hang", edge)
 	lab.StartOperator(t, quickProbes...)
@@ -84,7 +84,7 @@ func TestAConnectedTargetThatTurnsIntoABlackHoleIsNoticedAndHeals(t *testing.T) 
 	lab.WaitReady(t, healTimeout, cinder)
 }
 
-func TestDeletionWaitsForATargetThatIsAwayAndThenLeavesNothing(t *testing.T) {
+func TestOutage_ADeletionWaitsForTheTarget(t *testing.T) {
 	edge := lab.Targets["edge-2"]
 	ns := lab.Namespace(t, "deletion", edge)
 	lab.StartOperator(t, quickProbes...)

@@ -17,7 +17,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestACinderAppliedBeforeItsTargetIsRegisteredWaitsAndIsServedWhenItIs(t *testing.T) {
+func TestRegistration_ACinderWaitsForIt(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "before", edge)
 	deleteNamespaceAtEnd(t, ns, edge) // the registration is deleted before the Cinder
@@ -45,7 +45,7 @@ func TestACinderAppliedBeforeItsTargetIsRegisteredWaitsAndIsServedWhenItIs(t *te
 	lab.WaitReady(t, 10*time.Second, targetCluster("edge-1"))
 }
 
-func TestTakingTheLabelOffOrDeletingTheSecretDeregistersAndTouchesNoChild(t *testing.T) {
+func TestRegistration_ItsRemovalChangesNoChild(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "deregister", edge)
 	deleteNamespaceAtEnd(t, ns, edge) // the last registration is deleted before the Cinder
@@ -83,7 +83,7 @@ func TestTakingTheLabelOffOrDeletingTheSecretDeregistersAndTouchesNoChild(t *tes
 	}
 }
 
-func TestAReplacedKubeconfigReconnectsWithoutTouchingAChild(t *testing.T) {
+func TestRegistration_ANewKubeconfigReconnectsAndChangesNoChild(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "replaced", edge)
 	lab.StartOperator(t, quickProbes...)

@@ -20,7 +20,7 @@ import (
 // A Cinder in the namespace of the registrations could name one of them as its password. A pod with
 // an image of the tenant would then receive the kubeconfig. The namespace of the operator's account
 // has a token that reads all registrations, on the hub and on a target. The webhooks are off here.
-func TestNoCredentialOfTheOperatorCanBeNamedByACustomResource(t *testing.T) {
+func TestCustomResources_CannotReadCredentialsOfTheOperator(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	reserved := map[string]string{
 		harness.ClustersNamespace: "the kubeconfigs of target clusters",

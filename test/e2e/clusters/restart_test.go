@@ -12,7 +12,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestARestartedOperatorWritesNothingOverAHealthyFleet(t *testing.T) {
+func TestRestart_WritesNothingInAHealthyFleet(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "restart", edge)
 	lab.Register(t, "edge-1", edge)

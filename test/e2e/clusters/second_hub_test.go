@@ -28,7 +28,7 @@ func secondHub(t *testing.T) *harness.Lab {
 	return lab.AsHub(t, lab.Targets["edge-2"])
 }
 
-func TestARebuiltHubWithItsOldIdentityTakesItsChildrenOver(t *testing.T) {
+func TestRebuiltHub_AdoptsItsChildren(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	rebuilt := secondHub(t)
 	ns := lab.Namespace(t, "rebuilt", edge)
@@ -66,7 +66,7 @@ func TestARebuiltHubWithItsOldIdentityTakesItsChildrenOver(t *testing.T) {
 	edge.WaitNoChildren(t, 30*time.Second, cinder)
 }
 
-func TestTwoHubsOnOneTargetNeverTouchEachOthersChildren(t *testing.T) {
+func TestTwoHubs_NeverChangeEachOthersChildren(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	other := secondHub(t)
 	shared, ours, theirs := lab.Namespace(t, "shared", edge), lab.Namespace(t, "ours", edge), "theirs"
@@ -139,7 +139,7 @@ func TestTwoHubsOnOneTargetNeverTouchEachOthersChildren(t *testing.T) {
 	})
 }
 
-func TestACinderMovesToAnotherHubWithoutRestartingAPod(t *testing.T) {
+func TestTwoHubs_ACinderMovesWithoutRestartingAPod(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	other := secondHub(t)
 	ns := lab.Namespace(t, "moving", edge)

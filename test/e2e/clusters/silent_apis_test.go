@@ -27,7 +27,7 @@ import (
 // Two tenants share the operator and a target cluster. The Cinder APIs of one tenant accept
 // connections but send no response. There are enough of them to hold each worker several times. The
 // test measures twice beside the same Cinders, so that only their responses differ.
-func TestSilentAPIsDelayNoCinderOfAnotherTenant(t *testing.T) {
+func TestHealthCheck_SilentAPIsDelayNoOtherTenant(t *testing.T) {
 	workers, crowd, samples, atMost := 2, 12, 7, 1.5
 	if harness.Soak() {
 		workers, crowd, samples, atMost = 10, 60, 15, 1.2

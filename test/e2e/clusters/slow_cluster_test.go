@@ -21,7 +21,7 @@ import (
 
 // The cluster stops to respond while workers wait for its responses. This is harder than a cluster
 // that never responded.
-func TestAClusterThatFallsSilentHoldsAtMostOneWorker(t *testing.T) {
+func TestSilentCluster_HoldsAtMostOneWorker(t *testing.T) {
 	workers, cinders := 3, 4
 	if harness.Soak() {
 		workers, cinders = 4, 6
@@ -94,7 +94,7 @@ func TestAClusterThatFallsSilentHoldsAtMostOneWorker(t *testing.T) {
 
 // The operator sees a slow cluster as connected and healthy. Only the queue stops this cluster from
 // holding every worker.
-func TestASlowClusterLeavesWorkersToOthers(t *testing.T) {
+func TestSlowCluster_LeavesWorkersToOthers(t *testing.T) {
 	const workers, cinders, delay = 2, 4, 5 * time.Second
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "slow", edge)

@@ -31,7 +31,7 @@ const (
 
 // The tenant may write custom resources in one namespace of the hub, and all objects in the
 // namespace of the same name on the targets. The webhooks are off.
-func TestATenantReachesOnlyWhatItsOwnerReleased(t *testing.T) {
+func TestTenant_UsesOnlyWhatItIsAllowed(t *testing.T) {
 	closed, open := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	owner, tenant, private := lab.Namespace(t, "tenant-a", closed, open), lab.Namespace(t, "tenant-b", closed, open), lab.Namespace(t, "tenant-c", closed, open)
 	deleteNamespaceAtEnd(t, tenant, closed)

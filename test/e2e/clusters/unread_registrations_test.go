@@ -14,7 +14,7 @@ import (
 )
 
 // The hub responds to every request except those that read the registrations.
-func TestRegistrationsThatTheHubHoldsBackDelayNoOtherCinder(t *testing.T) {
+func TestUnreadRegistrations_DelayNoOtherCinder(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "held-back", edge)
 	harness.CredentialSecrets(t, lab.Hub, ns)

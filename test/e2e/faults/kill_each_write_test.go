@@ -255,7 +255,7 @@ func (m *killMatrix) run(t *testing.T, v victim) {
 	}
 }
 
-func TestAnOperatorThatIsKilledAtAnyWriteComesToTheSameEnd(t *testing.T) {
+func TestOperator_RecoversWhenKilledAtAnyWrite(t *testing.T) {
 	m := newKillMatrix(t)
 	m.run(t, victim{
 		kill: func() error {
@@ -271,7 +271,7 @@ func TestAnOperatorThatIsKilledAtAnyWriteComesToTheSameEnd(t *testing.T) {
 	})
 }
 
-func TestATargetThatIsKilledAtAnyWriteComesToTheSameEnd(t *testing.T) {
+func TestTarget_RecoversWhenKilledAtAnyWrite(t *testing.T) {
 	m := newKillMatrix(t)
 	t.Cleanup(func() {
 		m.edge.Set(nil)

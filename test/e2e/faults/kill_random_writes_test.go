@@ -237,7 +237,7 @@ func (w *worker) waitEmpty(t *testing.T) {
 	}))
 }
 
-func TestOperatorsThatAreKilledAtRandomWritesComeToTheSameEnd(t *testing.T) {
+func TestOperator_RecoversWhenKilledAtRandomWrites(t *testing.T) {
 	seed := harness.Seed(t)
 	workers, lifecycles := workerCounts()
 	began := time.Now()

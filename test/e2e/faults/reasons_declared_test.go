@@ -56,7 +56,7 @@ func declaredConstants(t *testing.T, prefix string) map[string]string {
 	return out
 }
 
-func TestEveryDeclaredReasonAndConditionHasARow(t *testing.T) {
+func TestReasons_AllHaveATestCase(t *testing.T) {
 	reasons, types := declaredConstants(t, "Reason"), declaredConstants(t, "Condition")
 	inTable := map[string]bool{}
 	seen := map[reasonRow]bool{}

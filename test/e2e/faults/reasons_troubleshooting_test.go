@@ -17,7 +17,7 @@ import (
 // anySection is the heading of the section for reasons that every condition can have.
 const anySection = "Any condition"
 
-func TestEveryReasonOfAConditionThatIsNotTrueIsInTheTroubleshootingPage(t *testing.T) {
+func TestReasons_AreOnTheTroubleshootingPage(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/troubleshooting.md")
 	if err != nil {
 		t.Fatal(err)

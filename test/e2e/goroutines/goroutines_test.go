@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
-func TestFindNamesWhatIsLeft(t *testing.T) {
+func TestFind_NamesLeakedGoroutines(t *testing.T) {
 	before := goleak.IgnoreCurrent()
 	end := make(chan struct{})
 	go leave(end)

@@ -32,7 +32,7 @@ func (h *heard) Errorf(format string, args ...any) {
 	h.said = append(h.said, fmt.Sprintf(format, args...))
 }
 
-func TestPicturesDifferByWhatIsMissingTooMuchOrOther(t *testing.T) {
+func TestDiff_NamesMissingExtraAndChangedObjects(t *testing.T) {
 	want := map[string]string{"Deployment/cinder": "a", "Service/cinder": "b"}
 	for _, tc := range []struct {
 		now   map[string]string
@@ -51,7 +51,7 @@ func TestPicturesDifferByWhatIsMissingTooMuchOrOther(t *testing.T) {
 	}
 }
 
-func TestTheEssenceOfAChildIsWhatTheOperatorWrote(t *testing.T) {
+func TestNormalize_KeepsWhatTheOperatorWrote(t *testing.T) {
 	deployment := func(change func(*appsv1.Deployment)) client.Object {
 		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{
 			Name: "cinder", UID: "1", ResourceVersion: "7", Generation: 3,
@@ -100,8 +100,8 @@ func TestTheEssenceOfAChildIsWhatTheOperatorWrote(t *testing.T) {
 		"a Service with another IP":  {&corev1.Service{Spec: corev1.ServiceSpec{ClusterIP: "192.0.2.1"}}, &corev1.Service{Spec: corev1.ServiceSpec{ClusterIP: "192.0.2.2"}}, true},
 		"a Secret of another secret": {&corev1.Secret{Data: map[string][]byte{"k": []byte("a")}}, &corev1.Secret{Data: map[string][]byte{"k": []byte("b")}}, false},
 	} {
-		a, errA := essence(tc.a)
-		b, errB := essence(tc.b)
+		a, errA := normalize(tc.a)
+		b, errB := normalize(tc.b)
 		if errA != nil || errB != nil || (a == b) != tc.same {
 			t.Errorf("%s: same is %t (%v, %v)\n%s\n%s", name, a == b, errA, errB, a, b)
 		}
@@ -129,7 +129,7 @@ func TestAStatusIsComparedWithoutItsTimes(t *testing.T) {
 	}
 }
 
-func TestALifeWithKillsMayDoNothingTwice(t *testing.T) {
+func TestTrace_RejectsRepeatedActionsAfterAKill(t *testing.T) {
 	life := func(change func(*Trace)) Trace {
 		tr := Trace{
 			Made:    map[string]int{"edge-1 jobs ns/cinder-db-sync": 1, "edge-1 deployments ns/cinder": 1},
@@ -154,7 +154,7 @@ func TestALifeWithKillsMayDoNothingTwice(t *testing.T) {
 		}, ""},
 		"a Deployment twice":   {func(tr *Trace) { tr.Made["edge-1 deployments ns/cinder"] = 2 }, "deployments ns/cinder was made 2 times"},
 		"a foreign object":     {func(tr *Trace) { tr.Touched["edge-1 secrets ns/foreign"] = []string{"delete"} }, "ns/foreign was written"},
-		"the mirror":           {func(tr *Trace) { tr.Touched["hub targetclusters c5c3-clusters/edge-1"] = []string{"update"} }, ""},
+		"the TargetCluster":    {func(tr *Trace) { tr.Touched["hub targetclusters c5c3-clusters/edge-1"] = []string{"update"} }, ""},
 		"an event twice":       {func(tr *Trace) { tr.Events["Cinder cinder DatabaseSynced: done"] = 2 }, "2 events, without kills 1"},
 		"another event, twice": {func(tr *Trace) { tr.Events["Cinder cinder DBSyncFailed: x"] = 2 }, "2 events, without kills 0"},
 	} {

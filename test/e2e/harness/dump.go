@@ -28,7 +28,7 @@ func (c *Cluster) Dump(ctx context.Context, owner *v1alpha1.Cinder) (map[string]
 		}
 		var failed error
 		if err := eachItem(list, func(o client.Object) {
-			text, err := essence(o)
+			text, err := normalize(o)
 			if err != nil {
 				failed = err
 			}
@@ -43,7 +43,8 @@ func (c *Cluster) Dump(ctx context.Context, owner *v1alpha1.Cinder) (map[string]
 	return out, nil
 }
 
-func essence(o client.Object) (string, error) {
+// normalize returns an object as text, without the fields that differ between two runs.
+func normalize(o client.Object) (string, error) {
 	u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
 	if err != nil {
 		return "", fmt.Errorf("convert %T %s: %w", o, o.GetName(), err)

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-func TestAQuestionIsAskedAnewWhenSomethingChanged(t *testing.T) {
+func TestWait_ChecksAgainAfterAChange(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
 	changed := make(chan struct{}, 1)
@@ -27,7 +27,7 @@ func TestAQuestionIsAskedAnewWhenSomethingChanged(t *testing.T) {
 	}
 }
 
-func TestTheLastAnswerIsTheOneThatTheDeadlineDidNotCutShort(t *testing.T) {
+func TestWait_ReportsTheLastErrorBeforeTheDeadline(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	telling := errors.New("two replicas")

@@ -13,7 +13,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestTheOperatorsAccountsMayNotGrowTheirRights(t *testing.T) {
+func TestAccounts_CannotEscalateTheirRights(t *testing.T) {
 	for _, c := range []*harness.Cluster{lab.Hub, lab.Targets["edge-1"], lab.Targets["edge-2"]} {
 		cfg, err := clientcmd.BuildConfigFromFlags("", c.AccountKubeconfig())
 		if err != nil {

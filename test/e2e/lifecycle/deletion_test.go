@@ -247,7 +247,7 @@ func annotatedWhileDeregistered(t *testing.T, op *harness.Operator) {
 
 // A started operator does not know how long a registration has been missing, so it waits for the
 // full time.
-func TestARestartBeginsTheWaitForAMissingRegistrationAgain(t *testing.T) {
+func TestDeletion_ARestartResetsTheWaitForARegistration(t *testing.T) {
 	const wait = 12 * time.Second
 	op := lab.StartOperator(t, abandonFlags(wait)...)
 	d := deployForDeletion(t, op, "restart", lab.Targets["edge-1"])

@@ -32,7 +32,7 @@ func (f *fixture) expectJobMetrics(kind string, succeeded, failed int) {
 	})
 }
 
-func TestABackendIsDetachedStageByStage(t *testing.T) {
+func TestDetach_RunsStageByStage(t *testing.T) {
 	f := deploy(t, "stages")
 	second := f.attach("nfs-2")
 	const volume, jobName, secrets = "cinder-volume-cinder-nfs", "cinder-cinder-nfs-service-remove", "cinder-backend-cinder-nfs"
@@ -152,7 +152,7 @@ func TestABackendIsDetachedStageByStage(t *testing.T) {
 	f.expectNoMetrics()
 }
 
-func TestABackendWithVolumesStaysUntilTheyAreGone(t *testing.T) {
+func TestDetach_WaitsUntilTheVolumesAreGone(t *testing.T) {
 	f := deploy(t, "volumes")
 	second := f.attach("nfs-2")
 	const usage = "cinder-cinder-nfs-usage"
@@ -189,7 +189,7 @@ func TestABackendWithVolumesStaysUntilTheyAreGone(t *testing.T) {
 	lab.Hub.WaitGone(t, harness.ReadyTimeout, f.backend)
 }
 
-func TestBackendsAreDetachedInNameOrderAlsoAfterARestart(t *testing.T) {
+func TestDetach_KeepsTheNameOrderAfterARestart(t *testing.T) {
 	f := deploy(t, "order")
 	second := f.attach("nfs-2")
 	f.operator.Stop(t)
@@ -221,7 +221,7 @@ func TestBackendsAreDetachedInNameOrderAlsoAfterARestart(t *testing.T) {
 	f.expectJobMetrics("service_remove", 2, 0)
 }
 
-func TestABackendOfADeletedCinderStaysUntilTheCinderIsGone(t *testing.T) {
+func TestDetach_WaitsUntilADeletedCinderIsGone(t *testing.T) {
 	const finalizer = "example.org/hold"
 	f := deploy(t, "parent")
 	second := f.attach("nfs-2")

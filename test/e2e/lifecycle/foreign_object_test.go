@@ -14,7 +14,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestAForeignObjectWithTheNameOfAChildIsReportedAndNotChanged(t *testing.T) {
+func TestForeignObject_IsReportedAndNotChanged(t *testing.T) {
 	edge := lab.Targets["edge-2"]
 	lab.Register(t, "edge-2", edge)
 	const ns = "foreign"

@@ -185,7 +185,7 @@ func (u *operatorUpdate) state() map[string]string {
 				u.Fatal(err)
 			}
 			err := meta.EachListItem(list, func(o runtime.Object) error {
-				if key, value := lastingState(o, restarts); value != "" {
+				if key, value := stableState(o, restarts); value != "" {
 					out[key+" on "+cluster.Name] = value
 				}
 				return nil
@@ -207,9 +207,9 @@ func (u *operatorUpdate) state() map[string]string {
 	return out
 }
 
-// lastingState returns the part of an object that an update must not change. It returns nothing for
+// stableState returns the part of an object that an update must not change. It returns nothing for
 // Jobs and their pods, because the operator can create and delete them at any time.
-func lastingState(o runtime.Object, restarts bool) (key, value string) {
+func stableState(o runtime.Object, restarts bool) (key, value string) {
 	obj, ok := o.(client.Object)
 	if !ok {
 		return "", ""

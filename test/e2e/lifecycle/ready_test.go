@@ -22,7 +22,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-func TestACinderBecomesReadyAndItsChildrenStandOnItsTargetAndNowhereElse(t *testing.T) {
+func TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget(t *testing.T) {
 	const ns = "ready"
 	lab.Register(t, "edge-2", lab.Targets["edge-2"])
 	createNamespace(t, ns, lab.Targets["edge-2"])

@@ -33,7 +33,7 @@ var rolloutOrder = []struct{ name, component, condition string }{
 	{"cinder", "api", v1alpha1.ConditionDeploymentReady},
 }
 
-func TestAnUpgradeOnATargetSurvivesARestartInEveryPhase(t *testing.T) {
+func TestUpgrade_SurvivesARestartInEveryPhase(t *testing.T) {
 	f := deploy(t, "upgrade")
 	edge, hub := f.edge.Mark(t), lab.Hub.Mark(t)
 	for _, job := range []string{"cinder-db-expand", "cinder-db-migrate", "cinder-db-contract"} {
@@ -101,7 +101,7 @@ func TestAnUpgradeOnATargetSurvivesARestartInEveryPhase(t *testing.T) {
 	}
 }
 
-func TestAnAbortedUpgradeLeavesTheInstalledReleaseRunning(t *testing.T) {
+func TestUpgrade_AnAbortKeepsTheInstalledRelease(t *testing.T) {
 	f := deploy(t, "abort")
 	f.holdPods("cinder-volume-cinder-nfs", true)
 	f.setRelease("2026.2", "2026.2")

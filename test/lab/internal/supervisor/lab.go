@@ -69,7 +69,7 @@ type lab struct {
 	ports    ports.Allocator
 	etcdPort int
 	peerPort int
-	clusters []*member
+	clusters []*labCluster
 	// realNodes counts the real nodes of all clusters.
 	realNodes int
 
@@ -78,8 +78,8 @@ type lab struct {
 	ready atomic.Bool
 }
 
-// member is one cluster with its egress.
-type member struct {
+// labCluster is one cluster with its egress.
+type labCluster struct {
 	*controlplane.Cluster
 
 	egress *egress.Proxy
@@ -113,7 +113,7 @@ func (l *lab) prepare() error {
 	}
 	l.etcdPort, l.peerPort = taken[0], taken[1]
 	for i, name := range names {
-		m, err := l.newMember(name, taken[i+2])
+		m, err := l.newLabCluster(name, taken[i+2])
 		if err != nil {
 			return err
 		}
@@ -153,7 +153,7 @@ func (l *lab) gcPercent() int {
 	return 0
 }
 
-func (l *lab) newMember(name string, port int) (*member, error) {
+func (l *lab) newLabCluster(name string, port int) (*labCluster, error) {
 	fakeNodes, realNodes := 0, controlplane.RealNodes{}
 	switch l.opts.Nodes {
 	case NodesFake:
@@ -187,11 +187,11 @@ func (l *lab) newMember(name string, port int) (*member, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &member{Cluster: cluster, egress: proxy}, nil
+	return &labCluster{Cluster: cluster, egress: proxy}, nil
 }
 
 // bringUp starts one cluster and, where pods run, lets the lab decide how Jobs end.
-func (l *lab) bringUp(ctx context.Context, m *member) error {
+func (l *lab) bringUp(ctx context.Context, m *labCluster) error {
 	if err := m.Up(ctx); err != nil {
 		return err
 	}
@@ -230,7 +230,7 @@ func (l *lab) stop(keepLogs bool) error {
 	return errors.Join(append(errs, remove())...)
 }
 
-func (l *lab) find(name string) (*member, error) {
+func (l *lab) find(name string) (*labCluster, error) {
 	known := make([]string, 0, len(l.clusters))
 	for _, m := range l.clusters {
 		if m.Name() == name {

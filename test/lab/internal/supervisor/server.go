@@ -36,17 +36,17 @@ func newServer(ctx context.Context, l *lab, down func()) *http.Server {
 		reply(w, struct{}{}, nil)
 		down()
 	})
-	mux.HandleFunc("POST "+control.PathBlackHole, onCluster(ctx, l, func(ctx context.Context, m *member, body control.BlackHole) error {
+	mux.HandleFunc("POST "+control.PathBlackHole, onCluster(ctx, l, func(ctx context.Context, m *labCluster, body control.BlackHole) error {
 		return m.BlackHole(ctx, controlplane.State("black-hole-"+body.Kind))
 	}))
-	mux.HandleFunc("POST "+control.PathHealth, onCluster(ctx, l, func(_ context.Context, m *member, body control.Health) error {
+	mux.HandleFunc("POST "+control.PathHealth, onCluster(ctx, l, func(_ context.Context, m *labCluster, body control.Health) error {
 		return m.egress.Rules.Set(body)
 	}))
-	mux.HandleFunc("POST "+control.PathWebhook, onCluster(ctx, l, func(_ context.Context, m *member, body control.Webhook) error {
+	mux.HandleFunc("POST "+control.PathWebhook, onCluster(ctx, l, func(_ context.Context, m *labCluster, body control.Webhook) error {
 		return m.egress.Routes.Set(body.Service, body.To)
 	}))
 	mux.HandleFunc("POST "+control.PathOperation, func(w http.ResponseWriter, r *http.Request) {
-		onCluster(ctx, l, func(ctx context.Context, m *member, _ struct{}) error {
+		onCluster(ctx, l, func(ctx context.Context, m *labCluster, _ struct{}) error {
 			switch operation := r.PathValue("operation"); operation {
 			case control.Kill:
 				return m.Kill(ctx)
@@ -71,7 +71,7 @@ func newServer(ctx context.Context, l *lab, down func()) *http.Server {
 
 // onCluster decodes the body, finds the cluster and runs an operation on it. The operation goes on when its client
 // leaves: half a start is worse than one nobody waited for.
-func onCluster[T any](life context.Context, l *lab, operate func(context.Context, *member, T) error) http.HandlerFunc {
+func onCluster[T any](life context.Context, l *lab, operate func(context.Context, *labCluster, T) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(life, operationTimeout)
 		defer cancel()
