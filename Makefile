@@ -206,16 +206,17 @@ test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a re
 	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run TestSmallCinder $(TESTFLAGS) ./test/e2e/real
 
 # Debian's packages install on one core, so the Go programs are built beside them.
-.PHONY: real-assets real-packages real-programs
+.PHONY: real-assets real-packages real-programs real-operator
 real-assets:
 	@test/e2e/real/images.sh
-	@$(MAKE) -j2 real-packages real-programs
+	@$(MAKE) -j2 real-packages real-programs real-operator
 real-packages:
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 >/dev/null
-real-programs: export GOGC = 400
+real-programs real-operator: export GOGC = 400
 real-programs: lab
 	@$(LAB) assets >/dev/null
 	@test/e2e/real/images.sh coredns mariadb-operator rabbitmq-operator external-secrets >/dev/null
+real-operator: lab
 	@hack/tool.sh helm >/dev/null
 	@echo "building the image of the operator and the kubectl plugin"
 	@VERSION=real OUTPUT=$(OUTPUT)/real hack/image.sh >/dev/null

@@ -23,8 +23,8 @@ case "${name}" in
   dashboards) package=. requirement=github.com/grafana/grafana-foundation-sdk/go ;;
   crd-ref-docs) package=github.com/elastic/crd-ref-docs requirement=github.com/elastic/crd-ref-docs ;;
   golangci-lint) package=. requirement=github.com/golangci/golangci-lint/v2 ;;
-  # Without optimisation, the build is much faster, and Helm is fast enough.
-  helm) package=helm.sh/helm/v4/cmd/helm requirement=helm.sh/helm/v4 gcflags="-N -l ${gcflags}" ;;
+  # Helm has the build flags and the dependency versions of the operator's image, so Go reuses compiled packages.
+  helm) package=helm.sh/helm/v4/cmd/helm requirement=helm.sh/helm/v4 gcflags= ;;
   helm-docs) package=github.com/norwoodj/helm-docs/cmd/helm-docs requirement=github.com/norwoodj/helm-docs ;;
   helm-unittest) package=github.com/helm-unittest/helm-unittest/cmd/helm-unittest requirement=github.com/helm-unittest/helm-unittest ;;
   image) package=. requirement=github.com/google/go-containerregistry ;;

@@ -35,6 +35,23 @@ cinder() {
 }
 
 lab() { "${image}" "registry.example.org/lab/${name}:1" "$@"; }
+
+# test/lab/internal/crds/catalog.go has the CRDs of the same versions.
+declare -rA modules=(
+  [mariadb-operator]=github.com/mariadb-operator/mariadb-operator@v0.38.1
+  [rabbitmq-operator]=github.com/rabbitmq/cluster-operator/v2@v2.16.0
+  [external-secrets]=github.com/external-secrets/external-secrets@v0.16.2
+  [coredns]=github.com/coredns/coredns@v1.13.2
+)
+# This version fits the newest client-go that these modules require.
+readonly controller_runtime=sigs.k8s.io/controller-runtime@v0.22.4
+
+# program PATH [COMMAND] makes the image of a Go program. Its module gets the other modules as
+# requirements. So all programs use the same library versions, and Go compiles each library once.
+program() {
+  lab --go "${modules[${name}]}" "$1" \
+    "${2-true} && go mod edit $(printf -- '-require=%s ' "${modules[@]}" "${controller_runtime}") && go get $1"
+}
 # This command removes the imports of all other plugins, which take minutes to build.
 readonly only_kubernetes="sed -i '/^\t_ /{/\/kubernetes\"/!d}'"
 
@@ -44,11 +61,10 @@ for name; do
     2026.2) cinder 2026.2 29 sid ;;
     node) lab containerd runc containernetworking-plugins nftables iproute2 mariadb-server rabbitmq-server ;;
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
-    # test/lab/internal/crds/catalog.go has the CRDs of the same versions.
-    mariadb-operator) lab --go github.com/mariadb-operator/mariadb-operator@v0.38.1 ./cmd/controller ;;
-    rabbitmq-operator) lab --go github.com/rabbitmq/cluster-operator/v2@v2.16.0 . ;;
-    external-secrets) lab --go github.com/external-secrets/external-secrets@v0.16.2 . "${only_kubernetes} pkg/*/register/register.go" ;;
-    coredns) lab --go github.com/coredns/coredns@v1.15.0 . "${only_kubernetes} core/plugin/zplugin.go" ;;
+    mariadb-operator) program ./cmd/controller ;;
+    rabbitmq-operator) program . ;;
+    external-secrets) program . "${only_kubernetes} pkg/*/register/register.go" ;;
+    coredns) program . "${only_kubernetes} core/plugin/zplugin.go" ;;
     *) echo "images.sh: there is no image ${name}" >&2 && exit 2 ;;
   esac
 done
