@@ -35,8 +35,8 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, p *Pass, resolveErr er
 		pipeline.LogEarlyEnd(ctx, "", "the deletion waits for "+strings.Join(held, ", "))
 		return false, ctrl.Result{RequeueAfter: r.Intervals.DatabaseWait}, nil
 	}
+	// Children on the hub need no sweep, because the garbage collector deletes them.
 	if why == nil && !p.Target.IsHub() {
-		// On the hub, the garbage collector deletes them.
 		why = r.sweepChildren(ctx, p)
 	}
 	_, away := clusters.AsUnavailable(why)
@@ -130,8 +130,8 @@ func (r *Reconciler) deletionInput(p *Pass, why error) deletionInput {
 }
 
 // sweepChildren deletes the children on the target cluster. It does not wait for finalizers of
-// other controllers. It ends with a check of the cluster's identity, because another cluster behind
-// the same address has no children either.
+// other controllers. It ends with a check of the cluster's identity. On another cluster behind the
+// same address, the sweep would find no children and report a false success.
 func (r *Reconciler) sweepChildren(ctx context.Context, p *Pass) error {
 	scope, err := r.Projector.Scope(p.Target, p.Cinder)
 	if err != nil {

@@ -41,8 +41,8 @@ type Step[P any] struct {
 	// that only needs another pass later sets the interval on the pass instead.
 	Run func(ctx context.Context, pass P) (ctrl.Result, error)
 	// StopsOnError reports whether an error of this sequential step ends the pass, because later
-	// steps need its outcome. Nil means yes. Otherwise the later steps run, and Run returns the
-	// error at the end.
+	// steps need its outcome. If it returns false, the later steps run, and Engine.Run returns the
+	// error at the end. Without this function, every error ends the pass.
 	StopsOnError func(pass P) bool
 }
 
@@ -142,8 +142,8 @@ func (e *Engine[P]) runParallel(ctx context.Context, pass P) (ctrl.Result, error
 	return res, errors.Join(errs...)
 }
 
-// reportError sets the condition of a failed step on pass, whose status is written. own is the copy
-// on which the step ran.
+// reportError sets the condition of a failed step in the original pass. The parameter own is the copy
+// of the pass on which the step ran.
 func (e *Engine[P]) reportError(pass, own P, step Step[P], err error) (ctrl.Result, error) {
 	if e.OnError != nil {
 		if res, handled := e.OnError(pass, step.Name, err); handled {

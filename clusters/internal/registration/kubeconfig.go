@@ -115,8 +115,8 @@ func (p *kubeconfigParser) parseDocument(doc map[string]any) *Refusal {
 }
 
 // findEntry returns the mapping under key of the list entry with the given name, and the path to
-// that mapping. It refuses the document with the message absent if the list has no such entry.
-func findEntry(doc map[string]any, list, key, name, absent string) (map[string]any, string, *Refusal) {
+// that mapping. If the list has no such entry, it refuses the document with missingMessage.
+func findEntry(doc map[string]any, list, key, name, missingMessage string) (map[string]any, string, *Refusal) {
 	entries, _ := doc[list].([]any)
 	var found map[string]any
 	at := ""
@@ -134,7 +134,7 @@ func findEntry(doc map[string]any, list, key, name, absent string) (map[string]a
 		}
 	}
 	if found == nil {
-		return nil, "", invalid(list, absent)
+		return nil, "", invalid(list, missingMessage)
 	}
 	return found, at, nil
 }

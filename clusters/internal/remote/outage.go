@@ -70,7 +70,9 @@ func (c *Connection) clearOutage() bool {
 
 // recordOutage records a failed call or probe and returns the current outage. The outage keeps its
 // first cause and start time, because conditions show both and must not change with every call.
-// Only the first timeout replaces the cause. If the same cause returns within three ProbeIntervals
+// There is one exception: the first timeout replaces the cause.
+//
+// If the same cause returns within three ProbeIntervals
 // after a recovery, the new outage keeps the old start time: calls may fail again and again
 // although probes succeed.
 func (c *Connection) recordOutage(err error, timedOut bool) *outage {
