@@ -104,6 +104,7 @@ run() {
 inside() {
   enter_network
   enter_image
+  export GOGC=400 # the programs of the node then leave more CPU time to the pods
   start_containerd
   csi-driver-nfs --exports "${EXPORTS}" --node "${NAME}" >"${LOGS}/csi-driver-nfs.log" 2>&1 &
   start_kubelet
@@ -224,7 +225,7 @@ imageGCHighThresholdPercent: 100
 localStorageCapacityIsolation: false
 EOF
   kubelet --config /etc/kubelet.yaml --kubeconfig "${CONFIG}/kubelet.kubeconfig" --hostname-override "${NAME}" \
-    --node-ip "${ADDRESS}" >"${LOGS}/kubelet.log" 2>&1 &
+    --node-ip "${ADDRESS}" --housekeeping-interval 1m >"${LOGS}/kubelet.log" 2>&1 &
 }
 
 "$1"
