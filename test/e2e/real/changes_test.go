@@ -78,7 +78,8 @@ func (f *fixture) finishesABackupDuringARollout(t *testing.T) {
 	f.duringABackup(t, "nfs-a", func() { f.rollOut(t) })
 }
 
-// The test follows docs/how-to/rotate-credentials.md.
+// The test follows docs/how-to/rotate-credentials.md. All services roll out at the same time, which
+// saves a minute. TestFaults has a rollout without new keys.
 func (f *fixture) finishesABackupDuringAKeyRotation(t *testing.T) {
 	f.createCephUser(t, "volumes2", "volumes")
 	f.createCephUser(t, "backups2", "backups")
@@ -89,6 +90,7 @@ func (f *fixture) finishesABackupDuringAKeyRotation(t *testing.T) {
 		harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackupBackend{ObjectMeta: named("rbd-backups")}, func(b *v1alpha1.CinderBackupBackend) {
 			b.Spec.RBD.User, b.Spec.RBD.KeySecretRef.Name = "backups2", "ceph-backups2"
 		})
+		f.rollOut(t)
 	})
 	f.exec(t, "ceph-0", "ceph", "auth", "rm", "client.volumes")
 	f.exec(t, "ceph-0", "ceph", "auth", "rm", "client.backups") // the backups of later cases need the new key
@@ -98,7 +100,7 @@ func (f *fixture) finishesABackupDuringAKeyRotation(t *testing.T) {
 func (f *fixture) finishesABackupDuringADrain(t *testing.T) {
 	var drain sync.WaitGroup
 	defer drain.Wait()
-	f.duringABackup(t, "rbd-a", func() {
+	f.duringABackup(t, "nfs-a", func() {
 		drain.Go(func() {
 			if err := f.lab.Command("kubectl", f.target.Name, "--", "drain", freeNode, "--ignore-daemonsets", "--delete-emptydir-data"); err != nil {
 				t.Error(err)

@@ -37,8 +37,7 @@ func TestFleet(t *testing.T) {
 		f.lab.Hub.Delete(t, &v1alpha1.CinderBackend{ObjectMeta: named("nfs-b")})
 		f.waitDetached(t, "nfs-b")
 	})
-	f.run(t, "backup during a rollout", f.finishesABackupDuringARollout)
-	f.run(t, "backup during a key rotation", f.finishesABackupDuringAKeyRotation)
+	f.run(t, "backup during a rollout and a key rotation", f.finishesABackupDuringAKeyRotation)
 	f.run(t, "backup during a drain", f.finishesABackupDuringADrain)
 	f.run(t, "new passwords", f.usesNewPasswords)
 	for _, phase := range phases {
@@ -54,6 +53,7 @@ func TestFleet(t *testing.T) {
 func restartFaster(c *v1alpha1.Cinder) {
 	c.Spec.ExtraConfig["DEFAULT"]["report_interval"] = "3"
 	c.Spec.API.UWSGI = &v1alpha1.UWSGISpec{Processes: ptr.To[int32](1)}
+	c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](1)}}
 	c.Spec.Backup.Deployment.PreStopSleepSeconds = ptr.To[int64](1)
 	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](1)}}
 }

@@ -85,11 +85,10 @@ func (f *fixture) abortsAnUpgrade(t *testing.T, phase v1alpha1.UpgradePhase) {
 	f.delete(t, before.resource)
 }
 
-// A user asks for a volume at the start of each phase, and then every 10 seconds. The new release
-// restores a backup of the old one.
+// A user asks for a volume at the start of each phase, and then every 10 seconds. The old release
+// makes a backup when the upgrade begins, and the new release restores it.
 func (f *fixture) upgrades(t *testing.T) {
 	before := f.startBackup(t, "rbd-a")
-	f.waitStatus(t, "available", before.resource)
 	f.setRelease(t, nextRelease)
 	var (
 		created []resource
