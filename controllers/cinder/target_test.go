@@ -71,7 +71,7 @@ func TestTarget_IsIdentifiedByUIDNotByName(t *testing.T) {
 			if c.held && (!strings.Contains(u.Message, "old") || !strings.Contains(u.Message, string(c.target.uid))) {
 				t.Errorf("message %q does not name both", u.Message)
 			}
-			if c.held && strings.Contains(u.Message, "kube-system, without which") != (c.target.uid == nobody) {
+			if c.held && strings.Contains(u.Message, "kube-system, which identifies") != (c.target.uid == nobody) {
 				t.Errorf("message %q, of a cluster that does not say who it is: %t", u.Message, c.target.uid == nobody)
 			}
 		})

@@ -68,7 +68,7 @@ func (r *Reconciler) listCinders(ctx context.Context, cluster string, opts ...cl
 
 // listCindersByFields is listCinders with additional field selectors.
 func (r *Reconciler) listCindersByFields(ctx context.Context, cluster string, fields client.MatchingFields, opts ...client.ListOption) ([]v1alpha1.Cinder, error) {
-	// With two indexes, the cache may start with the larger one and check every Cinder of the cluster.
+	// Use only one index, because two are slower. The last line filters by cluster.
 	if cluster != "" && len(fields) == 0 {
 		fields[IndexTargetCluster] = cluster
 	}

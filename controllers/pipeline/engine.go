@@ -142,16 +142,15 @@ func (e *Engine[P]) runParallel(ctx context.Context, pass P) (ctrl.Result, error
 	return res, errors.Join(errs...)
 }
 
-// reportError sets the condition of a failed step in the original pass. The parameter own is the copy
-// of the pass on which the step ran.
-func (e *Engine[P]) reportError(pass, own P, step Step[P], err error) (ctrl.Result, error) {
+// reportError sets the condition of a failed step in the original pass. The step ran on stepCopy.
+func (e *Engine[P]) reportError(pass, stepCopy P, step Step[P], err error) (ctrl.Result, error) {
 	if e.OnError != nil {
 		if res, handled := e.OnError(pass, step.Name, err); handled {
 			return res, nil
 		}
 	}
 	e.Metrics.countError(step.Name, step.Condition)
-	SetUnknown(pass.Conditions(), own.Object().GetGeneration(), step.Condition, ReasonReconcileError, err.Error())
+	SetUnknown(pass.Conditions(), stepCopy.Object().GetGeneration(), step.Condition, ReasonReconcileError, err.Error())
 	return ctrl.Result{}, fmt.Errorf("%s: %w", step.Name, err)
 }
 

@@ -122,7 +122,7 @@ func waitIdle(b *testing.B, op *harness.Operator, cinders int) {
 	b.Fatalf("the operator still works after %s", fleetTimeout)
 }
 
-// load returns the CPU time and the passes of the operator for each second, while work runs. It measures
+// load returns the CPU time and the passes of the operator per second, while work runs. It measures
 // whole probe intervals, so that health probes have the same share in each measurement.
 func load(b *testing.B, op *harness.Operator, work func()) (cpuRate, passRate float64) {
 	b.Helper()

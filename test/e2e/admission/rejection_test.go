@@ -18,7 +18,7 @@ import (
 
 // The API server rejects each manifest with the webhooks. Without them, it still rejects the
 // manifests that violate the schema.
-func TestCorpus_IsRejectedWithAndWithoutTheWebhooks(t *testing.T) {
+func TestCorpus_IsRejectedByTheSchemaOrTheWebhooks(t *testing.T) {
 	all := loadCorpora(t, corpora)
 	namespace := lab.Namespace(t, "corpora")
 	// The operator serves another namespace, so it does not change the objects of this test.

@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-func TestFrugal_LimitsTheCoresAndCollectionsOfChildProcesses(t *testing.T) {
+func TestFrugal_LimitsTheCoresAndGarbageCollectionOfChildProcesses(t *testing.T) {
 	for _, name := range []string{"GOGC", cores} {
 		t.Setenv(name, "") // which is set back at the end
 	}

@@ -271,7 +271,7 @@ func TestOperator_RecoversWhenKilledAtAnyWrite(t *testing.T) {
 	})
 }
 
-func TestTarget_RecoversWhenKilledAtAnyWrite(t *testing.T) {
+func TestOperator_RecoversWhenTheTargetIsKilledAtAnyWrite(t *testing.T) {
 	m := newKillMatrix(t)
 	t.Cleanup(func() {
 		m.edge.Set(nil)

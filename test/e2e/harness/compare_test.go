@@ -32,7 +32,7 @@ func (h *heard) Errorf(format string, args ...any) {
 	h.said = append(h.said, fmt.Sprintf(format, args...))
 }
 
-func TestDiff_NamesMissingExtraAndChangedObjects(t *testing.T) {
+func TestDiffer_NamesMissingExtraAndChangedObjects(t *testing.T) {
 	want := map[string]string{"Deployment/cinder": "a", "Service/cinder": "b"}
 	for _, tc := range []struct {
 		now   map[string]string

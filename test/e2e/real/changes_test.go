@@ -78,8 +78,8 @@ func (f *fixture) finishesABackupDuringARollout(t *testing.T) {
 	f.duringABackup(t, "nfs-a", func() { f.rollOut(t) })
 }
 
-// The test follows docs/how-to/rotate-credentials.md. All services roll out at the same time, which
-// saves a minute. TestFaults has a rollout without new keys.
+// The test follows docs/how-to/rotate-credentials.md. All services roll out at the same time, so
+// TestFleet needs no separate case for a rollout. TestFaults has a rollout without new keys.
 func (f *fixture) finishesABackupDuringAKeyRotation(t *testing.T) {
 	f.createCephUser(t, "volumes2", "volumes")
 	f.createCephUser(t, "backups2", "backups")

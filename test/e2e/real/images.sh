@@ -46,8 +46,9 @@ declare -rA modules=(
 # This version fits the newest client-go that these modules require.
 readonly controller_runtime=sigs.k8s.io/controller-runtime@v0.22.4
 
-# program PATH [COMMAND] makes the image of a Go program. Its module gets the other modules as
-# requirements. So all programs use the same library versions, and Go compiles each library once.
+# program PATH [COMMAND] makes the image of the Go program at PATH in its module. COMMAND changes
+# the source first. The module gets the other modules as requirements.
+# So all programs use the same library versions, and Go compiles each library once.
 program() {
   lab --go "${modules[${name}]}" "$1" \
     "${2-true} && go mod edit $(printf -- '-require=%s ' "${modules[@]}" "${controller_runtime}") && go get $1"

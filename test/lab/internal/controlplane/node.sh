@@ -104,7 +104,7 @@ run() {
 inside() {
   enter_network
   enter_image
-  export GOGC=400 # the programs of the node then leave more CPU time to the pods
+  export GOGC=400 # less garbage collection leaves more CPU time for the pods
   start_containerd
   csi-driver-nfs --exports "${EXPORTS}" --node "${NAME}" >"${LOGS}/csi-driver-nfs.log" 2>&1 &
   start_kubelet
