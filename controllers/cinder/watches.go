@@ -68,8 +68,7 @@ func (r *Reconciler) listCinders(ctx context.Context, cluster string, opts ...cl
 
 // listCindersByFields is listCinders with additional field selectors.
 func (r *Reconciler) listCindersByFields(ctx context.Context, cluster string, fields client.MatchingFields, opts ...client.ListOption) ([]v1alpha1.Cinder, error) {
-	// Use only one index, because two are slower. The last line filters by cluster.
-	if cluster != "" && len(fields) == 0 {
+	if cluster != "" {
 		fields[IndexTargetCluster] = cluster
 	}
 	opts = append(opts, client.UnsafeDisableDeepCopy)
@@ -80,6 +79,7 @@ func (r *Reconciler) listCindersByFields(ctx context.Context, cluster string, fi
 	if err := r.hub.List(ctx, &list, opts...); err != nil {
 		return nil, err
 	}
+	// The index does not have the Cinders of the hub.
 	return slices.DeleteFunc(list.Items, func(cr v1alpha1.Cinder) bool { return clusterName(&cr) != cluster }), nil
 }
 
