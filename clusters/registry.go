@@ -352,7 +352,7 @@ func (r *Registry) deregister(name string) {
 	accessor.NotifyChanged()
 }
 
-// notifyUnresolved makes the controllers resolve those clusters again that were unknown
+// notifyUnresolved makes the controllers resolve some clusters again: those that they asked for
 // before the registrations were read.
 func (r *Registry) notifyUnresolved() {
 	r.mu.Lock()

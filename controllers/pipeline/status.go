@@ -25,7 +25,8 @@ type StatusWriter struct {
 }
 
 // NewStatusWriter keeps a copy of the stored object. Call it before the pass changes the status in
-// memory. conditions returns the condition list of the object.
+// memory. conditions returns the condition list of the object. obj must point to a struct with a field
+// Status; Write panics for an unstructured object.
 func NewStatusWriter(obj client.Object, conditions func(client.Object) *[]metav1.Condition) *StatusWriter {
 	stored, _ := obj.DeepCopyObject().(client.Object)
 	return &StatusWriter{stored: stored, conditions: conditions, now: time.Now}

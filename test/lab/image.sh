@@ -50,7 +50,7 @@ if [[ $1 == --go ]]; then
   go mod download "$2"
   cp -r --no-preserve=mode "$(go list -m -f '{{.Dir}}' "$2")" source
   (cd source && bash -c "${4-}")
-  # The go.sum of the module pins its dependencies. Without optimisation, the build is much faster.
+  # The go.mod of the module and COMMAND pin the dependencies. Without optimisation, the build is much faster.
   go build -C source -buildvcs=false -trimpath \
     -gcflags 'all=-N -l -dwarf=false' -ldflags '-s -w' -o "${files}/program" "$3"
   command='"Entrypoint": ["/program"], "User": "65532"'
