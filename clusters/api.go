@@ -5,16 +5,14 @@ package clusters
 
 import (
 	"context"
+	"errors"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/registration"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
@@ -79,7 +77,7 @@ const AllNamespaces = registration.AllNamespaces
 
 // ErrNotKnownYet says that the state of a cluster is not known yet. The caller must keep the last
 // status and ask again.
-var ErrNotKnownYet = remote.ErrNotKnownYet
+var ErrNotKnownYet = errors.New("the state of the cluster is not known yet")
 
 // AsUnavailable returns the first UnavailableError in the chain of err.
 func AsUnavailable(err error) (*UnavailableError, bool) { return target.AsUnavailable(err) }
@@ -88,11 +86,6 @@ func AsUnavailable(err error) (*UnavailableError, bool) { return target.AsUnavai
 // kube-system namespace.
 func IsFallbackUID(uid types.UID) bool { return target.IsFallbackUID(uid) }
 
-// NewCache returns a function that creates the cache of one cluster for the children, which are the
-// objects that match selector. Other objects need an entry in ByObject of the options. A read fails
-// if the kind has no informer. It does not start one.
-func NewCache(selector labels.Selector) cache.NewCacheFunc { return informers.NewCache(selector) }
-
 // WrapHubTransport applies the rules for calls to target clusters to every call that uses cfg, the
 // configuration of the hub: no redirects, and a deadline for each call.
 func WrapHubTransport(cfg *rest.Config, t Timing) error { return transport.WrapHubTransport(cfg, t) }
@@ -100,17 +93,11 @@ func WrapHubTransport(cfg *rest.Config, t Timing) error { return transport.WrapH
 // MissingPermissions returns the required permissions that the account of c lacks on its cluster,
 // sorted. It checks the given namespaces, or all namespaces if the list is empty.
 func MissingPermissions(ctx context.Context, c client.Client, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
-	return remote.MissingPermissions(ctx, c, required, namespaces)
+	return remote.MissingPermissions(ctx, c, c.RESTMapper(), required, namespaces)
 }
 
 // ParseRegistrationSecret parses a registration Secret by the same rules as the operator. It does
 // not call any cluster. Exactly one of the results is nil.
 func ParseRegistrationSecret(secret *corev1.Secret, opts ParseOptions) (*Registration, *Refusal) {
 	return registration.ParseSecret(secret, opts)
-}
-
-// ReadRegistration reads the registration of a target cluster from the hub. If the registration is
-// refused, the error contains the reason.
-func ReadRegistration(ctx context.Context, hub client.Reader, source v1alpha1.TargetClusterSource, key client.ObjectKey, opts ParseOptions) (*Registration, error) {
-	return registration.Read(ctx, hub, source, key, opts)
 }

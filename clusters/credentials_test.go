@@ -13,11 +13,12 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"c5c3.io/cinder-operator/clusters/internal/remote"
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 
 	appsv1 "k8s.io/api/apps/v1"
 
@@ -265,10 +266,17 @@ func TestReconnect_HappensBeforeTheOldConnectionEnds(t *testing.T) {
 			f := newFleet(t, longTimeouts)
 			f.register("edge", kubeconfig(t, targetConfig, old.url()))
 			before := f.connected("edge").(*remote.Connection)
-			running, returned, err := before.Begin(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
+			started, finish := make(chan context.Context), make(chan struct{})
+			returned := sync.OnceFunc(func() { close(finish) })
+			defer returned()
+			go func() {
+				_ = before.Call(t.Context(), "", func(ctx context.Context) error {
+					started <- ctx
+					<-finish
+					return nil
+				})
+			}()
+			running := <-started
 			f.register("edge", change.kubeconfig, change.more)
 			eventually(t, 20*time.Second, func(context.Context) error {
 				now, err := f.resolve("edge", "default")

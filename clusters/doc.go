@@ -12,15 +12,15 @@
 //   - An input is a Secret or ConfigMap of a user that a custom resource names.
 //   - A reference is any other object that a custom resource names but does not own.
 //
-// Registry is the entry point. It has an Accessor for each registered cluster. The goroutine of the
-// Accessor connects to the cluster, probes it and replaces the connection. Only this goroutine
-// writes the status of the cluster. Resolve reads the status from an atomic pointer and never calls
-// a cluster. No package holds a lock during a call to an API server.
+// Registry is the entry point. It runs one goroutine for each registered cluster. This goroutine
+// calls Accessor.Next, which connects and probes until the status of the cluster changes, and then
+// publishes the new status. Resolve reads the status from an atomic pointer and never calls a
+// cluster. No package holds a lock during a call to an API server.
 //
 // These packages do the work:
 //
 //   - internal/registration reads the registrations and refuses unsafe kubeconfigs.
-//   - internal/remote keeps the connections. Its file outage.go begins with a timeline of what
+//   - internal/remote keeps the connections. Its file breaker.go begins with a timeline of what
 //     happens when a target cluster stops answering.
 //   - internal/informers keeps children, inputs and references in memory.
 //   - internal/transport sends the requests, with deadlines and limits.

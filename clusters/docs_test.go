@@ -6,6 +6,7 @@ package clusters
 import (
 	"crypto/x509"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"testing"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
 	"c5c3.io/cinder-operator/clusters/target"
@@ -55,14 +57,13 @@ func TestDocs_ContainEveryMessageOfTheRegistry(t *testing.T) {
 	if got := transport.Describe(x509.UnknownAuthorityError{}); !strings.HasPrefix(got, "the server's certificate") {
 		t.Errorf("described as %q", got)
 	}
-	limits := transport.NewResponseLimits(Limits{}, func(error) {})
-	for _, err := range []error{
-		limits.FailConnection("its responses exceed the limit of %s", limits.Responses),
-		limits.FailConnection("one of its responses exceeds the limit of %s", limits.Decoded),
-		limits.CheckCached(limits.Cached + 1),
-	} {
-		messages = append(messages, err.Error())
-	}
+	limits := Limits{}.WithDefaults()
+	messages = append(messages,
+		fmt.Sprintf("its responses exceed the limit of %d MiB", limits.Responses>>20),
+		fmt.Sprintf("one of its watch events exceeds the limit of %d MiB", limits.Event>>20),
+		fmt.Sprintf("one of its responses exceeds the limit of %d MiB", limits.Decoded>>20),
+		strings.Split(informers.TooManyObjects(limits.Objects).Error(), " (")[0],
+	)
 	for _, text := range messages {
 		text = strings.ReplaceAll(text, "is refused: R", "is refused: <reason>")
 		if text == "" || !strings.Contains(pages.String(), text) {

@@ -80,8 +80,6 @@ type fleet struct {
 	namespace string
 	metrics   *prometheus.Registry
 	stop      func()
-	// hubConfig is the registry's access to the hub. By default it is an administrator's.
-	hubConfig *rest.Config
 	// onClusterChange, if set, runs after each change of a cluster, as a controller does.
 	onClusterChange func(name string)
 
@@ -116,6 +114,7 @@ func idleFleet(t *testing.T, change ...func(*Options)) *fleet {
 	t.Helper()
 	f := &fleet{t: t, namespace: newNamespace(t, hubAdmin), metrics: prometheus.NewRegistry(), changes: map[string]int{}, described: map[string]*v1alpha1.TargetCluster{}}
 	opts := Options{
+		Hub: hubCluster(t, hubConfig), Recorder: f,
 		Config: Config{
 			Scheme:        testScheme,
 			AllowLocal:    true,
@@ -136,36 +135,27 @@ func idleFleet(t *testing.T, change ...func(*Options)) *fleet {
 	return f
 }
 
-// start runs the registry and a hub cluster, as a manager does. They end with stop or with the
-// test.
+// hubCluster returns the hub as cfg sees it.
+func hubCluster(t *testing.T, cfg *rest.Config) cluster.Cluster {
+	t.Helper()
+	hub, err := cluster.New(cfg, func(o *cluster.Options) { o.Scheme = testScheme })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return hub
+}
+
+// start runs the registry. It ends with stop or with the test.
 func (f *fleet) start() {
 	f.t.Helper()
-	cfg := hubConfig
-	if f.hubConfig != nil {
-		cfg = f.hubConfig
-	}
-	hub, err := cluster.New(cfg, func(o *cluster.Options) {
-		o.Scheme = testScheme
-		o.NewCache = NewCache(f.opts.ChildSelector)
-	})
-	if err != nil {
-		f.t.Fatal(err)
-	}
-	if err := f.SetHub(hub, f); err != nil {
-		f.t.Fatal(err)
-	}
 	ctx, cancel := context.WithCancel(context.Background())
 	f.listen(ctx)
 	var wg sync.WaitGroup
-	run := func(what string, start func(context.Context) error) {
-		wg.Go(func() {
-			if err := start(ctx); err != nil {
-				f.t.Errorf("%s: %v", what, err)
-			}
-		})
-	}
-	run("hub", hub.Start)
-	run("registry", func(ctx context.Context) error { return f.Start(ctx, nil) })
+	wg.Go(func() {
+		if err := f.Start(ctx, nil); err != nil {
+			f.t.Error(err)
+		}
+	})
 	f.stop = sync.OnceFunc(func() {
 		cancel()
 		wg.Wait()
@@ -347,6 +337,16 @@ func (f *fleet) connected(name string) Target {
 		return err
 	})
 	return got
+}
+
+// hubTarget waits until the hub resolves.
+func (f *fleet) hubTarget() (hub Target) {
+	f.t.Helper()
+	eventually(f.t, 20*time.Second, func(ctx context.Context) (err error) {
+		hub, err = f.Resolve(ctx, nil, "default")
+		return err
+	})
+	return hub
 }
 
 // unavailable waits until Resolve returns an error with the cause, and returns its message.

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 )
 
 // holding returns a fleet whose hub does not respond to the requests selected by hold, until
@@ -50,12 +50,11 @@ func holding(t *testing.T, hold func(r *http.Request) bool) (f *fleet, release f
 func behindProxy(t *testing.T, act func(w http.ResponseWriter, r *http.Request) bool) (*fleet, *stage) {
 	t.Helper()
 	s := newStage(t, hubConfig, act)
-	f := idleFleet(t)
-	f.hubConfig = &rest.Config{Host: s.URL, TLSClientConfig: rest.TLSClientConfig{CAData: servertest.CA(t).CertPEM}, QPS: -1}
-	if err := WrapHubTransport(f.hubConfig, quick()); err != nil {
+	cfg := &rest.Config{Host: s.URL, TLSClientConfig: rest.TLSClientConfig{CAData: servertest.CA(t).CertPEM}, QPS: -1}
+	if err := WrapHubTransport(cfg, quick()); err != nil {
 		t.Fatal(err)
 	}
-	return f, s
+	return idleFleet(t, func(o *Options) { o.Hub = hubCluster(t, cfg) }), s
 }
 
 func TestUnresponsiveHub_OneSourceDelaysNoOther(t *testing.T) {

@@ -34,7 +34,7 @@ func systemUID(t *testing.T, c client.Client) types.UID {
 }
 
 func TestReplacedCluster_IsAnotherTarget(t *testing.T) {
-	// Discovery is disabled. The probe for the new TCP connection must notice the other cluster.
+	// Discovery is disabled. The next probe must notice the other cluster.
 	f := newFleet(t, func(o *Options) { o.DiscoverEvery = 1_000_000 })
 	r := newRelay(t, targetConfig)
 	ns := newNamespace(t, targetAdmin)
@@ -108,7 +108,7 @@ func TestClusterIdentity_FormerUIDStaysValid(t *testing.T) {
 			t.Errorf("it is the cluster %q: %t", uid, !want)
 		}
 	}
-	if f.Hub().HasUID(before) {
+	if f.hubTarget().HasUID(before) {
 		t.Error("the hub is taken for the target")
 	}
 }

@@ -60,21 +60,27 @@ func secretIn(t *testing.T, namespace, name, value string) *corev1.Secret {
 	return s
 }
 
-func inputsOf(t *testing.T, target Target) *informers.InputReader {
+func inputsOf(t *testing.T, target Target) *informers.Cache {
 	t.Helper()
-	in, ok := target.Inputs().(*informers.InputReader)
+	in, ok := target.Inputs().(*informers.Cache)
 	if !ok {
 		t.Fatalf("the inputs are a %T", target.Inputs())
 	}
 	return in
 }
 
+// contentsOf returns the number of Secrets and ConfigMaps whose content is in memory.
+func contentsOf(in *informers.Cache) int {
+	_, _, n := in.Watched()
+	return n
+}
+
 // awaitWatched waits until exactly these namespaces are watched and synchronised.
-func awaitWatched(t *testing.T, in *informers.InputReader, want ...string) {
+func awaitWatched(t *testing.T, in *informers.Cache, want ...string) {
 	t.Helper()
 	want = slices.Sorted(slices.Values(want))
 	eventually(t, 10*time.Second, func(context.Context) error {
-		if got, synced := in.Watched(); !slices.Equal(got, want) || !synced {
+		if got, synced, _ := in.Watched(); !slices.Equal(got, want) || !synced {
 			return fmt.Errorf("watched are %v, synchronised: %t; want %v", got, synced, want)
 		}
 		return nil
@@ -137,7 +143,7 @@ func TestInputs_AreWatchedOnlyInNamespacesInUse(t *testing.T) {
 	use.set()
 	f.NamespacesChanged("edge")
 	awaitWatched(t, s)
-	if n := s.CachedContents(); n != 0 {
+	if n := contentsOf(s); n != 0 {
 		t.Errorf("the content of %d Secrets outlives the use of their namespace", n)
 	}
 	f.awaitCached("SecretMetadata", -1) // the kind has no metric any more
@@ -176,7 +182,7 @@ func TestInputs_UnusedNamespacesLeakNothing(t *testing.T) {
 		t.Helper()
 		f.NamespacesChanged("edge")
 		eventually(t, 10*time.Second, func(context.Context) error {
-			if names, _ := inputsOf(t, f.connected("edge")).Watched(); len(names) != want {
+			if names, _, _ := inputsOf(t, f.connected("edge")).Watched(); len(names) != want {
 				return fmt.Errorf("watched are %v, want %d", names, want)
 			}
 			return nil
@@ -220,7 +226,7 @@ func TestInputs_AreReadLiveWhileTheWatchIsForbidden(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, "", withToken(tokenOf(t, sa))))
 	target := f.connected("edge")
 	f.reads(t, target, key, "one")
-	if inputsOf(t, target).CachedContents() != 0 {
+	if contentsOf(inputsOf(t, target)) != 0 {
 		t.Error("unwatched content is cached")
 	}
 	f.waitForProbes(target)

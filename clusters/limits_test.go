@@ -17,8 +17,8 @@ import (
 	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/retry"
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -146,17 +146,58 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: "one of its responses exceeds the limit of 32 MiB once it is decoded",
 		},
 		{
-			name: "many events with many empty elements", limits: Limits{Cached: 16 << 20},
+			name: "an event without end", limits: Limits{Event: 1 << 20},
+			act: watchConfigMaps(func(i int) string {
+				if i == 0 {
+					return `{"type":"ADDED","object":{"kind":"`
+				}
+				return strings.Repeat("x", 64<<10)
+			}),
+			message: "one of its watch events exceeds the limit of 1 MiB",
+		},
+		{
+			name: "spaces without end", limits: Limits{Event: 1 << 20},
+			act:     watchConfigMaps(func(int) string { return strings.Repeat(" ", 64<<10) }),
+			message: "one of its watch events exceeds the limit of 1 MiB",
+		},
+		{
+			name: "many small objects", limits: Limits{Objects: 1000},
+			act:     watchConfigMaps(func(i int) string { return configMapEvent(i, 1) }),
+			message: informers.TooManyObjects(1000).Error(),
+		},
+		{
+			name: "initial events after a bookmark of another kind", limits: Limits{Objects: 1024},
+			act: watchConfigMaps(func(i int) string {
+				if i == 0 {
+					return strings.Replace(initialEventsEnd, "ConfigMap", "Secret", 1)
+				}
+				return configMapEvent(i, 64<<10)
+			}),
+			message: informers.TooManyObjects(1024).Error(),
+		},
+		{
+			name: "deletions that claim to be larger than their objects", limits: Limits{Objects: 1024}, servesFirst: true,
+			act: watchConfigMaps(func(i int) string {
+				if i == 0 {
+					return initialEventsEnd
+				}
+				retry.Wait(t.Context(), 20*time.Millisecond, nil)
+				return configMapEvent(2*i, 1) + strings.Replace(configMapEvent(2*i, 128<<10), "ADDED", "DELETED", 1) + configMapEvent(2*i+1, 64<<10)
+			}),
+			message: informers.TooManyObjects(1024).Error(),
+		},
+		{
+			name: "many events with many empty elements", limits: Limits{Objects: 4096},
 			act:     watchConfigMaps(func(i int) string { return fmt.Sprintf(tooManyOwners, i) }),
-			message: "its cached objects exceed the limit of 16 MiB",
+			message: informers.TooManyObjects(4096).Error(),
 		},
 		{
-			name: "initial events without end", limits: Limits{Cached: 4 << 20},
+			name: "initial events without end", limits: Limits{Objects: 1024},
 			act:     watchConfigMaps(func(i int) string { return configMapEvent(i, 64<<10) }),
-			message: "its cached objects exceed the limit of 4 MiB",
+			message: informers.TooManyObjects(1024).Error(),
 		},
 		{
-			name: "later events without end", limits: Limits{Cached: 4 << 20}, servesFirst: true,
+			name: "later events without end", limits: Limits{Objects: 1024}, servesFirst: true,
 			act: watchConfigMaps(func(i int) string {
 				if i == 0 {
 					return initialEventsEnd
@@ -164,22 +205,22 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(i, 64<<10)
 			}),
-			message: "its cached objects exceed the limit of 4 MiB",
+			message: informers.TooManyObjects(1024).Error(),
 		},
 		{
-			name: "a list with endless pages", limits: Limits{Cached: 2 << 20},
+			name: "a list with endless pages", limits: Limits{Objects: 512},
 			act:     endlessPages("/api/v1/configmaps", "ConfigMapList", "v1", large),
-			message: "its cached objects exceed the limit of 2 MiB",
+			message: informers.TooManyObjects(512).Error(),
 		},
 		{
-			name: "a list with endless empty pages", limits: Limits{Cached: 2 << 20},
+			name: "a list with endless empty pages", limits: Limits{Objects: 512},
 			act:     endlessPages("/api/v1/configmaps", "ConfigMapList", "v1", ""),
-			message: "its cached objects exceed the limit of 2 MiB",
+			message: informers.TooManyObjects(512).Error(),
 		},
 		{
-			name: "endless pages of objects that users own", limits: Limits{Cached: 2 << 20}, servesFirst: true,
+			name: "endless pages of objects that users own", limits: Limits{Objects: 512}, servesFirst: true,
 			act:     endlessPages("/api/v1/namespaces/"+inUse+"/secrets", "PartialObjectMetadataList", "meta.k8s.io/v1", large),
-			message: "its cached objects exceed the limit of 2 MiB",
+			message: informers.TooManyObjects(512).Error(),
 		},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
@@ -255,7 +296,7 @@ func TestInputs_DoNotKeepHugeContent(t *testing.T) {
 	f.register("edge", s.kubeconfig(t))
 	in := inputsOf(t, f.connected("edge"))
 	eventually(t, time.Minute, func(ctx context.Context) error {
-		namespaces, synced := in.Watched()
+		namespaces, synced, _ := in.Watched()
 		secret, err := in.Secret(ctx, name)
 		if err != nil {
 			return err
@@ -268,7 +309,7 @@ func TestInputs_DoNotKeepHugeContent(t *testing.T) {
 		}
 		return nil
 	})
-	if n := in.CachedContents(); n != 0 {
+	if n := contentsOf(in); n != 0 {
 		t.Errorf("%d objects are kept", n)
 	}
 }

@@ -12,10 +12,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	mcbuilder "sigs.k8s.io/multicluster-runtime/pkg/builder"
@@ -28,30 +28,13 @@ import (
 // TestManager_DeliversEventsOfHubAndTargets runs the registry as the operator does: as the provider
 // of a multicluster-runtime manager. Its controller watches the hub and both sources.
 func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
-	f := &fleet{t: t, namespace: newNamespace(t, hubAdmin), changes: map[string]int{}, described: map[string]*v1alpha1.TargetCluster{}}
-	children, selector := childKinds(), labels.SelectorFromSet(ours)
-	var err error
-	f.Registry, err = New(Options{
-		Config: Config{
-			Scheme:        testScheme,
-			AllowLocal:    true,
-			Timing:        quick(),
-			Children:      children,
-			ChildSelector: selector,
-		},
-		ClustersNamespace: f.namespace,
-	})
+	local, err := manager.New(hubConfig, manager.Options{Scheme: testScheme, Metrics: metricsserver.Options{BindAddress: "0"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	mgr, err := mcmanager.New(hubConfig, f.Registry, mcmanager.Options{
-		Scheme: testScheme, NewCache: NewCache(selector),
-		Metrics: metricsserver.Options{BindAddress: "0"}, HealthProbeBindAddress: "0",
-	})
+	f := idleFleet(t, func(o *Options) { o.Hub = local })
+	mgr, err := mcmanager.WithMultiCluster(local, f.Registry)
 	if err != nil {
-		t.Fatal(err)
-	}
-	if err := f.SetHub(mgr.GetLocalManager(), f); err != nil {
 		t.Fatal(err)
 	}
 
@@ -91,8 +74,8 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	f.connected("edge")
 	child(t, newNamespace(t, targetAdmin), "remote-child")
-	local := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: newNamespace(t, hubAdmin), Name: "local-child", Labels: ours}}
-	if err := hubAdmin.Create(t.Context(), local); err != nil {
+	onHub := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: newNamespace(t, hubAdmin), Name: "local-child", Labels: ours}}
+	if err := hubAdmin.Create(t.Context(), onHub); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, 15*time.Second, func(context.Context) error {

@@ -4,45 +4,43 @@
 package clusters
 
 import (
-	"errors"
-
-	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/cluster"
 )
 
 // DefaultClustersNamespace is the default value of the flag --clusters-namespace.
 const DefaultClustersNamespace = "c5c3-clusters"
 
+// The operator needs these permissions in the namespace of the registrations. A registration is a
+// Secret, or a Cluster if the hub serves Cluster API. The operator records events on both.
+//
+// +kubebuilder:rbac:roleName=cinder-operator-registrations,groups="",resources=events,verbs=create;patch
+// +kubebuilder:rbac:roleName=cinder-operator-registrations,groups="",resources=secrets,verbs=get;list;watch
+// +kubebuilder:rbac:roleName=cinder-operator-registrations,groups=cluster.x-k8s.io,resources=clusters,verbs=list;watch
+
+// The UID of the kube-system namespace identifies the hub. If children live on the hub, the role
+// cinder-operator-cluster includes this permission.
+//
+// +kubebuilder:rbac:roleName=cinder-operator-identity,groups="",resources=namespaces,resourceNames=kube-system,verbs=get
+
 // Options configures a Registry.
 type Options struct {
 	Config
+	// Hub is the cluster that holds the custom resources, usually the manager. Required.
+	Hub cluster.Cluster
+	// Recorder records the events on registrations. Required.
+	Recorder events.EventRecorder
 	// ClustersNamespace is the namespace of the registrations. Empty disables target clusters.
 	ClustersNamespace string
-	// WithoutHubWorkloads says that the operator may not read or write children on the hub. The
-	// registry then watches no children there, and Resolve returns CauseHubWorkloadsOff for a nil
-	// reference.
+	// WithoutHubWorkloads says that the operator may not read or write children on the hub. Resolve
+	// then returns CauseHubWorkloadsOff for a nil reference.
 	WithoutHubWorkloads bool
-	// OperatorNamespaces are the namespaces of the hub that hold Secrets of the operator itself.
-	// The operator serves no custom resources there, in ClustersNamespace, or in the namespace of
-	// its own ServiceAccount: see CheckNamespace.
+	// OperatorNamespaces are the namespaces of the hub that hold Secrets of the operator itself. The
+	// operator serves no custom resources there: see CheckNamespace.
 	OperatorNamespaces []string
-	// OnDeregistered is called with the name of a deregistered cluster, after its connection and
-	// its goroutines have ended.
+	// OnDeregistered receives the name of a deregistered cluster, after its connection has ended.
 	OnDeregistered func(cluster string)
 	// Metrics registers the metrics of target clusters. Default: the metrics are not exported.
 	Metrics prometheus.Registerer
-}
-
-func (o Options) validated() (Options, error) {
-	if o.Scheme == nil {
-		return o, errors.New("clusters: Options.Scheme is required")
-	}
-	if o.ChildSelector == nil {
-		return o, errors.New("clusters: Options.ChildSelector is required")
-	}
-	if o.Logger.GetSink() == nil {
-		o.Logger = logr.Discard()
-	}
-	o.Timing = o.Timing.WithDefaults()
-	return o, nil
 }

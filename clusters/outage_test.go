@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"c5c3.io/cinder-operator/clusters/internal/remote"
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -49,9 +49,9 @@ func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {
 			if message := f.unavailable("edge", CauseUnreachable); message != first.Message {
 				t.Errorf("given up: %q, at first %q", message, first.Message)
 			}
-			before := f.requests("edge", transport.CodeError)
+			before := f.requests("edge", "error")
 			eventually(t, 10*time.Second, func(context.Context) error {
-				if f.requests("edge", transport.CodeError) < before+2 {
+				if f.requests("edge", "error") < before+2 {
 					return errNotYet
 				}
 				return nil
@@ -131,10 +131,8 @@ func blind(t *testing.T) (cfg *rest.Config, grant func()) {
 }
 
 func TestResolve_ReportsUnreadableRegistrationsAfterTheGracePeriod(t *testing.T) {
-	f := idleFleet(t, func(o *Options) { o.ConnectGrace = time.Second })
 	cfg, grant := blind(t)
-	f.hubConfig = cfg
-	f.start()
+	f := newFleet(t, func(o *Options) { o.ConnectGrace, o.Hub = time.Second, hubCluster(t, cfg) })
 	_, err := f.resolve("nobody", "default")
 	if u, ok := AsUnavailable(err); !ok || u.Cause != CauseNotKnownYet {
 		t.Fatalf("at the start: %v", err)

@@ -204,9 +204,15 @@ func TestMissingPermissions_FailsWithoutAnAnswer(t *testing.T) {
 
 func TestPermissions_AreReviewedAgainForAnotherAccount(t *testing.T) {
 	f := newFleet(t, longTimeouts, withPermissions, func(o *Options) { o.DiscoverEvery = 1_000_000 })
-	f.register("edge", kubeconfig(t, targetConfig, "", withToken(account(t).token)))
+	r := newRelay(t, targetConfig)
+	f.register("edge", kubeconfig(t, targetConfig, r.url(), withToken(account(t).token)))
 	f.lacks("edge")
 	sa, _ := limited(t, childRules)
-	f.register("edge", kubeconfig(t, targetConfig, "", withToken(tokenOf(t, sa))))
-	f.lacks("edge", "patch apps/deployments []", "get /namespaces []", "get discovery.k8s.io/endpointslices [default]")
+	f.register("edge", kubeconfig(t, targetConfig, r.url(), withToken(tokenOf(t, sa))))
+	missing := []string{"patch apps/deployments []", "get /namespaces []", "get discovery.k8s.io/endpointslices [default]"}
+	f.lacks("edge", missing...)
+
+	r.stop()
+	f.shows("edge", v1alpha1.ConditionConnected, v1alpha1.ReasonUnreachable)
+	f.lacks("edge", missing...) // an outage keeps the last review, not the first one
 }

@@ -31,7 +31,7 @@ func withReferences(o *Options) { o.References = []schema.GroupVersionKind{gvkNa
 func TestReferences_CacheOnlyTheStatus(t *testing.T) {
 	f := newFleet(t, longTimeouts, withReferences)
 	for name, admin := range map[string]client.Client{"": hubAdmin, "edge": targetAdmin} {
-		target := f.Hub()
+		target := f.hubTarget()
 		if name != "" {
 			f.register(name, kubeconfig(t, targetConfig, ""))
 			target = f.connected(name)

@@ -33,12 +33,12 @@ func TestRegistry_ServesNothingInANamespaceOfTheOperator(t *testing.T) {
 		Config: Config{
 			Scheme: testScheme, ChildSelector: labels.Everything(), NamespacesInUse: func(context.Context, string) ([]string, error) { return inUse, nil },
 		},
+		Hub: hubCluster(t, &rest.Config{BearerToken: accountToken("system:serviceaccount:account:operator")}), Recorder: &fleet{},
 		ClustersNamespace: "clusters", OperatorNamespaces: []string{"system"},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.hub = &hub{accountNamespace: "account"}
 	for _, ref := range []*v1alpha1.TargetClusterRefSpec{nil, {Name: "edge-1"}} {
 		for _, namespace := range inUse {
 			_, err := r.Resolve(t.Context(), ref, namespace)
@@ -50,7 +50,7 @@ func TestRegistry_ServesNothingInANamespaceOfTheOperator(t *testing.T) {
 			}
 		}
 	}
-	watched, err := r.opts.NamespacesInUse(t.Context(), "")
+	watched, err := r.connections.NamespacesInUse(t.Context(), "")
 	if err != nil || !slices.Equal(watched, []string{"openstack"}) {
 		t.Errorf("watched are the namespaces %v, %v", watched, err)
 	}

@@ -6,13 +6,18 @@ package clusters
 import (
 	"context"
 	"errors"
+	"io"
 	"net/http"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 func TestServiceProxy_SlowServiceDoesNotBlockItsCluster(t *testing.T) {
@@ -66,5 +71,42 @@ func TestServiceProxy_DeadlineOfAServiceIsNoOutage(t *testing.T) {
 	}
 	if err := target.APIReader().Get(t.Context(), client.ObjectKey{Name: "default"}, &corev1.Namespace{}); err != nil {
 		t.Errorf("one Service does not answer, and the cluster refuses other calls: %v", err)
+	}
+}
+
+func TestAPIServerCIDRs_ErrorNamesTheOverride(t *testing.T) {
+	var code atomic.Int64
+	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
+		switch {
+		case !strings.HasSuffix(r.URL.Path, "/namespaces/default/endpointslices/kubernetes"):
+			return false
+		case code.Load() != http.StatusOK:
+			http.Error(w, "no", int(code.Load()))
+		default:
+			w.Header().Set("Content-Type", "application/json")
+			_, _ = io.WriteString(w, `{"kind":"EndpointSlice","apiVersion":"discovery.k8s.io/v1","endpoints":[{"addresses":["192.0.2.1"]}]}`)
+		}
+		return true
+	})
+	f := newFleet(t, longTimeouts)
+	f.register("edge", s.kubeconfig(t))
+	target := f.connected("edge")
+	for answer, named := range map[int64]bool{http.StatusNotFound: true, http.StatusForbidden: true, http.StatusInternalServerError: false} {
+		code.Store(answer)
+		_, err := target.APIServerCIDRs(t.Context())
+		if err == nil || !strings.Contains(err.Error(), "default/kubernetes on edge") {
+			t.Fatalf("after %d the error is %v, want it to name object and cluster", answer, err)
+		}
+		for _, remedy := range []string{v1alpha1.RegistrationKeyAPIServerCIDRs, v1alpha1.AnnotationAPIServerCIDRs} {
+			if strings.Contains(err.Error(), remedy) != named {
+				t.Errorf("after %d the error is %v; it must name %s: %t", answer, err, remedy, named)
+			}
+		}
+	}
+	for _, answer := range []int64{http.StatusOK, http.StatusNotFound} { // the second call reads from memory
+		code.Store(answer)
+		if got, err := target.APIServerCIDRs(t.Context()); err != nil || !slices.Equal(got, []string{"192.0.2.1/32"}) {
+			t.Errorf("got %v, %v", got, err)
+		}
 	}
 }

@@ -13,8 +13,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"c5c3.io/cinder-operator/clusters/internal/informers"
-
 	corev1 "k8s.io/api/core/v1"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -71,7 +69,8 @@ func clusterCRD(t *testing.T) {
 
 func (f *fleet) cluster(name string, annotations map[string]string) *unstructured.Unstructured {
 	f.t.Helper()
-	c := informers.NewUnstructured(gvkCluster)
+	c := &unstructured.Unstructured{}
+	c.SetGroupVersionKind(gvkCluster)
 	c.SetNamespace(f.namespace)
 	c.SetName(name)
 	c.SetLabels(map[string]string{v1alpha1.LabelTarget: "true"})

@@ -187,7 +187,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 		Target
 		admin client.Client
 		ns    string
-	}{{target, targetAdmin, ns}, {f.Hub(), hubAdmin, newNamespace(t, hubAdmin)}} {
+	}{{target, targetAdmin, ns}, {f.hubTarget(), hubAdmin, newNamespace(t, hubAdmin)}} {
 		t.Run(on.String(), func(t *testing.T) {
 			key.Namespace = on.ns
 			if _, err := on.Inputs().Secret(t.Context(), key); !apierrors.IsNotFound(err) {
@@ -231,9 +231,12 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 				}
 				return nil
 			})
-			if inputsOf(t, on.Target).CachedContents() != 0 {
-				t.Error("the content of a deleted Secret is kept")
-			}
+			eventually(t, 5*time.Second, func(context.Context) error {
+				if contentsOf(inputsOf(t, on.Target)) != 0 {
+					return errors.New("the content of a deleted Secret is kept")
+				}
+				return nil
+			})
 		})
 	}
 }
@@ -320,7 +323,7 @@ func TestClient_ReportsAMissingNamespace(t *testing.T) {
 }
 
 func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
-	f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Cached = 8 << 20 })
+	f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Objects = 2048 })
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
 	full, other := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
@@ -352,12 +355,7 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 
 func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	f := newFleet(t)
-	var target Target
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
-		var err error
-		target, err = f.Resolve(ctx, nil, "default")
-		return err
-	})
+	target := f.hubTarget()
 	if !target.IsHub() || target.Name() != "" || target.String() != "the hub" || target.UID() == "" {
 		t.Errorf("%s: name %q, hub %t, UID %q", target, target.Name(), target.IsHub(), target.UID())
 	}

@@ -19,7 +19,7 @@ const (
 	//   - The operator has just started, and has not read the registrations or the hub yet.
 	//   - The first attempt to connect to the cluster still runs.
 	//   - The cluster has sent nothing for a while, and another call already waits for it.
-	//   - The operator stops.
+	//   - The operator has closed the connection, for example because it stops.
 	CauseNotKnownYet UnavailableCause = "NotKnownYet"
 	// CauseNotRegistered means that no registration has the name of the cluster.
 	CauseNotRegistered UnavailableCause = "NotRegistered"
@@ -65,14 +65,11 @@ func (e *UnavailableError) Unwrap() error { return e.Err }
 
 // AsUnavailable returns the first UnavailableError in the chain of err. Calls of a Target return
 // such an error when the connection fails.
-func AsUnavailable(err error) (*UnavailableError, bool) {
-	var u *UnavailableError
-	ok := errors.As(err, &u)
-	return u, ok
-}
+func AsUnavailable(err error) (*UnavailableError, bool) { return errors.AsType[*UnavailableError](err) }
 
-// Conditions show the messages of the errors below. A message for the same cause always starts with
-// the same words and ends with what the user can do.
+func unavailable(cluster string, cause UnavailableCause, err error, format string, args ...any) error {
+	return &UnavailableError{Cluster: cluster, Cause: cause, Err: err, Message: fmt.Sprintf(format, args...)}
+}
 
 // NotRegistered says that no registration has the name of the cluster.
 func NotRegistered(cluster, clustersNamespace string) error {
@@ -80,34 +77,26 @@ func NotRegistered(cluster, clustersNamespace string) error {
 	if clustersNamespace == "" {
 		remedy = "target clusters are switched off; start the operator with --clusters-namespace"
 	}
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseNotRegistered,
-		Message: fmt.Sprintf("target cluster %q is not registered in namespace %q: %s", cluster, clustersNamespace, remedy),
-	}
+	return unavailable(cluster, CauseNotRegistered, nil,
+		"target cluster %q is not registered in namespace %q: %s", cluster, clustersNamespace, remedy)
 }
 
 // Refused says that the operator refuses the registration.
 func Refused(cluster, refusal, registration string) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseRefused,
-		Message: fmt.Sprintf("target cluster %q is refused: %s; correct the registration %s", cluster, refusal, registration),
-	}
+	return unavailable(cluster, CauseRefused, nil,
+		"target cluster %q is refused: %s; correct the registration %s", cluster, refusal, registration)
 }
 
 // Connecting says that the operator is still connecting to the cluster.
 func Connecting(cluster string, cause UnavailableCause, detail string, err error) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: cause, Err: err,
-		Message: fmt.Sprintf("target cluster %q is connecting: %s; its TargetCluster shows how far it got", cluster, detail),
-	}
+	return unavailable(cluster, cause, err,
+		"target cluster %q is connecting: %s; its TargetCluster shows how far it got", cluster, detail)
 }
 
 // UnreadRegistrations says that the operator has not read the registrations yet.
 func UnreadRegistrations(cluster string, cause UnavailableCause) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: cause,
-		Message: fmt.Sprintf("target cluster %q is connecting: the registrations are being read; if that lasts, the operator's log says why they cannot be", cluster),
-	}
+	return unavailable(cluster, cause, nil,
+		"target cluster %q is connecting: the registrations are being read; if that lasts, the operator's log says why they cannot be", cluster)
 }
 
 // Unavailable describes an outage. fault says what failed, and remedy what to do. If remedy is
@@ -120,26 +109,20 @@ func Unavailable(cluster string, cause UnavailableCause, since time.Time, fault,
 	default:
 		remedy = "check its API server, and the network between the operator and the cluster; the operator tries again automatically"
 	}
-	return &UnavailableError{
-		Cluster: cluster, Cause: cause, Err: err,
-		Message: fmt.Sprintf("target cluster %q is unreachable since %s: %s; %s", cluster, since.UTC().Format(time.RFC3339), fault, remedy),
-	}
+	return unavailable(cluster, cause, err,
+		"target cluster %q is unreachable since %s: %s; %s", cluster, since.UTC().Format(time.RFC3339), fault, remedy)
 }
 
 // NamespaceNotAllowed says that the registration does not admit Cinders of a namespace.
 func NamespaceNotAllowed(cluster, hubNamespace, registration string) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseNamespaceNotAllowed,
-		Message: fmt.Sprintf("target cluster %q does not admit Cinders of namespace %q: add it to allowedNamespaces of the registration %s", cluster, hubNamespace, registration),
-	}
+	return unavailable(cluster, CauseNamespaceNotAllowed, nil,
+		"target cluster %q does not admit Cinders of namespace %q: add it to allowedNamespaces of the registration %s", cluster, hubNamespace, registration)
 }
 
 // NamespaceNotServed says that the registration does not list a namespace of the cluster.
 func NamespaceNotServed(cluster, namespace, registration string) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseNamespaceNotServed,
-		Message: fmt.Sprintf("target cluster %q is not registered for namespace %q: add it to namespaces of the registration %s", cluster, namespace, registration),
-	}
+	return unavailable(cluster, CauseNamespaceNotServed, nil,
+		"target cluster %q is not registered for namespace %q: add it to namespaces of the registration %s", cluster, namespace, registration)
 }
 
 // NamespaceReserved says that a namespace holds credentials of the operator. The cluster is empty for
@@ -149,32 +132,24 @@ func NamespaceReserved(cluster, namespace, holds string) error {
 	if cluster != "" {
 		remedy = "register the cluster with a ServiceAccount in a namespace of its own"
 	}
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseNamespaceReserved,
-		Message: fmt.Sprintf("%s holds %s, so the operator serves no Cinder, CinderBackend or CinderBackupBackend there: create new ones in another namespace; to keep those that run already, %s", namespace, holds, remedy),
-	}
+	return unavailable(cluster, CauseNamespaceReserved, nil,
+		"%s holds %s, so the operator serves no Cinder, CinderBackend or CinderBackupBackend there: create new ones in another namespace; to keep those that run already, %s", namespace, holds, remedy)
 }
 
 // HubWorkloadsOff says that the operator runs no workloads on the hub.
 func HubWorkloadsOff() error {
-	return &UnavailableError{
-		Cause:   CauseHubWorkloadsOff,
-		Message: "the Cinder names no target cluster, and the operator runs no workloads on the hub (--hub-workloads=false): create the Cinder anew with spec.targetClusterRef, or start the operator with --hub-workloads=true",
-	}
+	return unavailable("", CauseHubWorkloadsOff, nil,
+		"the Cinder names no target cluster, and the operator runs no workloads on the hub (--hub-workloads=false): create the Cinder anew with spec.targetClusterRef, or start the operator with --hub-workloads=true")
 }
 
 // NamespaceAbsent says that a namespace does not exist on the cluster.
 func NamespaceAbsent(cluster, namespace string, err error) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseNamespaceAbsent, Err: err,
-		Message: fmt.Sprintf("namespace %q does not exist on target cluster %q: create it there", namespace, cluster),
-	}
+	return unavailable(cluster, CauseNamespaceAbsent, err,
+		"namespace %q does not exist on target cluster %q: create it there", namespace, cluster)
 }
 
 // NamespaceFull says that the children of a namespace take too much memory.
 func NamespaceFull(cluster, namespace string) error {
-	return &UnavailableError{
-		Cluster: cluster, Cause: CauseNamespaceFull,
-		Message: fmt.Sprintf("the children in namespace %q on target cluster %q are too large for the operator to create more: delete Cinders or backends that nobody uses", namespace, cluster),
-	}
+	return unavailable(cluster, CauseNamespaceFull, nil,
+		"the children in namespace %q on target cluster %q are too large for the operator to create more: delete Cinders or backends that nobody uses", namespace, cluster)
 }

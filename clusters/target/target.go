@@ -4,6 +4,7 @@
 package target
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -16,61 +17,48 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Target is a cluster on which children live: the hub or a target cluster. It represents one
-// connection. After the connection is replaced, all calls fail with an UnavailableError, and the
-// caller must resolve the cluster again.
+// Target is one connection to a cluster on which children live: the hub or a target cluster. After
+// the connection is replaced, all calls fail with an UnavailableError.
 type Target interface {
 	// Name returns the registered name of the cluster. It is empty for the hub.
 	Name() string
+	// String returns the name of the cluster for messages, such as `the hub` or `edge-1`.
+	String() string
 	// IsHub reports whether this is the cluster that holds the custom resources.
 	IsHub() bool
-	// UID returns the identity of the cluster: the UID of its kube-system namespace, or a hash of
-	// the server address and the CA if the account cannot read that namespace.
+	// UID returns the UID of the cluster's kube-system namespace, or the FallbackUID.
 	UID() types.UID
-	// HasUID reports whether uid identifies this cluster. It also accepts the hash of server address
-	// and CA, because the account may have gained access to kube-system after uid was stored.
+	// HasUID reports whether uid identifies this cluster. It also accepts the FallbackUID, because
+	// the account may have gained access to kube-system after uid was stored.
 	HasUID(uid types.UID) bool
 	// CheckIdentity asks the cluster for its UID, and returns an UnavailableError if it is another
-	// one. The server address may lead to another cluster before the next probe notices it. Callers
-	// must check this before they conclude from missing children that their work is done.
+	// one. Call it before you conclude from missing children that your work is done.
 	CheckIdentity(ctx context.Context) error
-	// Client returns a client that writes to the API server and reads children from the cache. The
-	// cache holds only objects that match Options.ChildSelector. A read of a kind that is not
-	// cached fails and does not start an informer.
+	// Client writes to the API server and reads children from the cache. A read of another kind fails.
 	Client() Client
-	// APIReader returns a reader that reads from the API server, with the deadline
-	// Timing.CallTimeout for each call.
+	// APIReader reads from the API server.
 	APIReader() client.Reader
-	// Inputs returns a reader for Secrets and ConfigMaps that users own.
+	// Inputs reads objects that users own.
 	Inputs() Inputs
-	// Serves reports whether the cluster serves the kind. It uses the last discovery and never
-	// calls the cluster. It returns an error if discovery could not determine the answer.
+	// Serves answers from the last discovery. It returns an error if the answer is not known.
 	Serves(gvk schema.GroupVersionKind) (bool, error)
 	// ServiceProxy sends a GET request to a Service through services/proxy of the API server.
 	ServiceProxy(ctx context.Context, req ServiceRequest) (ServiceResponse, error)
 	// APIServerCIDRs returns the networks from which the API servers of the cluster reach pods,
-	// sorted. It returns the networks of the registration. If the registration has none, it returns
-	// the addresses that the API servers publish. These may be a few minutes old.
+	// sorted. They may be a few minutes old.
 	APIServerCIDRs(ctx context.Context) ([]string, error)
 	// CheckSpace returns an UnavailableError if the operator must not create or enlarge children in
-	// the namespace, because those that it has in memory take too much of what it keeps for the
-	// cluster. Without this check, one namespace could get the cluster disconnected for all others.
+	// the namespace. Otherwise one namespace could get the cluster disconnected for all others.
 	CheckSpace(namespace string) error
-	// String returns the name of the cluster for messages, such as `the hub` or `edge-1`.
-	String() string
 }
 
-// Inputs reads objects that users own. It returns a Secret or a ConfigMap from memory while the
-// metadata watch shows the resourceVersion of the last read. Otherwise it reads from the API
-// server. It returns an apierrors NotFound error for a missing object.
+// Inputs reads objects that users own. An object comes from memory if a watch shows that it has not
+// changed, and else from the API server. The error for a missing object is an apierrors NotFound.
 type Inputs interface {
 	Secret(ctx context.Context, key types.NamespacedName) (*corev1.Secret, error)
 	ConfigMap(ctx context.Context, key types.NamespacedName) (*corev1.ConfigMap, error)
-	// Reference returns an object that a custom resource names but does not own. If
-	// Options.References lists the kind, the object usually comes from memory and has no content
-	// except its identity and status. Otherwise it comes from the API server. The error is an
-	// apierrors NotFound if the object does not exist, and a Forbidden if the operator's account may
-	// not read it.
+	// Reference returns an object that a custom resource names but does not own. It may have no
+	// content except its identity and status.
 	Reference(ctx context.Context, gvk schema.GroupVersionKind, key types.NamespacedName) (*unstructured.Unstructured, error)
 }
 
@@ -133,12 +121,7 @@ type Event struct {
 }
 
 // DisplayName returns the name of a cluster for messages: "the hub" if name is empty.
-func DisplayName(name string) string {
-	if name == "" {
-		return "the hub"
-	}
-	return name
-}
+func DisplayName(name string) string { return cmp.Or(name, "the hub") }
 
 const fallbackUIDPrefix = "sha256-"
 
@@ -149,9 +132,6 @@ func IsFallbackUID(uid types.UID) bool { return strings.HasPrefix(string(uid), f
 // FallbackUID returns a hash of the server address and the CA. The hash identifies a cluster whose
 // kube-system namespace the account cannot read.
 func FallbackUID(server string, ca []byte) types.UID {
-	sum := sha256.New()
-	sum.Write([]byte(server))
-	sum.Write([]byte{0})
-	sum.Write(ca)
-	return types.UID(fallbackUIDPrefix + hex.EncodeToString(sum.Sum(nil))[:32])
+	sum := sha256.Sum256([]byte(server + "\x00" + string(ca)))
+	return types.UID(fallbackUIDPrefix + hex.EncodeToString(sum[:16]))
 }

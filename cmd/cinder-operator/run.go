@@ -12,11 +12,11 @@ import (
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
@@ -27,6 +27,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/controllers/satellite"
 	"c5c3.io/cinder-operator/controllers/targetcluster"
+	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -67,9 +68,14 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	}
 	log.Info("starting", "version", versionString(), "hub", h.config.Host, "hubID", hubID, "inCluster", h.inCluster)
 
-	// The registry counts Cinders through owners, but must exist before the manager. owners gets
-	// its cache as soon as the manager exists.
-	owners := &owners{}
+	opts := managerOptions(o, scheme, log)
+	hooks.serveFrom(&opts)
+	local, err := manager.New(h.config, opts)
+	if err != nil {
+		return fmt.Errorf("set up the manager: %w", err)
+	}
+	owners := &owners{cache: local.GetCache()}
+	recorder := noteRecorder{local.GetEventRecorderFor(controllerName)} //nolint:staticcheck // see noteRecorder
 	needs, err := permissions(scheme, o.Namespace)
 	if err != nil {
 		return err
@@ -96,6 +102,8 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 			Permissions:     needs,
 			Logger:          log.WithName("clusters"),
 		},
+		Hub:                 local,
+		Recorder:            recorder,
 		ClustersNamespace:   o.ClustersNamespace,
 		WithoutHubWorkloads: !o.HubWorkloads,
 		OperatorNamespaces:  operatorNamespaces(o, h),
@@ -105,17 +113,9 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	if err != nil {
 		return fmt.Errorf("set up the registry of target clusters: %w", err)
 	}
-	opts := managerOptions(o, scheme, hubID, log)
-	hooks.serveFrom(&opts)
-	mgr, err := mcmanager.New(h.config, registry, opts)
+	mgr, err := mcmanager.WithMultiCluster(local, registry)
 	if err != nil {
 		return fmt.Errorf("set up the manager: %w", err)
-	}
-	local := mgr.GetLocalManager()
-	owners.cache = local.GetCache()
-	recorder := noteRecorder{local.GetEventRecorderFor(controllerName)} //nolint:staticcheck // see noteRecorder
-	if err := registry.SetHub(local, recorder); err != nil {
-		return fmt.Errorf("set up the hub: %w", err)
 	}
 
 	if err := cinder.SetupWithManager(mgr, cinder.Options{
@@ -209,13 +209,11 @@ func missingKinds(err error) error {
 // controllerName is the reporting controller of all events.
 const controllerName = "cinder-operator"
 
-func managerOptions(o options, scheme *runtime.Scheme, hubID string, log logr.Logger) mcmanager.Options {
+func managerOptions(o options, scheme *runtime.Scheme, log logr.Logger) mcmanager.Options {
 	opts := mcmanager.Options{
 		Scheme:   scheme,
 		Logger:   log,
-		NewCache: clusters.NewCache(projection.Selector(hubID)),
-		// The client reads children without a Go type from the cache too.
-		Client: client.Options{Cache: &client.CacheOptions{Unstructured: true}},
+		NewCache: hubcache.New,
 
 		LeaderElection:          o.LeaderElect,
 		LeaderElectionID:        leaseName,
@@ -231,15 +229,11 @@ func managerOptions(o options, scheme *runtime.Scheme, hubID string, log logr.Lo
 	if o.Namespace != "" {
 		opts.Cache.DefaultNamespaces = map[string]cache.Config{o.Namespace: {}}
 	}
-	all := cache.ByObject{Label: labels.Everything()}
-	opts.Cache.ByObject = map[client.Object]cache.ByObject{
-		&v1alpha1.Cinder{}: all, &v1alpha1.CinderBackend{}: all, &v1alpha1.CinderBackupBackend{}: all,
-	}
 	// TargetClusters and registrations are in the same namespace. With this limit, the operator
 	// needs no permission for TargetClusters elsewhere.
 	if o.ClustersNamespace != "" {
-		opts.Cache.ByObject[&v1alpha1.TargetCluster{}] = cache.ByObject{
-			Label: labels.Everything(), Namespaces: map[string]cache.Config{o.ClustersNamespace: {}},
+		opts.Cache.ByObject = map[client.Object]cache.ByObject{
+			&v1alpha1.TargetCluster{}: {Namespaces: map[string]cache.Config{o.ClustersNamespace: {}}},
 		}
 	}
 	if o.MetricsSecure {

@@ -17,16 +17,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap/zapcore"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
@@ -35,6 +34,7 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/controllers/targetcluster"
+	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/projection"
 	"c5c3.io/cinder-operator/test/e2e/apiservers"
 	"c5c3.io/cinder-operator/test/e2e/goroutines"
@@ -188,7 +188,17 @@ func startOperator(cfg *rest.Config) (func() error, error) {
 		cancel()
 		return nil, err
 	}
+	local, err := manager.New(cfg, mcmanager.Options{
+		Scheme:   suite.scheme,
+		NewCache: hubcache.New,
+		Metrics:  metricsserver.Options{BindAddress: "0"},
+	})
+	if err != nil {
+		cancel()
+		return nil, err
+	}
 	registry, err := clusters.New(clusters.Options{
+		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
 		Config: clusters.Config{
 			Scheme:        suite.scheme,
 			AllowLocal:    true,
@@ -205,18 +215,8 @@ func startOperator(cfg *rest.Config) (func() error, error) {
 		cancel()
 		return nil, err
 	}
-	mgr, err := mcmanager.New(cfg, registry, mcmanager.Options{
-		Scheme:   suite.scheme,
-		NewCache: clusters.NewCache(projection.Selector(hubID)),
-		Cache:    cache.Options{ByObject: customResources()},
-		Client:   client.Options{Cache: &client.CacheOptions{Unstructured: true}},
-		Metrics:  metricsserver.Options{BindAddress: "0"},
-	})
+	mgr, err := mcmanager.WithMultiCluster(local, registry)
 	if err != nil {
-		cancel()
-		return nil, err
-	}
-	if err := registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")); err != nil {
 		cancel()
 		return nil, err
 	}
@@ -257,13 +257,4 @@ func logLevel() zapcore.Level {
 		return zapcore.DebugLevel
 	}
 	return zapcore.FatalLevel
-}
-
-// customResources selects all custom resources for the hub's cache. By default the cache holds only
-// children.
-func customResources() map[client.Object]cache.ByObject {
-	all := cache.ByObject{Label: labels.Everything()}
-	return map[client.Object]cache.ByObject{
-		&v1alpha1.Cinder{}: all, &v1alpha1.CinderBackend{}: all, &v1alpha1.CinderBackupBackend{}: all, &v1alpha1.TargetCluster{}: all,
-	}
 }

@@ -12,14 +12,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -34,22 +35,23 @@ func serveNamespace(t *testing.T, ns string) {
 			t.Fatal(err)
 		}
 	}
-	registry, err := clusters.New(clusters.Options{
-		Config: clusters.Config{
-			Scheme: suite.scheme, Children: projection.Kinds(), References: cinder.References(ns), ChildSelector: projection.Selector(hubID), IndexedLabel: projection.LabelOwnerName,
-		},
-	})
-	must(err)
-	mgr, err := mcmanager.New(suite.fullConfig, registry, mcmanager.Options{
+	local, err := manager.New(suite.fullConfig, mcmanager.Options{
 		Scheme:     suite.scheme,
-		NewCache:   clusters.NewCache(projection.Selector(hubID)),
-		Cache:      cache.Options{DefaultNamespaces: map[string]cache.Config{ns: {}}, ByObject: customResources()},
-		Client:     client.Options{Cache: &client.CacheOptions{Unstructured: true}},
+		NewCache:   hubcache.New,
+		Cache:      cache.Options{DefaultNamespaces: map[string]cache.Config{ns: {}}},
 		Metrics:    metricsserver.Options{BindAddress: "0"},
 		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
 	})
 	must(err)
-	must(registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")))
+	registry, err := clusters.New(clusters.Options{
+		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
+		Config: clusters.Config{
+			Namespace: ns, Scheme: suite.scheme, Children: projection.Kinds(), References: cinder.References(ns), ChildSelector: projection.Selector(hubID), IndexedLabel: projection.LabelOwnerName,
+		},
+	})
+	must(err)
+	mgr, err := mcmanager.WithMultiCluster(local, registry)
+	must(err)
 	must(cinder.SetupWithManager(mgr, cinder.Options{
 		Registry:   registry,
 		Projector:  projection.New(projection.Options{Scheme: suite.scheme, HubUID: hubID}),

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
@@ -24,6 +25,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -76,17 +78,21 @@ func (s *watchFixture) serve() {
 		}
 	}
 	hubID := "the-hub-of-" + s.ns
-	mine := map[string]cache.Config{s.ns: {}}
-	scope, caches := s.ns, cache.Options{DefaultNamespaces: mine, ByObject: customResources()}
+	// The cache has only this namespace, because Cinders of other tests belong to other operators.
+	scope, caches := s.ns, cache.Options{DefaultNamespaces: map[string]cache.Config{s.ns: {}}}
 	if s.everywhere {
-		// Cinders of other tests on this hub belong to other operators.
-		scope, caches.DefaultNamespaces = "", nil
-		for kind, selected := range caches.ByObject {
-			selected.Namespaces = mine
-			caches.ByObject[kind] = selected
-		}
+		scope = ""
 	}
+	local, err := manager.New(suite.fullConfig, mcmanager.Options{
+		Scheme:     suite.scheme,
+		NewCache:   hubcache.New,
+		Cache:      caches,
+		Metrics:    metricsserver.Options{BindAddress: "0"},
+		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
+	})
+	must(err)
 	registry, err := clusters.New(clusters.Options{
+		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
 		Config: clusters.Config{
 			Scheme:        suite.scheme,
 			AllowLocal:    true,
@@ -99,16 +105,8 @@ func (s *watchFixture) serve() {
 		ClustersNamespace: s.registrations,
 	})
 	must(err)
-	mgr, err := mcmanager.New(suite.fullConfig, registry, mcmanager.Options{
-		Scheme:     suite.scheme,
-		NewCache:   clusters.NewCache(projection.Selector(hubID)),
-		Cache:      caches,
-		Client:     client.Options{Cache: &client.CacheOptions{Unstructured: true}},
-		Metrics:    metricsserver.Options{BindAddress: "0"},
-		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
-	})
+	mgr, err := mcmanager.WithMultiCluster(local, registry)
 	must(err)
-	must(registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")))
 	must(cinder.SetupWithManager(mgr, cinder.Options{
 		Registry:   &probedRegistry{Registry: registry, health: newHealth()},
 		Projector:  projection.New(projection.Options{Scheme: suite.scheme, HubUID: hubID}),

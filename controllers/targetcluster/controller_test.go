@@ -18,15 +18,16 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/targetcluster"
+	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/test/e2e/apiservers"
 )
 
@@ -77,7 +78,12 @@ func suite(m *testing.M) int {
 func startOperator(t *testing.T) {
 	t.Helper()
 	selector := labels.SelectorFromSet(labels.Set{"owner": "cinder"})
+	local, err := manager.New(environment.Config, manager.Options{Scheme: scheme, NewCache: hubcache.New, Metrics: metricsserver.Options{BindAddress: "0"}})
+	if err != nil {
+		t.Fatal(err)
+	}
 	registry, err := clusters.New(clusters.Options{
+		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
 		Config: clusters.Config{
 			Scheme: scheme, AllowLocal: true, ChildSelector: selector, Timing: clusters.Timing{ProbeInterval: refresh, RetryMin: refresh, RetryMax: refresh},
 		},
@@ -86,15 +92,8 @@ func startOperator(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	opts := mcmanager.Options{
-		Scheme: scheme, NewCache: clusters.NewCache(selector), Metrics: metricsserver.Options{BindAddress: "0"}, HealthProbeBindAddress: "0",
-	}
-	opts.Cache.ByObject = map[client.Object]cache.ByObject{&v1alpha1.TargetCluster{}: {Label: labels.Everything()}}
-	mgr, err := mcmanager.New(environment.Config, registry, opts)
+	mgr, err := mcmanager.WithMultiCluster(local, registry)
 	if err != nil {
-		t.Fatal(err)
-	}
-	if err := registry.SetHub(mgr.GetLocalManager(), mgr.GetLocalManager().GetEventRecorder("cinder-operator")); err != nil {
 		t.Fatal(err)
 	}
 	err = targetcluster.SetupWithManager(mgr, targetcluster.Options{

@@ -100,14 +100,14 @@ func TestClustersRegister_CanBreakOffAtEveryWrite(t *testing.T) {
 // lose the cluster.
 func registeredTokenWorks(t *testing.T, key client.ObjectKey) {
 	t.Helper()
-	reg, err := clusters.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret, key, clusters.ParseOptions{AllowLocal: true})
+	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret, key, clusters.ParseOptions{AllowLocal: true})
 	if apierrors.IsNotFound(err) {
 		return
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := client.New(reg.Config(), client.Options{Scheme: cli.Scheme})
+	c, err := client.New(cli.RESTConfig(reg), client.Options{Scheme: cli.Scheme})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -148,12 +148,12 @@ func TestClusters_LeaveTheOperatorOfTheTargetAlone(t *testing.T) {
 	if got := register(t, "edge-2", edge, "--namespaces", "default"); got.Code != cli.ExitOK {
 		t.Fatalf("register: %d\n%s", got.Code, got.both())
 	}
-	reg, err := clusters.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret,
+	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret,
 		client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-2"}, clusters.ParseOptions{AllowLocal: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	hub, err := client.New(reg.Config(), client.Options{Scheme: cli.Scheme})
+	hub, err := client.New(cli.RESTConfig(reg), client.Options{Scheme: cli.Scheme})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,19 +56,20 @@ var rooms = []room{
 		"clusters/internal/retry",
 	}},
 	{folder: "clusters/internal/registration", may: []string{
-		"api/v1alpha1", "clusters/target", "clusters/internal/informers", "clusters/internal/transport", "clusters/internal/retry",
+		"api/v1alpha1", "clusters/internal/transport", "clusters/internal/retry",
 	}},
 	{folder: "clusters/internal/informers", may: []string{
 		"api/v1alpha1", "clusters/target", "clusters/internal/transport", "clusters/internal/retry",
 	}},
 	{folder: "clusters/internal/transport"},
 	{folder: "clusters/internal/retry"},
-	{folder: "clusters/internal/servertest", helper: true},
+	{folder: "test/e2e/servertest", helper: true},
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/secrettext", mayNot: join(clients, multicluster)},
+	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 
 	{folder: "controllers/pipeline", may: []string{"api/v1alpha1", "clusters", "projection"}},
@@ -80,7 +81,7 @@ var rooms = []room{
 	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/secrettext", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
-		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/plugin",
+		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/hubcache", "internal/plugin",
 		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster",
 	})},
 

@@ -6,69 +6,373 @@ package informers
 import (
 	"context"
 	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
 	"sync/atomic"
+	"time"
 
+	"github.com/go-logr/logr"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+	"sigs.k8s.io/controller-runtime/pkg/cluster"
+
+	"c5c3.io/cinder-operator/clusters/internal/retry"
+	"c5c3.io/cinder-operator/clusters/internal/transport"
+	"c5c3.io/cinder-operator/clusters/target"
 )
 
-// NewCache returns a function that creates the cache of one cluster for the children, which are the
-// objects that match selector. Other objects need an entry in ByObject of the options. A read fails
-// if the kind has no informer. It does not start one.
-func NewCache(selector labels.Selector) cache.NewCacheFunc {
-	return func(cfg *rest.Config, opts cache.Options) (cache.Cache, error) {
-		return NewChildCache(cfg, opts, selector, NewTracker(opts.Scheme, TrackerOptions{}))
-	}
+// Connection is the connection that owns a Cache. Only Call and Emit may block.
+type Connection interface {
+	// Check returns an error if the cluster cannot be used now. Cached objects are then not used either.
+	Check() error
+	// Call runs one call to the API server, for an object in the namespace.
+	Call(ctx context.Context, namespace string, call func(context.Context) error) error
+	// Emit passes the change of an object to the controllers.
+	Emit(target.Event)
+	// NotifyChanged tells the controllers that the cluster has other kinds than before.
+	NotifyChanged()
+	// RequestDiscovery asks for a probe, and for a call of Discover after it.
+	RequestDiscovery()
+	// Fail ends the connection, because the cluster exceeds a limit.
+	Fail(error)
 }
 
-// NewChildCache creates the cache of NewCache. The tracker makes its informers.
-func NewChildCache(cfg *rest.Config, opts cache.Options, selector labels.Selector, tracker *Tracker) (cache.Cache, error) {
-	opts.ReaderFailOnMissingInformer = true
-	opts.NewInformer = tracker.newInformer
-	opts.DefaultLabelSelector = selector
-	opts.DefaultTransform = cache.TransformStripManagedFields()
-	c, err := cache.New(cfg, opts)
+// Options configures a Cache. remote.Config explains most of the fields.
+type Options struct {
+	// Name is the registered name of the cluster. It is empty for the hub.
+	Name       string
+	Connection Connection
+	Config     *rest.Config
+	HTTPClient *http.Client
+	Scheme     *runtime.Scheme
+	Logger     logr.Logger
+
+	Children      []target.ChildKind
+	ChildSelector labels.Selector
+	IndexedLabel  string
+	// ChildNamespaces are the only namespaces in which children are watched. Empty means all.
+	ChildNamespaces []string
+
+	References      []schema.GroupVersionKind
+	NamespacesInUse func(context.Context) ([]string, error)
+	// Interval is the pause between two calls of NamespacesInUse.
+	Interval time.Duration
+	// MaxObjects limits the weight of all cached objects. 0 means no limit.
+	MaxObjects int
+}
+
+// Cache holds the objects of one cluster, and has the clients that read and write them.
+type Cache struct {
+	// Cluster has the plain clients. Their calls do not go through the Connection.
+	Cluster cluster.Cluster
+
+	opts              Options
+	metadata          metadata.Interface
+	dynamic           dynamic.Interface
+	childKinds        []schema.GroupVersionKind // in the order of opts.Children
+	served            atomic.Pointer[ServedKinds]
+	namespacesChanged chan struct{}
+	synced            atomic.Bool
+	running           sync.WaitGroup
+
+	mu  sync.Mutex      // guards the fields below; never held across a call
+	ctx context.Context // nil before Run
+	all sets.Set[*informer]
+	// children has one informer for each kind and each of ChildNamespaces.
+	children   map[schema.GroupVersionKind][]*informer
+	namespaces map[string]*namespaceWatcher
+}
+
+// New returns an empty Cache. Discover adds the informers, and Run runs them.
+func New(opts Options) (*Cache, error) {
+	c := &Cache{
+		opts: opts, namespacesChanged: make(chan struct{}, 1), all: sets.New[*informer](),
+		children: map[schema.GroupVersionKind][]*informer{}, namespaces: map[string]*namespaceWatcher{},
+	}
+	for _, kind := range opts.Children {
+		gvk, err := apiutil.GVKForObject(kind.Object, opts.Scheme)
+		if err != nil {
+			return nil, fmt.Errorf("kind of child %T: %w", kind.Object, err)
+		}
+		c.childKinds = append(c.childKinds, gvk)
+	}
+	var errs [3]error
+	c.metadata, errs[0] = metadata.NewForConfigAndClient(opts.Config, opts.HTTPClient)
+	c.dynamic, errs[1] = dynamic.NewForConfigAndClient(opts.Config, opts.HTTPClient)
+	c.Cluster, errs[2] = cluster.New(opts.Config, func(o *cluster.Options) {
+		o.Scheme, o.HTTPClient, o.Logger = opts.Scheme, opts.HTTPClient, opts.Logger
+		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) {
+			return mapper{meta.NewDefaultRESTMapper(nil), c}, nil
+		}
+		o.Cache = cache.Options{DefaultLabelSelector: opts.ChildSelector, ReaderFailOnMissingInformer: true, NewInformer: c.newChildInformer}
+		o.Cache.DefaultNamespaces = map[string]cache.Config{}
+		for _, namespace := range opts.ChildNamespaces {
+			o.Cache.DefaultNamespaces[namespace] = cache.Config{}
+		}
+	})
+	if err := errors.Join(errs[:]...); err != nil {
+		return nil, fmt.Errorf("make the clients: %w", err)
+	}
+	return c, nil
+}
+
+// newChildInformer makes the informers of the controller-runtime cache.
+func (c *Cache) newChildInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
+	calls := toolscache.ToListerWatcherWithContext(lw)
+	gvk, _ := apiutil.GVKForObject(obj, c.opts.Scheme) // the cache has just looked it up
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	i := c.newInformer(toolscache.NewSharedIndexInformer(&toolscache.ListWatch{
+		ListWithContextFunc: func(ctx context.Context, opts metav1.ListOptions) (runtime.Object, error) {
+			return list(ctx, opts, calls.ListWithContext)
+		},
+		WatchFuncWithContext: func(ctx context.Context, opts metav1.ListOptions) (watch.Interface, error) {
+			return openWatch(ctx, opts, calls.WatchWithContext)
+		},
+	}, obj, resync, indexers), gvk, obj, roleChild)
+	c.children[gvk] = append(c.children[gvk], i)
+	return i
+}
+
+// Run runs the informers until ctx ends. It returns after all of them have ended.
+func (c *Cache) Run(ctx context.Context) {
+	c.mu.Lock()
+	c.ctx = ctx
+	c.mu.Unlock()
+	c.running.Go(func() {
+		if err := c.Cluster.Start(ctx); err != nil {
+			c.opts.Logger.Error(err, "The caches ended")
+		}
+	})
+	for ok := true; ok; ok = retry.Wait(ctx, min(c.opts.Interval, contentTTL/10), c.namespacesChanged) {
+		c.syncNamespaces(ctx)
+	}
+	c.mu.Lock() // no informer starts after this
+	clear(c.namespaces)
+	c.mu.Unlock()
+	c.running.Wait()
+}
+
+// Discover asks the cluster which kinds it serves, and adds informers for new kinds. Informers that
+// the cluster has refused try again. Only one goroutine may call Discover.
+func (c *Cache) Discover(ctx context.Context, server *url.URL) error {
+	old := c.Served()
+	served, err := discover(ctx, c.opts.HTTPClient, server, old)
 	if err != nil {
-		return nil, err
-	}
-	return &childCache{Cache: c, tracker: tracker}, nil
-}
-
-// childCache is a controller-runtime cache whose informers come from a Tracker. Its Start returns
-// only when all informers have ended.
-type childCache struct {
-	cache.Cache
-	tracker *Tracker
-	// synced is true after the first successful WaitForCacheSync.
-	synced atomic.Bool
-}
-
-// Start implements cache.Cache.
-func (c *childCache) Start(ctx context.Context) error {
-	err := c.Cache.Start(ctx)
-	c.tracker.running.wait()
-	return err
-}
-
-// WaitForCacheSync implements cache.Cache. If ctx is cancelled after the cache was synchronised
-// once, it returns true, because a stop is no failure to synchronise. If it returned false, the
-// controller would print its source in an error message while a goroutine of the source still
-// changes it: a data race.
-func (c *childCache) WaitForCacheSync(ctx context.Context) bool {
-	if !c.Cache.WaitForCacheSync(ctx) {
-		return errors.Is(ctx.Err(), context.Canceled) && c.synced.Load()
-	}
-	c.synced.Store(true)
-	return true
-}
-
-// RemoveInformer implements cache.Cache.
-func (c *childCache) RemoveInformer(ctx context.Context, obj client.Object) error {
-	if err := c.Cache.RemoveInformer(ctx, obj); err != nil {
 		return err
 	}
-	c.tracker.remove(obj)
+	c.served.Store(served)
+	c.NamespacesChanged()
+	if old != nil {
+		close(old.replaced)
+		removed := func(gvk schema.GroupVersionKind) bool { return old.kinds[gvk] != nil && served.kinds[gvk] == nil }
+		if old.Capabilities != served.Capabilities || slices.ContainsFunc(c.childKinds, removed) {
+			c.opts.Connection.NotifyChanged()
+		}
+	}
+	for n, gvk := range c.childKinds {
+		c.mu.Lock()
+		missing := served.kinds[gvk] != nil && c.children[gvk] == nil
+		c.mu.Unlock()
+		if !missing {
+			continue
+		}
+		// IndexField also makes the informers. GetInformer would leak a goroutine if an informer
+		// stops before it is synchronised.
+		label := c.opts.IndexedLabel
+		err := c.Cluster.GetCache().IndexField(ctx, c.opts.Children[n].Object, label, func(o client.Object) []string { return []string{o.GetLabels()[label]} })
+		if err != nil {
+			return fmt.Errorf("watch %s: %w", gvk.Kind, err)
+		}
+	}
 	return nil
+}
+
+// WaitForSync waits until each kind of children is in memory, or is refused by the cluster.
+func (c *Cache) WaitForSync(ctx context.Context) error {
+	for {
+		synced, failure := c.checkSync()
+		switch {
+		case synced, transport.IsLimit(failure):
+			return failure
+		case retry.Wait(ctx, 10*time.Millisecond, nil):
+		case failure != nil && errors.Is(context.Cause(ctx), transport.ErrDeadline):
+			return failure
+		default:
+			return context.Cause(ctx)
+		}
+	}
+}
+
+// checkSync also returns the error of a kind that is not synchronised. It takes the kinds in a fixed
+// order, so that the condition that quotes the error does not change with each attempt.
+func (c *Cache) checkSync() (synced bool, failure error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	synced = true
+	for _, gvk := range c.childKinds {
+		for _, i := range c.children[gvk] {
+			if !errors.Is(i.unavailable(), errNotSynced) {
+				continue
+			}
+			if synced = false; i.err != nil && (failure == nil || transport.IsLimit(i.err)) {
+				failure = &transport.SyncError{Kind: gvk.Kind, Err: i.err}
+			}
+		}
+	}
+	c.synced.CompareAndSwap(false, synced)
+	return synced, failure
+}
+
+// Synced reports whether WaitForSync has succeeded.
+func (c *Cache) Synced() bool { return c.synced.Load() }
+
+// AnyFailed reports whether the last call of an informer has failed. A refusal is no failure.
+func (c *Cache) AnyFailed() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.ContainsFunc(c.all.UnsortedList(), func(i *informer) bool { return i.err != nil && !isRefused(i.unavailable()) })
+}
+
+// ObjectCounts returns the number of cached objects by kind. A kind that is watched as metadata has
+// the suffix "Metadata" in its name.
+func (c *Cache) ObjectCounts() map[string]int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	counts := map[string]int{}
+	for i := range c.all {
+		if kind := i.gvk.Kind; !isRefused(i.unavailable()) {
+			if i.role == roleInput {
+				kind += "Metadata"
+			}
+			counts[kind] += len(i.weights)
+		}
+	}
+	return counts
+}
+
+// Served returns the result of the last discovery, or nil.
+func (c *Cache) Served() *ServedKinds { return c.served.Load() }
+
+// Serves implements target.Target.
+func (c *Cache) Serves(gvk schema.GroupVersionKind) (bool, error) {
+	ok, err := c.Served().serves(gvk)
+	if err != nil {
+		return false, fmt.Errorf("look up %s on %s: %w", gvk.Kind, c, err)
+	}
+	return ok, nil
+}
+
+// Name implements target.Target.
+func (c *Cache) Name() string { return c.opts.Name }
+
+// IsHub implements target.Target.
+func (c *Cache) IsHub() bool { return c.opts.Name == "" }
+
+func (c *Cache) String() string { return target.DisplayName(c.opts.Name) }
+
+// Client implements target.Target.
+func (c *Cache) Client() target.Client { return childClient{c} }
+
+// APIReader implements target.Target.
+func (c *Cache) APIReader() client.Reader { return apiReader{c} }
+
+// Inputs implements target.Target.
+func (c *Cache) Inputs() target.Inputs { return c }
+
+// apiReader reads from the API server.
+type apiReader struct{ *Cache }
+
+// Get implements client.Reader.
+func (r apiReader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	return r.opts.Connection.Call(ctx, key.Namespace, func(ctx context.Context) error { return r.Cluster.GetAPIReader().Get(ctx, key, obj, opts...) })
+}
+
+// List implements client.Reader.
+func (r apiReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	return r.opts.Connection.Call(ctx, "", func(ctx context.Context) error { return r.Cluster.GetAPIReader().List(ctx, list, opts...) })
+}
+
+// childClient reads children from memory, and writes to the API server.
+type childClient struct{ *Cache }
+
+// checkCached returns an error if a read of an object or a list cannot be answered now.
+func (c childClient) checkCached(obj runtime.Object) error {
+	if err := c.opts.Connection.Check(); err != nil {
+		return err
+	}
+	gvk, err := apiutil.GVKForObject(obj, c.opts.Scheme)
+	if gvk.Kind = strings.TrimSuffix(gvk.Kind, "List"); err != nil || !slices.Contains(c.childKinds, gvk) {
+		return err // the cache refuses other kinds by itself
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	reason := errNotServed
+	for _, i := range c.children[gvk] {
+		if reason = i.unavailable(); reason != nil {
+			break
+		}
+	}
+	if reason != nil {
+		return fmt.Errorf("%s is not cached on %s: %w: %w", gvk.Kind, c, &cache.ErrResourceNotCached{GVK: gvk}, reason)
+	}
+	return nil
+}
+
+// Get implements client.Reader.
+func (c childClient) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	if err := c.checkCached(obj); err != nil {
+		return err
+	}
+	return c.Cluster.GetCache().Get(ctx, key, obj, opts...)
+}
+
+// List implements client.Reader.
+func (c childClient) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	if err := c.checkCached(list); err != nil {
+		return err
+	}
+	return c.Cluster.GetCache().List(ctx, list, useIndex(c.opts.IndexedLabel, opts)...)
+}
+
+// useIndex adds the index of a label to the options of a list call that selects one value of this
+// label. Without it, the cache compares the labels of all children in the namespace.
+func useIndex(label string, opts []client.ListOption) []client.ListOption {
+	if o := (&client.ListOptions{}).ApplyOptions(opts); o.LabelSelector != nil && o.FieldSelector == nil {
+		if value, ok := o.LabelSelector.RequiresExactMatch(label); ok {
+			return append(slices.Clip(opts), client.MatchingFields{label: value})
+		}
+	}
+	return opts
+}
+
+// Create implements target.Client.
+func (c childClient) Create(ctx context.Context, obj client.Object, opts ...client.CreateOption) error {
+	return c.opts.Connection.Call(ctx, obj.GetNamespace(), func(ctx context.Context) error { return c.Cluster.GetClient().Create(ctx, obj, opts...) })
+}
+
+// Patch implements target.Client.
+func (c childClient) Patch(ctx context.Context, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+	return c.opts.Connection.Call(ctx, obj.GetNamespace(), func(ctx context.Context) error { return c.Cluster.GetClient().Patch(ctx, obj, patch, opts...) })
+}
+
+// Delete implements target.Client.
+func (c childClient) Delete(ctx context.Context, obj client.Object, opts ...client.DeleteOption) error {
+	return c.opts.Connection.Call(ctx, "", func(ctx context.Context) error { return c.Cluster.GetClient().Delete(ctx, obj, opts...) })
 }

@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 )
 
 // widget is a kind that an aggregated API server serves.
@@ -36,7 +36,7 @@ func TestDiscovery_KeepsTheKindsOfAnAPIServerThatDoesNotAnswer(t *testing.T) {
 			widget.Group, widget.Version, freshness, resources)
 	}))
 	t.Cleanup(s.Close)
-	first, err := Discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), nil)
+	first, err := discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,16 +45,16 @@ func TestDiscovery_KeepsTheKindsOfAnAPIServerThatDoesNotAnswer(t *testing.T) {
 		old    *ServedKinds
 		serves bool
 	}{"known before": {first, true}, "not known": {nil, false}} {
-		now, err := Discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), tt.old)
+		now, err := discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), tt.old)
 		if err != nil {
 			t.Fatal(err)
 		}
-		serves, err := now.Serves(widget)
+		serves, err := now.serves(widget)
 		if serves != tt.serves || (err == nil) != tt.serves {
 			t.Errorf("%s: serves %t, %v", name, serves, err)
 		}
-		if resource, ok := now.resource(widget, true); ok != tt.serves || ok && resource.Resource != "widgets" {
-			t.Errorf("%s: resource %v", name, resource)
+		if mapping, ok := now.kinds[widget]; ok != tt.serves || ok && mapping.Resource.Resource != "widgets" {
+			t.Errorf("%s: mapping %v", name, mapping)
 		}
 	}
 }
@@ -68,7 +68,7 @@ func TestDiscovery_LimitsTheNumberOfKinds(t *testing.T) {
 			_, _ = io.WriteString(w, `{"kind":"APIGroupDiscoveryList","items":[`+groups+`]}`)
 		}))
 		t.Cleanup(s.Close)
-		if _, err := Discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), nil); !errors.Is(err, errTooManyAPIs) {
+		if _, err := discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), nil); !errors.Is(err, errTooManyAPIs) {
 			t.Errorf("too many %s: %v", name, err)
 		}
 	}

@@ -12,6 +12,8 @@ import (
 	"maps"
 	"net/netip"
 	"net/url"
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -31,10 +33,8 @@ const kubeconfigLimit = 1 << 20
 type rawRegistration struct {
 	Kubeconfig []byte
 	// Missing says why there is no kubeconfig. It becomes the message of the refusal.
-	Missing           string
-	Namespaces        *string
-	AllowedNamespaces *string
-	APIServerCIDRs    *string
+	Missing                                       string
+	Namespaces, AllowedNamespaces, APIServerCIDRs *string
 	// UnknownKeys lists the keys of the Secret that the operator does not read.
 	UnknownKeys string
 }
@@ -48,22 +48,19 @@ func parseKubeconfig(data rawRegistration, opts ParseOptions) (*Registration, *R
 		return nil, &Refusal{v1alpha1.ReasonKubeconfigMissing, v1alpha1.RegistrationKeyKubeconfig, cmp.Or(data.Missing, "is missing or empty")}
 	}
 	if len(data.Kubeconfig) > kubeconfigLimit {
-		return nil, &Refusal{v1alpha1.ReasonKubeconfigInvalid, v1alpha1.RegistrationKeyKubeconfig, "is larger than 1 MiB"}
+		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is larger than 1 MiB")
 	}
 	doc := map[string]any{}
 	// The refusal omits the parser's error, which may quote a credential from the document.
 	if err := yaml.UnmarshalStrict(data.Kubeconfig, &doc); err != nil {
-		return nil, &Refusal{v1alpha1.ReasonKubeconfigInvalid, v1alpha1.RegistrationKeyKubeconfig, "is no well-formed YAML document"}
+		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is no well-formed YAML document")
 	}
 	p := &kubeconfigParser{opts: opts, out: &Registration{}}
-	for _, step := range []func() *Refusal{
-		func() *Refusal { return p.parseDocument(doc) },
-		p.validate,
-		func() *Refusal { return p.parseLists(data) },
-	} {
-		if refusal := step(); refusal != nil {
-			return nil, refusal
-		}
+	if refusal := p.parseDocument(doc); refusal != nil {
+		return nil, refusal
+	}
+	if refusal := cmp.Or(p.validate(), p.parseLists(data)); refusal != nil {
+		return nil, refusal
 	}
 	return p.out, nil
 }
@@ -158,19 +155,8 @@ func visitFields(fields map[string]any, at string, f func(key, field string, val
 }
 
 func isEmpty(value any) bool {
-	switch v := value.(type) {
-	case nil:
-		return true
-	case string:
-		return v == ""
-	case bool:
-		return !v
-	case []any:
-		return len(v) == 0
-	case map[string]any:
-		return len(v) == 0
-	}
-	return false
+	v := reflect.ValueOf(value)
+	return value == nil || value == "" || value == false || (v.Kind() == reflect.Slice || v.Kind() == reflect.Map) && v.Len() == 0
 }
 
 func (p *kubeconfigParser) parseClusterField(key, field string, value any) *Refusal {
@@ -257,12 +243,11 @@ func parseBase64(field string, value any, to *[]byte) *Refusal {
 	return nil
 }
 
-func (p *kubeconfigParser) parseServer(field string, value any) *Refusal {
-	u, refusal := parseAddress(field, value)
-	if refusal != nil {
+func (p *kubeconfigParser) parseServer(field string, value any) (refusal *Refusal) {
+	p.out.Server, refusal = parseAddress(field, value)
+	switch u := p.out.Server; {
+	case refusal != nil:
 		return refusal
-	}
-	switch {
 	case u.Scheme == "http":
 		return insecure(field, "is refused: plain http would send the credential in the clear; use https")
 	case u.Scheme != "https":
@@ -272,26 +257,17 @@ func (p *kubeconfigParser) parseServer(field string, value any) *Refusal {
 	case u.RawQuery != "" || u.Fragment != "":
 		return invalid(field, "carries a query or a fragment")
 	}
-	if refusal := p.checkLocalAddress(field, u); refusal != nil {
-		return refusal
-	}
-	p.out.Server = u
-	return nil
+	return p.checkLocalAddress(field, p.out.Server)
 }
 
-func (p *kubeconfigParser) parseProxy(field string, value any) *Refusal {
-	u, refusal := parseAddress(field, value)
-	if refusal != nil {
+func (p *kubeconfigParser) parseProxy(field string, value any) (refusal *Refusal) {
+	if p.out.Proxy, refusal = parseAddress(field, value); refusal != nil {
 		return refusal
 	}
-	if !slices.Contains([]string{"http", "https", "socks5", "socks5h"}, u.Scheme) {
+	if !slices.Contains([]string{"http", "https", "socks5", "socks5h"}, p.out.Proxy.Scheme) {
 		return invalid(field, "is no http, https or socks5 address")
 	}
-	if refusal := p.checkLocalAddress(field, u); refusal != nil {
-		return refusal
-	}
-	p.out.Proxy = u
-	return nil
+	return p.checkLocalAddress(field, p.out.Proxy)
 }
 
 func parseAddress(field string, value any) (*url.URL, *Refusal) {
@@ -300,10 +276,23 @@ func parseAddress(field string, value any) (*url.URL, *Refusal) {
 		return nil, invalid(field, "is no string")
 	}
 	u, err := url.Parse(s)
-	if err != nil || u.Host == "" || u.Hostname() == "" || u.Opaque != "" {
+	if err != nil || u.Hostname() == "" || u.Opaque != "" {
 		return nil, invalid(field, "is no address with scheme and host")
 	}
 	return u, nil
+}
+
+// numericHost matches forms such as "127.1" and "0x7f000001", which resolvers accept as addresses.
+var numericHost = regexp.MustCompile(`^(\d+|0x[\da-f]*)(\.(\d+|0x[\da-f]*))*$`)
+
+// isLocalHost reports whether a host is a loopback or link-local address, or an unusual numeric one.
+// The dialer of package transport checks the addresses to which a host name resolves.
+func isLocalHost(host string) bool {
+	host = strings.ToLower(strings.TrimSuffix(host, "."))
+	if addr, err := netip.ParseAddr(host); err == nil {
+		return transport.IsLocalAddr(addr)
+	}
+	return host == "localhost" || strings.HasSuffix(host, ".localhost") || numericHost.MatchString(host)
 }
 
 func (p *kubeconfigParser) checkLocalAddress(field string, u *url.URL) *Refusal {
@@ -345,17 +334,11 @@ func (p *kubeconfigParser) validate() *Refusal {
 // probably a mistake: read as "all namespaces", the value would widen the access that the author
 // wanted to limit.
 func (p *kubeconfigParser) parseLists(data rawRegistration) *Refusal {
-	var refusal *Refusal
-	p.out.Namespaces, refusal = parseNamespaces(v1alpha1.RegistrationKeyNamespaces, data.Namespaces, "")
-	if refusal != nil {
+	var first, second *Refusal
+	p.out.Namespaces, first = parseNamespaces(v1alpha1.RegistrationKeyNamespaces, data.Namespaces, "")
+	p.out.AllowedNamespaces, second = parseNamespaces(v1alpha1.RegistrationKeyAllowedNamespaces, data.AllowedNamespaces, AllNamespaces)
+	if refusal := cmp.Or(first, second); refusal != nil || data.APIServerCIDRs == nil {
 		return refusal
-	}
-	p.out.AllowedNamespaces, refusal = parseNamespaces(v1alpha1.RegistrationKeyAllowedNamespaces, data.AllowedNamespaces, AllNamespaces)
-	if refusal != nil {
-		return refusal
-	}
-	if data.APIServerCIDRs == nil {
-		return nil
 	}
 	for _, entry := range strings.Split(*data.APIServerCIDRs, ",") {
 		prefix, err := netip.ParsePrefix(strings.TrimSpace(entry))
@@ -386,35 +369,4 @@ func parseNamespaces(key string, value *string, wildcard string) ([]string, *Ref
 	}
 	slices.Sort(out)
 	return slices.Compact(out), nil
-}
-
-// isLocalHost reports whether a host name or address is a loopback or link-local address. The
-// dialer of package transport checks the addresses to which a host name resolves.
-func isLocalHost(host string) bool {
-	host = strings.ToLower(strings.TrimSuffix(host, "."))
-	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
-		return true
-	}
-	if addr, err := netip.ParseAddr(host); err == nil {
-		return transport.IsLocalAddr(addr)
-	}
-	// Resolvers also accept numeric forms such as "127.1" and "2130706433" as addresses. Every such
-	// form counts as local.
-	return isNumericHost(host)
-}
-
-// isNumericHost reports whether every label is a number that inet_aton accepts: decimal, octal or
-// hexadecimal.
-func isNumericHost(host string) bool {
-	for _, label := range strings.Split(host, ".") {
-		digits, hex := strings.CutPrefix(label, "0x")
-		allowed := "0123456789"
-		if hex {
-			allowed += "abcdef"
-		}
-		if strings.Trim(digits, allowed) != "" || (digits == "" && !hex) {
-			return false
-		}
-	}
-	return true
 }

@@ -6,33 +6,32 @@ package registration
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/go-logr/logr"
-
-	"c5c3.io/cinder-operator/clusters/internal/informers"
-	"c5c3.io/cinder-operator/clusters/internal/retry"
-	"c5c3.io/cinder-operator/clusters/internal/transport"
-	"c5c3.io/cinder-operator/clusters/target"
-
 	corev1 "k8s.io/api/core/v1"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/dynamic/dynamicinformer"
+	"k8s.io/client-go/metadata"
+	"k8s.io/client-go/metadata/metadatainformer"
+	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
-
 	capikubeconfig "sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/cluster"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/retry"
+	"c5c3.io/cinder-operator/clusters/internal/transport"
 )
 
 var gvkCluster = schema.GroupVersionKind{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: "Cluster"}
@@ -42,73 +41,70 @@ const (
 	capiNameLabel = "cluster.x-k8s.io/cluster-name"
 	// capiKubeconfigSuffix follows the name of the Cluster in the name of its kubeconfig Secret.
 	capiKubeconfigSuffix = "-kubeconfig"
-	// registrationWorkers is the number of workers. If the hub does not answer one read of a
-	// kubeconfig, the other workers continue.
-	registrationWorkers = 4
+	// workers is more than 1, so that one read that hangs does not stop all registrations.
+	workers = 4
 )
 
 // ReconcilerOptions configures a Reconciler.
 type ReconcilerOptions struct {
 	ParseOptions
+	Hub cluster.Cluster
 	// Namespace is the namespace of the registrations on the hub.
 	Namespace string
 	Timing    transport.Timing
 	Logger    logr.Logger
-	// Reader reads from the API server of the hub, and Watches watches its objects.
-	Reader  client.Reader
-	Watches *informers.WatchFactory
-	// Served returns what the hub serves. Discovered is closed when that is known.
-	Served     func() *informers.ServedKinds
-	Discovered <-chan struct{}
-
-	// Register registers a cluster or updates its registration. Deregister removes a cluster.
-	Register   func(name string, registration *Parsed)
-	Deregister func(name string)
-	// Registered returns the names of all registered clusters.
-	Registered func() []string
-	// OnSynced is called when all registrations are known.
+	// Serves reports from memory whether the hub serves a kind.
+	Serves func(schema.GroupVersionKind) (bool, error)
+	// IsRegistered reports whether Set has registered a name.
+	IsRegistered func(name string) bool
+	// Set registers or updates a cluster. If parsed is nil, it deregisters the cluster. The Reconciler
+	// never calls it for the same name from two goroutines.
+	Set func(ctx context.Context, name string, parsed *Parsed)
+	// OnSynced runs once, when Synced becomes true.
 	OnSynced func()
 }
 
-// Reconciler keeps the clusters of the Registry in line with their registrations on the
-// hub. A registration is a Secret with the label v1alpha1.LabelKubeconfig, or a Cluster of Cluster
-// API with the label v1alpha1.LabelTarget. If both have the same name, the Secret wins.
+// Reconciler reads the registration of each cluster name. A registration is a Secret with the label
+// v1alpha1.LabelKubeconfig, or else a Cluster of Cluster API with the label v1alpha1.LabelTarget.
 type Reconciler struct {
-	ReconcilerOptions
-	queue   workqueue.TypedRateLimitingInterface[string]
-	secrets atomic.Pointer[informers.Watch]
-	// clusterObjects watches the Cluster objects of Cluster API. It is nil until this watch is
-	// synchronised. noClusterAPI is true if the hub did not serve Clusters when it was asked.
-	clusterObjects atomic.Pointer[informers.Watch]
-	noClusterAPI   atomic.Bool
+	opts ReconcilerOptions
+	// kubeconfigs has the metadata of the Secrets of Cluster API.
+	secrets, clusters, kubeconfigs toolscache.SharedIndexInformer
+	synced                         atomic.Bool
 }
 
 // NewReconciler returns a Reconciler. Run starts it.
-func NewReconciler(opts ReconcilerOptions) *Reconciler {
-	return &Reconciler{
-		ReconcilerOptions: opts,
-		queue: workqueue.NewTypedRateLimitingQueue(
-			workqueue.NewTypedItemExponentialFailureRateLimiter[string](opts.Timing.RetryMin, opts.Timing.RetryMax)),
+func NewReconciler(opts ReconcilerOptions) (*Reconciler, error) {
+	objects, err := dynamic.NewForConfigAndClient(opts.Hub.GetConfig(), opts.Hub.GetHTTPClient())
+	if err != nil {
+		return nil, fmt.Errorf("client for registrations: %w", err)
 	}
+	metadata, err := metadata.NewForConfigAndClient(opts.Hub.GetConfig(), opts.Hub.GetHTTPClient())
+	if err != nil {
+		return nil, fmt.Errorf("client for registrations: %w", err)
+	}
+	with := func(selector string) func(*metav1.ListOptions) {
+		return func(o *metav1.ListOptions) { o.LabelSelector = selector }
+	}
+	secrets, clusters := corev1.SchemeGroupVersion.WithResource("secrets"), gvkCluster.GroupVersion().WithResource("clusters")
+	return &Reconciler{
+		opts:        opts,
+		secrets:     dynamicinformer.NewFilteredDynamicInformer(objects, secrets, opts.Namespace, 0, nil, with(v1alpha1.LabelKubeconfig+"=true")).Informer(),
+		clusters:    dynamicinformer.NewFilteredDynamicInformer(objects, clusters, opts.Namespace, 0, nil, with(v1alpha1.LabelTarget+"=true")).Informer(),
+		kubeconfigs: metadatainformer.NewFilteredMetadataInformer(metadata, secrets, opts.Namespace, 0, nil, with(capiNameLabel)).Informer(),
+	}, nil
 }
 
 // Synced reports whether all registrations are known that existed at the start.
-func (r *Reconciler) Synced() bool {
-	secrets := r.secrets.Load()
-	return secrets != nil && secrets.Synced() && (r.noClusterAPI.Load() || r.clusterObjects.Load() != nil)
-}
+func (r *Reconciler) Synced() bool { return r.synced.Load() }
 
 // MayExist reports whether a registration of this name exists, or whether that is not known yet.
 func (r *Reconciler) MayExist(name string) bool {
-	return !r.Synced() || r.get(&r.secrets, name) != nil || r.get(&r.clusterObjects, name) != nil
+	return !r.Synced() || r.get(r.secrets, name) != nil || r.get(r.clusters, name) != nil
 }
 
-func (r *Reconciler) get(from *atomic.Pointer[informers.Watch], name string) *unstructured.Unstructured {
-	w := from.Load()
-	if w == nil {
-		return nil
-	}
-	obj, _ := w.Get(types.NamespacedName{Namespace: r.Namespace, Name: name})
+func (r *Reconciler) get(from toolscache.SharedIndexInformer, name string) *unstructured.Unstructured {
+	obj, _, _ := from.GetStore().GetByKey(r.opts.Namespace + "/" + name) // a store in memory returns no error
 	u, _ := obj.(*unstructured.Unstructured)
 	return u
 }
@@ -117,141 +113,82 @@ func (r *Reconciler) get(from *atomic.Pointer[informers.Watch], name string) *un
 func (r *Reconciler) Run(ctx context.Context) {
 	var running sync.WaitGroup
 	defer running.Wait()
-	secrets := r.watch(ctx, &running, informers.Key{GVK: informers.GVKSecret, Metadata: false}, "secrets", v1alpha1.LabelKubeconfig+"=true", "")
-	r.secrets.Store(secrets)
-	running.Go(func() {
-		if secrets.WaitForSync() {
-			r.enqueueAll()
-		}
-	})
-	running.Go(func() { r.watchClusterAPI(ctx, &running) })
-	for range registrationWorkers {
+	queue := workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[string](r.opts.Timing.RetryMin, r.opts.Timing.RetryMax))
+	defer queue.ShutDown()
+	for range workers {
 		running.Go(func() {
-			for r.processNext(ctx) {
+			for name, shutdown := queue.Get(); !shutdown; name, shutdown = queue.Get() {
+				if r.reconcile(ctx, name, queue.NumRequeues(name) > 0) {
+					queue.Forget(name)
+				} else {
+					queue.AddRateLimited(name)
+				}
+				queue.Done(name)
 			}
 		})
 	}
-	<-ctx.Done()
-	r.queue.ShutDown()
-}
-
-// watch watches one kind. It enqueues the name of each changed object without suffix.
-func (r *Reconciler) watch(ctx context.Context, running *sync.WaitGroup, kind informers.Key, resource, selector, suffix string) *informers.Watch {
-	enqueue := func(ev target.Event) {
-		if name, ok := strings.CutSuffix(ev.Object.GetName(), suffix); ok {
-			r.queue.Add(name)
-		}
-	}
-	o := informers.WatchOptions{
-		Kind: kind, Resource: kind.GVK.GroupVersion().WithResource(resource), Namespace: r.Namespace, Selector: selector,
-		Transform: cache.TransformStripManagedFields(), Handler: informers.EventHandler("", enqueue),
-		// The hub may serve no Clusters. Later a 404 is a fault like any other: the watch tries again,
-		// and keeps the Clusters that it has.
-		Refuses: func(err error) bool {
-			return kind.GVK == gvkCluster && r.clusterObjects.Load() == nil && apierrors.IsNotFound(err)
-		},
-	}
-	if kind.Metadata {
-		o.Transform = informers.StripMetadata(kind.GVK)
-	}
-	w, run := r.Watches.NewWatch(ctx, o)
-	running.Go(run)
-	return w
-}
-
-// watchClusterAPI watches Clusters and the Secrets with their kubeconfigs, as soon as the hub
-// serves Clusters.
-func (r *Reconciler) watchClusterAPI(ctx context.Context, running *sync.WaitGroup) {
-	select {
-	case <-ctx.Done():
-		return
-	case <-r.Discovered:
-	}
-	for {
-		served, err := r.Served().Serves(gvkCluster)
-		if served {
-			clusters := r.watch(ctx, running, informers.Key{GVK: gvkCluster, Metadata: false}, "clusters", v1alpha1.LabelTarget+"=true", "")
-			secrets := r.watch(ctx, running, informers.Key{GVK: informers.GVKSecret, Metadata: true}, "secrets", capiNameLabel, capiKubeconfigSuffix)
-			if clusters.WaitForSync() && secrets.WaitForSync() {
-				r.clusterObjects.Store(clusters)
-				r.enqueueAll()
-				return
+	// starter returns a function that starts an informer once. The informer enqueues the name of each
+	// changed object, without the suffix.
+	starter := func(informer toolscache.SharedIndexInformer, suffix string) func() {
+		enqueue := func(obj any) {
+			key, _ := toolscache.DeletionHandlingObjectToName(obj)
+			if name, ok := strings.CutSuffix(key.Name, suffix); ok {
+				queue.Add(name)
 			}
-			// Clusters were served a moment ago, and no longer are.
-			clusters.Stop()
-			secrets.Stop()
 		}
-		if err == nil && !served && !r.noClusterAPI.Swap(true) {
-			r.enqueueAll()
+		// These two calls fail only if the informer has started.
+		_ = informer.SetTransform(cache.TransformStripManagedFields())
+		_, _ = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{AddFunc: enqueue, UpdateFunc: func(_, obj any) { enqueue(obj) }, DeleteFunc: enqueue})
+		return sync.OnceFunc(func() { running.Go(func() { informer.RunWithContext(logr.NewContext(ctx, r.opts.Logger)) }) })
+	}
+	starter(r.secrets, "")()
+	r.waitForSync(ctx, starter(r.kubeconfigs, capiKubeconfigSuffix), starter(r.clusters, ""))
+	<-ctx.Done()
+}
+
+// waitForSync calls OnSynced when all registrations are known. It starts the informers for Cluster
+// API as soon as the hub serves Clusters, and returns when they are synchronised.
+func (r *Reconciler) waitForSync(ctx context.Context, startKubeconfigs, startClusters func()) {
+	for pause := retry.NewBackoff(10*time.Millisecond, min(r.opts.Timing.RetryMax, time.Second)); retry.Wait(ctx, pause.Next(), nil); {
+		served, err := r.opts.Serves(gvkCluster)
+		if served {
+			if startKubeconfigs(); r.kubeconfigs.HasSynced() {
+				startClusters()
+			}
 		}
-		if !retry.Wait(ctx, min(r.Timing.RetryMax, time.Second), nil) {
+		complete := r.clusters.HasSynced()
+		if r.secrets.HasSynced() && (complete || err == nil && !served) && !r.synced.Swap(true) {
+			r.opts.OnSynced()
+		}
+		if complete && r.Synced() {
 			return
 		}
 	}
 }
 
-// enqueueAll enqueues every registration. It runs when another watch is synchronised: only then
-// reconcile can see the objects of this watch, or conclude that a cluster is no longer registered.
-func (r *Reconciler) enqueueAll() {
-	for _, w := range []*informers.Watch{r.secrets.Load(), r.clusterObjects.Load()} {
-		if w == nil {
-			continue
+// reconcile registers, updates or deregisters one cluster. It returns false if it must run again.
+func (r *Reconciler) reconcile(ctx context.Context, name string, isRetry bool) (done bool) {
+	var parsed *Parsed
+	var err error
+	switch secret, cluster := r.get(r.secrets, name), r.get(r.clusters, name); {
+	case secret != nil:
+		if parsed, err = r.fromSecret(secret); err == nil && cluster != nil {
+			parsed.Ignored = referenceTo(cluster)
 		}
-		for _, name := range w.Names() {
-			r.queue.Add(name)
-		}
-	}
-	if r.Synced() {
-		for _, name := range r.Registered() {
-			r.queue.Add(name)
-		}
-		r.OnSynced()
-	}
-}
-
-func (r *Reconciler) processNext(ctx context.Context) bool {
-	name, shutdown := r.queue.Get()
-	if shutdown {
+	case cluster != nil:
+		parsed, err = r.fromClusterAPI(ctx, cluster)
+	case r.MayExist(name):
 		return false
 	}
-	defer r.queue.Done(name)
-	if err := r.reconcile(ctx, name); err != nil {
-		if ctx.Err() == nil {
-			r.Logger.WithValues("cluster", name).Error(err, "Reading the registration failed")
-		}
-		r.queue.AddRateLimited(name)
-		return true
+	if err != nil && ctx.Err() == nil {
+		r.opts.Logger.Error(err, "Reading the registration failed", "cluster", name)
 	}
-	r.queue.Forget(name)
-	return true
-}
-
-// reconcile registers, updates or deregisters one cluster. If its kubeconfig cannot be read, the
-// last registration stays.
-func (r *Reconciler) reconcile(ctx context.Context, name string) error {
-	secret, cluster := r.get(&r.secrets, name), r.get(&r.clusterObjects, name)
-	switch {
-	case secret != nil:
-		registration, err := r.fromSecret(secret)
-		if err != nil {
-			return err
-		}
-		if cluster != nil {
-			registration.Ignored = referenceTo(cluster)
-		}
-		r.Register(name, registration)
-	case cluster != nil:
-		registration, err := r.fromClusterAPI(ctx, cluster)
-		// The first failure only causes a retry. If the retry fails too, register the cluster without
-		// a kubeconfig, so that its TargetCluster shows the error.
-		if err == nil || r.queue.NumRequeues(name) > 0 && !slices.Contains(r.Registered(), name) {
-			r.Register(name, registration)
-		}
-		return err
-	case r.Synced():
-		r.Deregister(name)
+	// After an error the last registration stays. If there is none and the retry fails too, the
+	// cluster is registered as refused, so that its TargetCluster shows the error.
+	if err == nil || parsed != nil && isRetry && !r.opts.IsRegistered(name) {
+		r.opts.Set(ctx, name, parsed)
 	}
-	return nil
+	return err == nil
 }
 
 func (r *Reconciler) fromSecret(from *unstructured.Unstructured) (*Parsed, error) {
@@ -263,47 +200,41 @@ func (r *Reconciler) fromSecret(from *unstructured.Unstructured) (*Parsed, error
 }
 
 // fromClusterAPI reads the kubeconfig of a Cluster from its Secret on the hub. If that fails, it
-// also returns a registration that contains the error.
+// also returns a refused registration that contains the error.
 func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.Unstructured) (*Parsed, error) {
-	ctx, cancel := context.WithTimeout(ctx, r.Timing.CallTimeout)
+	ctx, cancel := context.WithTimeout(ctx, r.opts.Timing.CallTimeout)
 	defer cancel()
-	annotation := func(key string) *string {
-		if v, ok := cluster.GetAnnotations()[key]; ok {
-			return &v
-		}
-		return nil
-	}
+	annotations, secret := cluster.GetAnnotations(), cluster.GetName()+capiKubeconfigSuffix
 	raw := rawRegistration{
-		Namespaces:        annotation(v1alpha1.AnnotationNamespaces),
-		AllowedNamespaces: annotation(v1alpha1.AnnotationAllowedNamespaces),
-		APIServerCIDRs:    annotation(v1alpha1.AnnotationAPIServerCIDRs),
+		Namespaces:        optionalValue(annotations, v1alpha1.AnnotationNamespaces),
+		AllowedNamespaces: optionalValue(annotations, v1alpha1.AnnotationAllowedNamespaces),
+		APIServerCIDRs:    optionalValue(annotations, v1alpha1.AnnotationAPIServerCIDRs),
 	}
-	secret := cluster.GetName() + capiKubeconfigSuffix
-	initialized, _, _ := unstructured.NestedBool(cluster.Object, "status", "initialization", "controlPlaneInitialized")
-	if !initialized {
-		// A Cluster that was moved from another hub may have lost its status. It is registered in
-		// any case, because the operator would otherwise take the cluster for deregistered.
-		raw.Missing = "is not there yet: the control plane of the Cluster is not initialised"
-		return r.parse(v1alpha1.TargetClusterSourceClusterAPI, cluster, raw), nil
-	}
+	// A Cluster that was moved from another hub may have lost its status. It is registered in any
+	// case, because the operator would otherwise take the cluster for deregistered.
 	var err error
-	raw.Kubeconfig, err = capikubeconfig.FromSecret(ctx, r.Reader, client.ObjectKeyFromObject(cluster))
+	if initialized, _, _ := unstructured.NestedBool(cluster.Object, "status", "initialization", "controlPlaneInitialized"); initialized {
+		raw.Kubeconfig, err = capikubeconfig.FromSecret(ctx, r.opts.Hub.GetAPIReader(), client.ObjectKeyFromObject(cluster))
+	} else {
+		raw.Missing = "is not there yet: the control plane of the Cluster is not initialised"
+	}
 	switch {
 	case apierrors.IsNotFound(err):
-		raw.Missing = "is missing: there is no Secret " + secret
+		raw.Missing, err = "is missing: there is no Secret "+secret, nil
 	case err != nil && strings.HasPrefix(err.Error(), "missing key"): // capikubeconfig has no error type for this case
-		raw.Missing = "is missing: the Secret " + secret + ` has no key "value"`
+		raw.Missing, err = "is missing: the Secret "+secret+` has no key "value"`, nil
 	case err != nil:
 		raw.Missing = "cannot be read from the hub; the operator tries again: " + transport.Describe(err)
 		err = fmt.Errorf("read the kubeconfig of Cluster %s: %w", client.ObjectKeyFromObject(cluster), err)
-		return r.parse(v1alpha1.TargetClusterSourceClusterAPI, cluster, raw), err
 	}
-	return r.parse(v1alpha1.TargetClusterSourceClusterAPI, cluster, raw), nil
+	return r.parse(v1alpha1.TargetClusterSourceClusterAPI, cluster, raw), err
 }
 
 func (r *Reconciler) parse(source v1alpha1.TargetClusterSource, from *unstructured.Unstructured, raw rawRegistration) *Parsed {
 	p := &Parsed{Source: source, Ref: referenceTo(from), UnknownKeys: raw.UnknownKeys}
-	p.Reg, p.Refusal = parseKubeconfig(raw, r.ParseOptions)
+	if p.Reg, p.Refusal = parseKubeconfig(raw, r.opts.ParseOptions); p.Reg != nil {
+		p.AccountNamespace = ServiceAccountNamespace(p.Reg.Token)
+	}
 	return p
 }
 

@@ -4,38 +4,29 @@
 package registration
 
 import (
-	"bytes"
-	"context"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"net/netip"
-	"net/url"
+	"reflect"
 	"slices"
 	"strings"
 
-	"c5c3.io/cinder-operator/clusters/internal/transport"
-
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/rest"
-
-	capikubeconfig "sigs.k8s.io/cluster-api/util/kubeconfig"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/transport"
 )
 
 // Registration is an accepted registration. Clients of the cluster are made from these fields only.
 type Registration struct {
 	transport.Endpoint
-	// Namespaces are the only namespaces of the target that the operator uses, sorted. Empty means
-	// all.
+	// Namespaces are the only namespaces of the target that the operator uses, sorted. Empty means all.
 	Namespaces []string
 	// AllowedNamespaces are the namespaces of the hub whose custom resources may use the cluster,
-	// sorted. The entry "*" allows all. nil means that the registration does not set them: see
-	// Allows.
+	// sorted. The entry "*" allows all. It is nil if the registration does not set it.
 	AllowedNamespaces []string
 	// APIServerCIDRs are the networks from which the target's API servers reach pods. If empty, the
 	// operator asks the cluster for the addresses of its API servers.
@@ -70,16 +61,13 @@ func (r *Registration) AllowedSummary(requireList bool) string {
 	}
 }
 
-// Covers reports whether the operator may use a namespace of the target. If Namespaces is empty, it
-// may use all.
+// Covers reports whether the operator may use a namespace of the target.
 func (r *Registration) Covers(namespace string) bool {
 	return len(r.Namespaces) == 0 || slices.Contains(r.Namespaces, namespace)
 }
 
 // WatchedNamespaces returns the namespaces of the target that the operator watches. If limited is
-// false, it watches all. If limited is true and there are no namespaces, it watches none. The
-// parameter only is the single namespace that the operator serves, or empty if the operator serves
-// all.
+// false, it watches all. The parameter only is the value of the flag --namespace.
 func (r *Registration) WatchedNamespaces(only string) (namespaces []string, limited bool) {
 	switch {
 	case only == "":
@@ -90,38 +78,15 @@ func (r *Registration) WatchedNamespaces(only string) (namespaces []string, limi
 	return nil, true
 }
 
-// Host returns scheme, host and port of the server. Only this part of the address is shown to
-// users.
-func (r *Registration) Host() string {
-	return r.Server.Scheme + "://" + r.Server.Host
-}
+// Host returns scheme, host and port of the server. Users see only this part of the address.
+func (r *Registration) Host() string { return r.Server.Scheme + "://" + r.Server.Host }
 
 // SameConnection reports whether a connection that was made for r can also serve o. The tokens may
 // differ, because a connection can change its token.
 func (r *Registration) SameConnection(o *Registration) bool {
-	return r.Server.String() == o.Server.String() &&
-		r.ServerName == o.ServerName &&
-		bytes.Equal(r.CA, o.CA) &&
-		r.Insecure == o.Insecure &&
-		proxyString(r.Proxy) == proxyString(o.Proxy) &&
-		bytes.Equal(r.Cert, o.Cert) &&
-		bytes.Equal(r.Key, o.Key) &&
-		(r.Token == "") == (o.Token == "") &&
-		slices.Equal(r.Namespaces, o.Namespaces) &&
-		slices.Equal(r.APIServerCIDRs, o.APIServerCIDRs)
-}
-
-// sameAllowedNamespaces reports whether r and o allow the same namespaces of the hub.
-func (r *Registration) sameAllowedNamespaces(o *Registration) bool {
-	return (r.AllowedNamespaces == nil) == (o.AllowedNamespaces == nil) &&
-		slices.Equal(r.AllowedNamespaces, o.AllowedNamespaces)
-}
-
-func proxyString(u *url.URL) string {
-	if u == nil {
-		return ""
-	}
-	return u.String()
+	other := *o
+	other.Token, other.AllowedNamespaces = r.Token, r.AllowedNamespaces
+	return (r.Token == "") == (o.Token == "") && reflect.DeepEqual(*r, other)
 }
 
 // Refusal says why a registration is refused.
@@ -130,19 +95,14 @@ type Refusal struct {
 	Reason string
 	// Field is the invalid field: a key of the registration, or a path into its kubeconfig.
 	Field string
-	// Message says what is wrong with the field. It never contains the value, which may be a
-	// credential.
+	// Message says what is wrong with the field. It omits the value, which may be a credential.
 	Message string
 }
 
-func (r *Refusal) String() string {
-	return r.Reason + ": " + r.Detail()
-}
+func (r *Refusal) String() string { return r.Reason + ": " + r.Detail() }
 
 // Detail returns the reason as one sentence for a condition.
-func (r *Refusal) Detail() string {
-	return strings.TrimSpace(r.Field + " " + r.Message)
-}
+func (r *Refusal) Detail() string { return strings.TrimSpace(r.Field + " " + r.Message) }
 
 // Parsed is the result of parsing the registration of one cluster. It holds either the accepted
 // Registration or the Refusal.
@@ -158,6 +118,8 @@ type Parsed struct {
 	Ignored corev1.ObjectReference
 	// UnknownKeys lists the keys of the Secret that the operator ignores.
 	UnknownKeys string
+	// AccountNamespace is the namespace of the ServiceAccount that owns the token, or empty.
+	AccountNamespace string
 }
 
 // ObjectName returns kind, namespace and name of the object that users must correct.
@@ -168,53 +130,34 @@ func ObjectName(ref corev1.ObjectReference) string {
 	return fmt.Sprintf("%s %s/%s", ref.Kind, ref.Namespace, ref.Name)
 }
 
-// Equal reports whether both have the same content.
-func (p *Parsed) Equal(o *Parsed) bool {
-	if p.Source != o.Source || p.Ref.UID != o.Ref.UID || p.Ignored.UID != o.Ignored.UID || p.UnknownKeys != o.UnknownKeys || (p.Refusal == nil) != (o.Refusal == nil) {
-		return false
-	}
-	if p.Refusal != nil {
-		return *p.Refusal == *o.Refusal
-	}
-	return p.Reg.Token == o.Reg.Token && p.Reg.SameConnection(o.Reg) && p.Reg.sameAllowedNamespaces(o.Reg)
-}
-
 func rawFromSecret(secret *corev1.Secret) rawRegistration {
 	missing := ""
 	if len(secret.Data) > 0 {
 		missing = fmt.Sprintf("is missing or empty; the Secret has %s", strings.Join(slices.Sorted(maps.Keys(secret.Data)), ", "))
 	}
+	// The condition Accepted names unknown keys. A misspelled allowedNamespaces would otherwise open
+	// the cluster to all namespaces without a word.
+	unknown := sets.KeySet(secret.Data).Delete(v1alpha1.RegistrationKeyKubeconfig, v1alpha1.RegistrationKeyNamespaces,
+		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs)
 	return rawRegistration{
 		Kubeconfig:        secret.Data[v1alpha1.RegistrationKeyKubeconfig],
 		Missing:           missing,
 		Namespaces:        optionalValue(secret.Data, v1alpha1.RegistrationKeyNamespaces),
 		AllowedNamespaces: optionalValue(secret.Data, v1alpha1.RegistrationKeyAllowedNamespaces),
 		APIServerCIDRs:    optionalValue(secret.Data, v1alpha1.RegistrationKeyAPIServerCIDRs),
-		UnknownKeys:       strings.Join(unknownKeys(secret.Data), ", "),
+		UnknownKeys:       strings.Join(sets.List(unknown), ", "),
 	}
 }
 
-// unknownKeys returns the keys that the operator ignores, sorted. A misspelled allowedNamespaces
-// would otherwise open the cluster to all namespaces without a word.
-func unknownKeys(data map[string][]byte) []string {
-	known := []string{
-		v1alpha1.RegistrationKeyKubeconfig, v1alpha1.RegistrationKeyNamespaces,
-		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs,
-	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(data)), func(key string) bool { return slices.Contains(known, key) })
-}
-
-func optionalValue(data map[string][]byte, key string) *string {
+func optionalValue[T string | []byte](data map[string]T, key string) *string {
 	raw, ok := data[key]
 	if !ok {
 		return nil
 	}
-	s := string(raw)
-	return &s
+	return new(string(raw))
 }
 
-// ParseOptions allow registrations that are refused by default. Each field is a flag of the
-// operator.
+// ParseOptions allow registrations that are refused by default.
 type ParseOptions struct {
 	// AllowInsecure accepts a kubeconfig that does not verify the server's certificate.
 	AllowInsecure bool
@@ -228,66 +171,22 @@ func ParseSecret(secret *corev1.Secret, opts ParseOptions) (*Registration, *Refu
 	return parseKubeconfig(rawFromSecret(secret), opts)
 }
 
-// Read reads the registration of a target cluster from the hub: from the registration
-// Secret, or from the kubeconfig Secret of Cluster API. If the registration is refused, the error
-// contains the reason.
-func Read(ctx context.Context, hub client.Reader, source v1alpha1.TargetClusterSource, key client.ObjectKey, opts ParseOptions) (*Registration, error) {
-	secret := &corev1.Secret{}
-	if source == v1alpha1.TargetClusterSourceClusterAPI {
-		raw, err := capikubeconfig.FromSecret(ctx, hub, key)
-		if err != nil {
-			return nil, err
-		}
-		secret.Data = map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: raw}
-	} else if err := hub.Get(ctx, key, secret); err != nil {
-		return nil, err
-	}
-	reg, refusal := ParseSecret(secret, opts)
-	if refusal != nil {
-		return nil, fmt.Errorf("the registration is refused: %s", refusal)
-	}
-	return reg, nil
-}
-
-// Config returns a plain client configuration for the cluster. The operator itself does not use it:
-// the operator runs for months and needs its own transport, which limits the harm that a hostile
-// cluster can do.
-func (r *Registration) Config() *rest.Config {
-	cfg := &rest.Config{
-		Host:        r.Server.String(),
-		BearerToken: r.Token,
-		TLSClientConfig: rest.TLSClientConfig{
-			ServerName: r.ServerName, CAData: r.CA, Insecure: r.Insecure, CertData: r.Cert, KeyData: r.Key,
-		},
-	}
-	if r.Proxy != nil {
-		cfg.Proxy = http.ProxyURL(r.Proxy)
-	}
-	return cfg
-}
-
 // ServiceAccountNamespace returns the namespace of the ServiceAccount that a token was issued for.
 // It returns an empty string for any other credential. It does not verify the signature, because
 // the API server does.
 func ServiceAccountNamespace(token string) string {
+	var claims struct {
+		Subject string `json:"sub"`
+	}
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {
 		return ""
 	}
-	payload, err := base64.RawURLEncoding.DecodeString(parts[1])
-	if err != nil {
+	if payload, err := base64.RawURLEncoding.DecodeString(parts[1]); err != nil || json.Unmarshal(payload, &claims) != nil {
 		return ""
 	}
-	var claims struct {
-		Subject string `json:"sub"`
+	if subject := strings.Split(claims.Subject, ":"); len(subject) > 2 && subject[0] == "system" && subject[1] == "serviceaccount" {
+		return subject[2]
 	}
-	if err := json.Unmarshal(payload, &claims); err != nil {
-		return ""
-	}
-	account, ok := strings.CutPrefix(claims.Subject, "system:serviceaccount:")
-	if !ok {
-		return ""
-	}
-	namespace, _, _ := strings.Cut(account, ":")
-	return namespace
+	return ""
 }

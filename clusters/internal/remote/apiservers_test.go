@@ -4,22 +4,21 @@
 package remote
 
 import (
-	"context"
 	"errors"
+	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/clusters/internal/registration"
-
 	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/registration"
+	"c5c3.io/cinder-operator/clusters/internal/transport"
 )
 
 func TestAPIServerCIDRs_HaveOneNetworkPerAddress(t *testing.T) {
@@ -45,80 +44,20 @@ func TestAPIServerCIDRs_HaveOneNetworkPerAddress(t *testing.T) {
 	}
 }
 
-// sliceReader returns an EndpointSlice and counts the reads.
-type sliceReader struct {
-	client.Reader
-	address string
-	err     error
-	reads   int
-}
-
-func (r *sliceReader) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
-	r.reads++
-	if key.String() != "default/kubernetes" {
-		return errors.New("not asked for")
+func TestAPIServerCIDRs_StayInMemoryUntilTheyExpire(t *testing.T) {
+	reg := &registration.Registration{Endpoint: transport.Endpoint{Server: &url.URL{Host: "edge-1"}}}
+	c := newConnection(t.Context(), "edge-1", reg, &Options{Config: Config{Scheme: scheme.Scheme, ChildSelector: labels.Everything()}})
+	c.httpClient = &http.Client{}
+	if err := c.newCache("edge-1", &rest.Config{}, 0, nil); err != nil {
+		t.Fatal(err)
 	}
-	slice, ok := obj.(*discoveryv1.EndpointSlice)
-	if !ok {
-		return errors.New("not asked for")
+	c.close(0) // every read from the API server fails now
+	c.apiServers.Store(&apiServers{[]string{"192.0.2.1/32"}, time.Now().Add(-apiServersTTL + time.Minute)})
+	if got, err := c.APIServerCIDRs(t.Context()); err != nil || !slices.Equal(got, []string{"192.0.2.1/32"}) {
+		t.Errorf("before the expiry: %v, %v", got, err)
 	}
-	slice.Endpoints = []discoveryv1.Endpoint{{Addresses: []string{r.address}}}
-	return r.err
-}
-
-func TestAPIServerCIDRs_AreReadAgainAfterTheirExpiry(t *testing.T) {
-	t.Parallel()
-	var a APIServers
-	reader := &sliceReader{address: "192.0.2.1"}
-	start := time.Now()
-	read := func(at time.Duration) string {
-		t.Helper()
-		got, err := a.Read(t.Context(), reader, `"edge-1"`, start.Add(at))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return strings.Join(got, ",")
-	}
-	read(0)
-	reader.address = "192.0.2.2"
-	if got := read(apiServersTTL - time.Second); got != "192.0.2.1/32" || reader.reads != 1 {
-		t.Errorf("got %s after %d reads, want what was read first", got, reader.reads)
-	}
-	if got := read(apiServersTTL); got != "192.0.2.2/32" || reader.reads != 2 {
-		t.Errorf("got %s after %d reads, want what is there now", got, reader.reads)
-	}
-	reader.err = errors.New("forbidden")
-	_, err := a.Read(t.Context(), reader, `"edge-1"`, start.Add(3*apiServersTTL))
-	if err == nil || !strings.Contains(err.Error(), "default/kubernetes") || !strings.Contains(err.Error(), `"edge-1"`) {
-		t.Errorf("error is %v, want it to name object and cluster", err)
-	}
-}
-
-func TestAPIServerCIDRs_ErrorNamesTheOverride(t *testing.T) {
-	t.Parallel()
-	resource := schema.GroupResource{Group: "discovery.k8s.io", Resource: "endpointslices"}
-	for name, tc := range map[string]struct {
-		err     error
-		address string
-		named   bool
-	}{
-		"none is published":     {err: apierrors.NewNotFound(resource, "kubernetes"), named: true},
-		"nobody may read it":    {err: apierrors.NewForbidden(resource, "kubernetes", errors.New("no rule")), named: true},
-		"the cluster is silent": {err: context.DeadlineExceeded},
-		"it is there":           {address: "192.0.2.1"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			c := &Connection{name: "edge-1", reg: &registration.Registration{}, reader: &sliceReader{address: tc.address, err: tc.err}}
-			_, err := c.APIServerCIDRs(t.Context())
-			if (err != nil) != (tc.err != nil) || err != nil && !errors.Is(err, tc.err) {
-				t.Fatalf("error is %v, want that of the read: %v", err, tc.err)
-			}
-			for _, remedy := range []string{v1alpha1.RegistrationKeyAPIServerCIDRs, v1alpha1.AnnotationAPIServerCIDRs} {
-				if err != nil && strings.Contains(err.Error(), remedy) != tc.named {
-					t.Errorf("error is %v; names %s: want %v", err, remedy, tc.named)
-				}
-			}
-		})
+	c.apiServers.Store(&apiServers{[]string{"192.0.2.1/32"}, time.Now().Add(-apiServersTTL)})
+	if got, err := c.APIServerCIDRs(t.Context()); !errors.Is(err, transport.ErrClosed) {
+		t.Errorf("after the expiry they were not read again: %v, %v", got, err)
 	}
 }

@@ -3,126 +3,213 @@
 
 package remote
 
+// This happens when a target cluster stops answering, with the defaults of transport.Timing:
+//
+//  1. After 2 s without a response, the circuit breaker is half-open: only one call waits for the
+//     cluster. The other calls fail with CauseNotKnownYet, and their callers write no status.
+//  2. After 10 s that call fails, and its Cinder shows the reason TargetClusterUnavailable. The
+//     breaker is now open: all calls fail at once, until a probe succeeds.
+//  3. The cluster becomes Unreachable after 5 failed probes, or after 1 if calls have failed for
+//     5 s (Accessor.probe). The Accessor drops the connection and its caches.
+//  4. The Accessor connects again: at once, after 0.5 s, and then more slowly, up to every 10 s
+//     (Accessor.connect).
+
 import (
 	"context"
+	"errors"
+	"slices"
 	"sync"
 	"time"
 
+	"c5c3.io/cinder-operator/clusters/internal/retry"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
+	"c5c3.io/cinder-operator/clusters/target"
 )
 
-// circuitBreaker lets only one call wait for a cluster that has stopped answering. Without it,
-// every worker could start a call before the first call reaches its deadline, and all workers would
-// wait for one cluster.
-//
-// The breaker opens when a call is pending and the cluster has sent nothing for the timeout. It
-// then cancels all calls except the oldest and rejects new calls. It closes when the cluster sends
-// any response, usually to a probe, or when the last pending call ends.
+type breakerState int
+
+const (
+	// closed lets all calls through.
+	closed breakerState = iota
+	// halfOpen lets one call through at a time. Any response of the cluster closes the breaker.
+	halfOpen
+	// open lets no call through. A successful probe makes the breaker half-open.
+	open
+)
+
+// circuitBreaker lets a cluster that does not answer block at most one worker. It also remembers
+// the current outage, because all conditions must show the same cause and time.
 type circuitBreaker struct {
-	timeout time.Duration
-	// onOpen runs when the breaker opens, and onClose when it closes. onClose runs on the goroutine
-	// of a call and must not block.
-	onOpen, onClose func()
+	cluster string
+	timing  transport.Timing
+	// requestProbe and notifyChanged must not block. notifyChanged makes rejected callers try again.
+	requestProbe, notifyChanged func()
 
 	mu           sync.Mutex // guards the fields below; never held across a call
+	state        breakerState
+	calls        []*pendingCall // the oldest first
 	lastResponse time.Time
-	calls        map[*pendingCall]struct{}
-	open         bool
+	timer        *time.Timer // runs update
+	rejected     bool        // a caller waits for notifyChanged
+	// failingSince is the time of the first failed call after the last successful probe, or zero.
+	failingSince time.Time
+	// outage is the current outage if its field ended is zero, else the last one.
+	outage outage
+	// Calls may fail although probes succeed. The next outage does not end before nextRecovery, so
+	// that the controllers do not try again after each probe.
+	nextRecovery    time.Time
+	recoveryBackoff *retry.Backoff
 }
 
 type pendingCall struct {
 	began  time.Time
 	cancel context.CancelCauseFunc
-	timer  *time.Timer
 }
 
-func newCircuitBreaker(timeout time.Duration, onOpen, onClose func()) *circuitBreaker {
-	return &circuitBreaker{timeout: timeout, onOpen: onOpen, onClose: onClose, calls: map[*pendingCall]struct{}{}}
+// outage is a period in which calls to a cluster fail.
+type outage struct {
+	since, ended time.Time
+	cause        string
 }
 
-// allow registers a call. It returns the context for the call and a function that must run when the
-// call has ended. It returns ErrUnresponsive while the breaker is open.
+func newCircuitBreaker(cluster string, timing transport.Timing, requestProbe, notifyChanged func()) *circuitBreaker {
+	return &circuitBreaker{
+		cluster: cluster, timing: timing, requestProbe: requestProbe, notifyChanged: notifyChanged,
+		outage: outage{ended: time.Now()}, recoveryBackoff: retry.NewBackoff(timing.ProbeInterval/10, timing.ProbeInterval),
+	}
+}
+
+// check returns an UnavailableError if the breaker would reject a call now.
+func (b *circuitBreaker) check() error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.checkLocked()
+}
+
+func (b *circuitBreaker) checkLocked() error {
+	switch {
+	case b.state == open:
+		return target.Unavailable(b.cluster, target.CauseUnreachable, b.outage.since, b.outage.cause, "", transport.ErrDeadline)
+	case b.state == halfOpen && len(b.calls) > 0:
+		b.rejected = true
+		return unresponsiveError(b.cluster)
+	}
+	return nil
+}
+
+// unresponsiveError has CauseNotKnownYet, because the cluster may still answer the call that waits.
+func unresponsiveError(cluster string) error {
+	return target.Connecting(cluster, target.CauseNotKnownYet, "it has not answered for a while, and another call is already waiting", transport.ErrUnresponsive)
+}
+
+// allow registers a call. It returns the context for the call, and a function that must run after it.
 func (b *circuitBreaker) allow(ctx context.Context) (context.Context, func(), error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.open {
-		return nil, nil, transport.ErrUnresponsive
+	if err := b.checkLocked(); err != nil {
+		return nil, nil, err
 	}
 	call := &pendingCall{began: time.Now()}
 	ctx, call.cancel = context.WithCancelCause(ctx)
-	call.timer = time.AfterFunc(b.timeout, func() { b.checkCall(call) })
-	b.calls[call] = struct{}{}
-	return ctx, func() { b.finish(call) }, nil
+	b.calls = append(b.calls, call)
+	b.update()
+	return ctx, func() {
+		call.cancel(nil)
+		b.locked(func() { b.calls = slices.DeleteFunc(b.calls, func(c *pendingCall) bool { return c == call }) })
+	}, nil
 }
 
-func (b *circuitBreaker) finish(call *pendingCall) {
-	call.timer.Stop()
-	call.cancel(nil)
+// locked runs change and then update, with the lock held.
+func (b *circuitBreaker) locked(change func()) {
 	b.mu.Lock()
-	delete(b.calls, call)
-	closed := b.open && len(b.calls) == 0
-	if closed {
-		b.open = false
+	defer b.mu.Unlock()
+	change()
+	b.update()
+}
+
+// update makes a closed breaker half-open if calls have waited too long for any response, or
+// schedules this check. It also informs rejected callers when they can get an answer.
+func (b *circuitBreaker) update() {
+	if b.timer != nil {
+		b.timer.Stop()
 	}
-	b.mu.Unlock()
-	if closed {
-		b.onClose()
+	if b.state == closed && len(b.calls) > 0 {
+		if left := b.timing.UnresponsiveAfter - min(time.Since(b.calls[0].began), time.Since(b.lastResponse)); left > 0 {
+			b.timer = time.AfterFunc(left, func() { b.locked(func() {}) })
+		} else {
+			for _, call := range b.calls[1:] {
+				call.cancel(transport.ErrUnresponsive)
+				b.rejected = true
+			}
+			b.state, b.calls = halfOpen, b.calls[:1]
+			b.requestProbe()
+		}
+	}
+	if b.rejected && (b.state != halfOpen || len(b.calls) == 0) {
+		b.rejected = false
+		b.notifyChanged()
 	}
 }
 
-// recordResponse notes that the cluster sent a response, and closes the breaker.
+// recordResponse notes that the cluster has answered a call, a probe or an informer.
 func (b *circuitBreaker) recordResponse() {
-	b.mu.Lock()
-	b.lastResponse = time.Now()
-	closed := b.open
-	b.open = false
-	b.mu.Unlock()
-	if closed {
-		b.onClose()
-	}
+	b.locked(func() {
+		if b.lastResponse = time.Now(); b.state == halfOpen {
+			b.state = closed
+		}
+	})
 }
 
-// isOpen reports whether the breaker rejects new calls.
-func (b *circuitBreaker) isOpen() bool {
+// recordFailure notes a failed call or probe, and returns the current outage. A timeout opens the
+// breaker, because the next call would probably block its worker as long.
+func (b *circuitBreaker) recordFailure(err error, isCall bool) (current outage) {
+	now, cause, timedOut := time.Now(), transport.Describe(err), errors.Is(err, transport.ErrDeadline)
+	b.locked(func() {
+		switch o := &b.outage; {
+		case o.ended.IsZero():
+			if timedOut && b.state != open { // otherwise an outage keeps its first cause
+				o.cause = cause
+			}
+		case o.cause == cause && now.Sub(o.ended) < 3*b.timing.ProbeInterval:
+			o.ended = time.Time{} // the last outage continues
+		default:
+			*o = outage{since: now, cause: cause}
+		}
+		if timedOut {
+			b.state = open
+		}
+		if isCall && b.failingSince.IsZero() {
+			b.failingSince = now
+		}
+		current = b.outage
+	})
+	return current
+}
+
+// recordGoodProbe ends the current outage.
+func (b *circuitBreaker) recordGoodProbe() {
+	b.locked(func() {
+		b.failingSince = time.Time{}
+		switch now := time.Now(); {
+		case now.Before(b.nextRecovery):
+		case !b.outage.ended.IsZero():
+			b.recoveryBackoff.Reset()
+		default:
+			b.outage.ended, b.nextRecovery = now, now.Add(b.recoveryBackoff.Next())
+			if b.state == open {
+				b.state = halfOpen
+			}
+			b.notifyChanged()
+		}
+	})
+}
+
+// failingFor returns how long calls have failed since the last successful probe, or 0.
+func (b *circuitBreaker) failingFor() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.open
-}
-
-// checkCall runs when a call has been pending for the timeout.
-func (b *circuitBreaker) checkCall(call *pendingCall) {
-	if b.trip(call) {
-		b.onOpen()
+	if b.failingSince.IsZero() {
+		return 0
 	}
-}
-
-// trip opens the breaker if the cluster has sent nothing for the timeout, and reports whether it
-// did. If the cluster has sent a response meanwhile, trip schedules the next check.
-func (b *circuitBreaker) trip(call *pendingCall) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if _, pending := b.calls[call]; !pending || b.open {
-		return false
-	}
-	oldest := call
-	for other := range b.calls {
-		if other.began.Before(oldest.began) {
-			oldest = other
-		}
-	}
-	since := oldest.began
-	if b.lastResponse.After(since) {
-		since = b.lastResponse
-	}
-	if left := b.timeout - time.Since(since); left > 0 {
-		call.timer.Reset(left)
-		return false
-	}
-	b.open = true
-	for other := range b.calls {
-		if other != oldest {
-			other.cancel(transport.ErrUnresponsive)
-		}
-	}
-	return true
+	return time.Since(b.failingSince)
 }

@@ -8,83 +8,90 @@ import (
 	"errors"
 	"fmt"
 
-	"c5c3.io/cinder-operator/clusters/internal/transport"
-	"c5c3.io/cinder-operator/clusters/target"
-
 	corev1 "k8s.io/api/core/v1"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/clusters/internal/transport"
+	"c5c3.io/cinder-operator/clusters/target"
 )
 
-// ReadUID returns the UID of the kube-system namespace. The UID distinguishes two clusters
-// that use the same name or address one after the other. If the namespace is forbidden or absent,
-// ReadUID returns the fallback UID.
-func ReadUID(ctx context.Context, reader client.Reader, server string, ca []byte) (types.UID, error) {
+// The UID of the namespace kube-system identifies a cluster. The operator reads it when it connects,
+// with each probe, and when a caller asks with CheckIdentity.
+
+func systemUID(ctx context.Context, reader client.Reader) (types.UID, error) {
 	ns := &corev1.Namespace{}
-	err := reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, ns)
-	switch {
-	case err == nil:
-		return ns.UID, nil
-	case apierrors.IsForbidden(err), apierrors.IsNotFound(err):
-		return target.FallbackUID(server, ca), nil
+	if err := reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, ns); err != nil {
+		return "", fmt.Errorf("get Namespace %s: %w", metav1.NamespaceSystem, err)
 	}
-	return "", fmt.Errorf("get Namespace %s: %w", metav1.NamespaceSystem, err)
+	return ns.UID, nil
 }
 
-// checkIdentity returns ErrAnotherCluster if the cluster has another UID than when it was connected.
-// The server address then leads to another cluster: a DNS name, a load balancer or an address can
-// change.
-func (c *Connection) checkIdentity(ctx context.Context, reader client.Reader) error {
-	if target.IsFallbackUID(c.uid) {
+// readUID returns the UID of the cluster, or the fallback UID if kube-system is forbidden or absent.
+func (c *Connection) readUID(ctx context.Context) (types.UID, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.CallTimeout, transport.ErrDeadline)
+	defer cancel()
+	uid, err := systemUID(ctx, c.Cluster.GetAPIReader())
+	if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) {
+		return c.fallbackUID(), nil
+	}
+	return uid, err
+}
+
+func (c *Connection) fallbackUID() types.UID {
+	return target.FallbackUID(c.reg.Server.String(), c.reg.CA)
+}
+
+// verifyClusterID returns ErrAnotherCluster if the server address now leads to a cluster with another
+// UID. A DNS name or a load balancer can change at any time.
+func (c *Connection) verifyClusterID(ctx context.Context, reader client.Reader) error {
+	if c.IsHub() || target.IsFallbackUID(c.uid) {
 		return nil
 	}
-	ns := &corev1.Namespace{}
-	err := reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, ns)
-	switch {
+	switch uid, err := systemUID(ctx, reader); {
 	case apierrors.IsForbidden(err):
 		return nil // the account has lost the permission, and it is probably the same cluster
-	case err != nil: // the namespace is missing: probably a new cluster that is not ready yet
-		return fmt.Errorf("get Namespace %s: %w", metav1.NamespaceSystem, err)
-	case ns.UID != c.uid:
+	case err == nil && uid != c.uid:
 		return transport.ErrAnotherCluster
+	default:
+		return err // without the namespace, it is probably a new cluster that is not ready yet
 	}
-	return nil
 }
 
-// canReadUIDNow reports whether the account may read the UID of the cluster now, and could not when
-// the connection was made.
-func (c *Connection) canReadUIDNow() bool {
+// probe checks that the API server is ready and still belongs to the same cluster.
+func (c *Connection) probe(ctx context.Context) error {
+	if err := c.probeReadiness(ctx); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.ProbeTimeout, transport.ErrDeadline)
+	defer cancel()
+	return c.verifyClusterID(ctx, c.Cluster.GetAPIReader())
+}
+
+// canReadUIDNow reports whether the account has got the permission to read the UID since the
+// connection was made.
+func (c *Connection) canReadUIDNow(ctx context.Context) bool {
 	if !target.IsFallbackUID(c.uid) {
 		return false
 	}
-	ctx, cancel := context.WithTimeoutCause(c.ctx, c.timing.ProbeTimeout, transport.ErrDeadline)
-	defer cancel()
-	uid, err := ReadUID(ctx, c.cluster.GetAPIReader(), c.reg.Server.String(), c.reg.CA)
+	uid, err := c.readUID(ctx)
 	return err == nil && uid != c.uid
 }
 
-// probeIdentity is the part of a probe that checks the identity of the cluster.
-func (c *Connection) probeIdentity(ctx context.Context) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, c.timing.ProbeTimeout, transport.ErrDeadline)
-	defer cancel()
-	return c.checkIdentity(ctx, c.cluster.GetAPIReader())
-}
-
-// CheckIdentity implements Target.
+// CheckIdentity implements target.Target.
 func (c *Connection) CheckIdentity(ctx context.Context) error {
-	err := c.checkIdentity(ctx, c.reader)
+	err := c.verifyClusterID(ctx, c.APIReader())
 	if errors.Is(err, transport.ErrAnotherCluster) {
 		c.requestProbe()
-		return target.Connecting(c.name, target.CauseConnecting, transport.ErrAnotherCluster.Error(), err)
+		return target.Connecting(c.Name(), target.CauseConnecting, err.Error(), err)
 	}
 	return err
 }
 
-// HasUID implements Target.
-func (c *Connection) HasUID(uid types.UID) bool {
-	return uid == c.uid || uid == target.FallbackUID(c.reg.Server.String(), c.reg.CA)
-}
+// UID implements target.Target.
+func (c *Connection) UID() types.UID { return c.uid }
+
+// HasUID implements target.Target.
+func (c *Connection) HasUID(uid types.UID) bool { return uid == c.uid || uid == c.fallbackUID() }

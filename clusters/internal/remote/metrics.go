@@ -6,11 +6,10 @@ package remote
 import (
 	"errors"
 	"fmt"
-	"time"
+	"net/http"
+	"strconv"
 
 	"github.com/prometheus/client_golang/prometheus"
-
-	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // Metrics holds the metrics of target clusters. When a cluster is deregistered, Forget deletes its
@@ -51,75 +50,64 @@ func NewMetrics(to prometheus.Registerer) (*Metrics, error) {
 	if to == nil {
 		return m, nil
 	}
-	for _, err := range []error{register(to, &m.up), register(to, &m.probes), register(to, &m.reconnects), register(to, &m.requests), register(to, &m.cached)} {
-		if err != nil {
-			return nil, fmt.Errorf("register the metrics of target clusters: %w", err)
-		}
+	if err := errors.Join(to.Register(m.up), to.Register(m.probes), to.Register(m.reconnects), to.Register(m.requests), to.Register(m.cached)); err != nil {
+		return nil, fmt.Errorf("register the metrics of target clusters: %w", err)
 	}
 	return m, nil
 }
 
-// register registers *c. If a collector with the same name is registered already, register sets *c
-// to that collector: a process may create a second Registry after the first one has ended.
-func register[T prometheus.Collector](to prometheus.Registerer, c *T) error {
-	err := to.Register(*c)
-	var already prometheus.AlreadyRegisteredError
-	if errors.As(err, &already) {
-		have, ok := already.ExistingCollector.(T)
-		if !ok {
-			return err
-		}
-		*c = have
-		return nil
-	}
-	return err
-}
-
 // SetUp records whether a cluster is connected.
-func (m *Metrics) SetUp(cluster string, source v1alpha1.TargetClusterSource, up bool) {
+func (m *Metrics) SetUp(old, now *Status) {
+	if old.Registration.Source != now.Registration.Source {
+		m.up.DeleteLabelValues(now.name, string(old.Registration.Source))
+	}
 	value := 0.0
-	if up {
+	if now.Conn != nil {
 		value = 1
 	}
-	for _, other := range []v1alpha1.TargetClusterSource{v1alpha1.TargetClusterSourceSecret, v1alpha1.TargetClusterSourceClusterAPI} {
-		if other != source {
-			m.up.DeleteLabelValues(cluster, string(other))
-		}
+	m.up.WithLabelValues(now.name, string(now.Registration.Source)).Set(value)
+}
+
+func (m *Metrics) countReconnect(cluster, reason string) {
+	if reason != "" {
+		m.reconnects.WithLabelValues(cluster, reason).Inc()
 	}
-	m.up.WithLabelValues(cluster, string(source)).Set(value)
 }
 
-func (m *Metrics) observeProbe(cluster string, took time.Duration) {
-	m.probes.WithLabelValues(cluster).Observe(took.Seconds())
+func (m *Metrics) countRequest(cluster, verb string, code int) {
+	m.requests.WithLabelValues(cluster, verb, codeLabel(code)).Inc()
 }
 
-func (m *Metrics) countReconnect(cluster, why string) {
-	m.reconnects.WithLabelValues(cluster, why).Inc()
+// codeLabel gives all unknown status codes one label, which limits the number of series.
+func codeLabel(code int) string {
+	switch {
+	case code == 0:
+		return "error"
+	case http.StatusText(code) == "":
+		return "other"
+	}
+	return strconv.Itoa(code)
 }
 
-func (m *Metrics) countRequest(cluster, verb, code string) {
-	m.requests.WithLabelValues(cluster, verb, code).Inc()
-}
-
-// setCached replaces the object counts of a cluster. before holds the previous counts; setCached
-// deletes the series of kinds that are no longer in held.
-func (m *Metrics) setCached(cluster string, held, before map[string]int) {
-	for kind := range before {
-		if _, still := held[kind]; !still {
+// setCached records the objects in the caches of conn, which may be nil. old is the last result.
+func (m *Metrics) setCached(cluster string, conn *Connection, old map[string]int) (counts map[string]int) {
+	if conn != nil {
+		counts = conn.ObjectCounts()
+	}
+	for kind := range old {
+		if _, ok := counts[kind]; !ok {
 			m.cached.DeleteLabelValues(cluster, kind)
 		}
 	}
-	for kind, n := range held {
+	for kind, n := range counts {
 		m.cached.WithLabelValues(cluster, kind).Set(float64(n))
 	}
+	return counts
 }
 
 // Forget deletes all series of a cluster.
 func (m *Metrics) Forget(cluster string) {
-	of := prometheus.Labels{"cluster": cluster}
-	m.up.DeletePartialMatch(of)
-	m.probes.DeletePartialMatch(of)
-	m.reconnects.DeletePartialMatch(of)
-	m.requests.DeletePartialMatch(of)
-	m.cached.DeletePartialMatch(of)
+	for _, vec := range []*prometheus.MetricVec{m.up.MetricVec, m.probes.MetricVec, m.reconnects.MetricVec, m.requests.MetricVec, m.cached.MetricVec} {
+		vec.DeletePartialMatch(prometheus.Labels{"cluster": cluster})
+	}
 }

@@ -7,20 +7,18 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
-
-	"c5c3.io/cinder-operator/clusters/internal/informers"
-	"c5c3.io/cinder-operator/clusters/internal/transport"
-
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/transport"
 )
 
 const (
@@ -32,91 +30,61 @@ const (
 	// permissions there that it has in all namespaces.
 	namespaceWithoutBindings = "cinder-operator-rights-in-every-namespace"
 
-	// reviewsAtOnce is the maximum number of requests that a reviewer sends at the same time.
+	// reviewsAtOnce is the maximum number of reviews that run at the same time.
 	reviewsAtOnce = 8
 )
 
 // Permission is one verb on one resource. The account needs it on every cluster that serves the
 // resource.
 type Permission struct {
-	// Verb is the API verb, such as patch.
-	Verb string
-	// Group is the API group. It is empty for the core group.
-	Group string
-	// Resource is the plural name of the resource. A subresource follows after a slash, as in
-	// services/proxy.
-	Resource string
-	// Name limits the permission to one object. Empty means all objects.
-	Name string
-	// Namespace limits the permission to one namespace. Empty means every namespace that the
-	// operator may use on the cluster.
-	Namespace string
+	// Group is empty for the core group. Resource may have a subresource, as in services/proxy.
+	Verb, Group, Resource string
+	// Name limits the permission to one object, and Namespace to one namespace. An empty Namespace
+	// means every namespace that the operator may use on the cluster.
+	Name, Namespace string
 }
 
-// accountPermissions holds the result of one permission review. It does not change after its
-// creation.
+// accountPermissions holds the result of one permission review. It never changes.
 type accountPermissions struct {
 	missing []v1alpha1.MissingPermission
 	// truncated is true if the account lacks more permissions than missing lists.
 	truncated bool
 }
 
-func (r *accountPermissions) equal(o *accountPermissions) bool {
-	return r != nil && o != nil && r.truncated == o.truncated && slices.Equal(r.missing, o.missing)
-}
-
 // reviewPermissions finds out which required permissions the account of the connection lacks, and
 // reports whether the result has changed. If the review fails, the last result stays.
-func (c *Connection) reviewPermissions(ctx context.Context, now *informers.ServedKinds) bool {
-	if len(c.requiredPermissions) == 0 {
-		return false
+func (c *Connection) reviewPermissions(ctx context.Context) bool {
+	namespaces, limited := c.reg.WatchedNamespaces(c.opts.Namespace)
+	required := c.opts.Permissions
+	if limited && len(namespaces) == 0 {
+		required = nil // no custom resource can use this cluster
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, c.timing.SyncTimeout, transport.ErrDeadline)
+	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.SyncTimeout, transport.ErrDeadline)
 	defer cancel()
-	namespaces := c.namespaces
-	if !c.limited {
-		namespaces = []string{""}
-	}
-	missing, err := reviewer{c.cluster.GetClient(), now.Mapper}.missing(ctx, c.requiredPermissions, namespaces)
+	missing, err := MissingPermissions(ctx, c.Cluster.GetClient(), c.Served().Mapper, required, namespaces)
 	if err != nil {
 		if ctx.Err() == nil {
 			c.log.Info("The cluster does not say what its account may do", "cause", transport.Describe(err))
 		}
 		return false
 	}
-	found := &accountPermissions{missing: missing}
-	if len(missing) > maxMissing {
-		found = &accountPermissions{missing: missing[:maxMissing:maxMissing], truncated: true}
-	}
-	return !found.equal(c.permissions.Swap(found))
+	found := &accountPermissions{missing[:min(len(missing), maxMissing)], len(missing) > maxMissing}
+	return !reflect.DeepEqual(found, c.permissions.Swap(found))
 }
 
-// MissingPermissions returns the required permissions that the account of c lacks on its cluster,
-// sorted. It checks the given namespaces, or all namespaces if the list is empty. It ignores
-// resources that the cluster does not serve.
-func MissingPermissions(ctx context.Context, c client.Client, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
+// MissingPermissions returns the required permissions that the account of c lacks, sorted. It checks
+// the given namespaces, or all if the list is empty. It ignores resources that are not served.
+//
+// One SelfSubjectRulesReview per namespace covers most permissions. The others need a
+// SelfSubjectAccessReview each: permissions on a cluster-scoped resource or in one fixed namespace,
+// and those that an incomplete rules review does not grant.
+func MissingPermissions(ctx context.Context, c client.Client, mapper meta.RESTMapper, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
 	if len(namespaces) == 0 {
 		namespaces = []string{""}
 	}
-	return reviewer{c, c.RESTMapper()}.missing(ctx, required, namespaces)
-}
-
-// reviewer finds out which permissions the account of its client lacks.
-type reviewer struct {
-	client client.Client
-	mapper meta.RESTMapper
-}
-
-// missing returns the required permissions that the account lacks, sorted. One
-// SelfSubjectRulesReview per namespace covers most permissions. The others need a
-// SelfSubjectAccessReview each: permissions on a cluster-scoped resource or in one fixed namespace,
-// and those that an incomplete rules review does not grant.
-func (r reviewer) missing(ctx context.Context, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
-	var individual []Permission
-	var byRules []Permission
+	var individual, byRules, lacking []Permission
 	for _, p := range required {
-		namespaced, ok, err := r.scopeOf(p)
-		switch {
+		switch namespaced, ok, err := scopeOf(mapper, p); {
 		case err != nil:
 			return nil, err
 		case !ok:
@@ -126,91 +94,60 @@ func (r reviewer) missing(ctx context.Context, required []Permission, namespaces
 			byRules = append(byRules, p)
 		}
 	}
-	lacking := make([][]Permission, len(namespaces))
-	undecided := make([][]Permission, len(namespaces))
-	group, groupCtx := errgroup.WithContext(ctx)
-	group.SetLimit(reviewsAtOnce)
-	for i, namespace := range namespaces {
-		group.Go(func() (err error) {
-			lacking[i], undecided[i], err = r.reviewRules(groupCtx, byRules, namespace)
-			return err
-		})
-	}
-	if err := group.Wait(); err != nil {
-		return nil, err
-	}
-	denied, err := r.reviewAccess(ctx, slices.Concat(individual, slices.Concat(undecided...)))
+	rules, err := createAll(ctx, c, namespaces, func(namespace string) *authorizationv1.SelfSubjectRulesReview {
+		return &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: cmp.Or(namespace, namespaceWithoutBindings)}}
+	})
 	if err != nil {
 		return nil, err
 	}
+	for i, review := range rules {
+		for _, p := range byRules {
+			switch p.Namespace = namespaces[i]; {
+			case slices.ContainsFunc(review.Status.ResourceRules, p.grantedBy):
+			case review.Status.Incomplete:
+				individual = append(individual, p)
+			default:
+				lacking = append(lacking, p)
+			}
+		}
+	}
+	access, err := createAll(ctx, c, individual, func(p Permission) *authorizationv1.SelfSubjectAccessReview {
+		resource, sub, _ := strings.Cut(p.Resource, "/")
+		return &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &authorizationv1.ResourceAttributes{
+			Verb: p.Verb, Group: p.Group, Resource: resource, Subresource: sub, Name: p.Name, Namespace: p.Namespace,
+		}}}
+	})
+	if err != nil {
+		return nil, err
+	}
+	for i, review := range access {
+		if !review.Status.Allowed {
+			lacking = append(lacking, individual[i])
+		}
+	}
 	var missing []v1alpha1.MissingPermission
-	for _, p := range slices.Concat(denied, slices.Concat(lacking...)) {
-		missing = append(missing, p.toMissing())
+	for _, p := range lacking {
+		missing = append(missing, v1alpha1.MissingPermission{Verb: p.Verb, Group: p.Group, Resource: p.Resource, Namespace: p.Namespace})
 	}
 	slices.SortFunc(missing, func(a, b v1alpha1.MissingPermission) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Group, b.Group),
-			cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Verb, b.Verb))
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Group, b.Group), cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Verb, b.Verb))
 	})
 	return slices.Compact(missing), nil
 }
 
-// reviewRules returns the permissions that the account lacks in a namespace. An empty namespace
-// means all namespaces. If the rules review is incomplete, the permissions that its rules do not
-// grant are undecided.
-func (r reviewer) reviewRules(ctx context.Context, required []Permission, namespace string) (lacking, undecided []Permission, err error) {
-	review := &authorizationv1.SelfSubjectRulesReview{}
-	review.Spec.Namespace = cmp.Or(namespace, namespaceWithoutBindings)
-	if err := r.client.Create(ctx, review); err != nil {
-		return nil, nil, fmt.Errorf("review the rules in namespace %q: %w", namespace, err)
-	}
-	for _, p := range required {
-		if slices.ContainsFunc(review.Status.ResourceRules, p.grantedBy) {
-			continue
-		}
-		p.Namespace = namespace
-		if review.Status.Incomplete {
-			undecided = append(undecided, p)
-		} else {
-			lacking = append(lacking, p)
-		}
-	}
-	return lacking, undecided, nil
-}
-
-// reviewAccess returns the permissions that the cluster denies. It sends one
-// SelfSubjectAccessReview for each permission.
-func (r reviewer) reviewAccess(ctx context.Context, required []Permission) ([]Permission, error) {
-	allowed := make([]bool, len(required))
+// createAll sends one review for each question, and returns the answers in the same order.
+func createAll[Q any, R client.Object](ctx context.Context, c client.Client, questions []Q, newReview func(Q) R) ([]R, error) {
+	reviews := make([]R, len(questions))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(reviewsAtOnce)
-	for i, p := range required {
-		group.Go(func() error {
-			review := &authorizationv1.SelfSubjectAccessReview{}
-			resource, sub, _ := strings.Cut(p.Resource, "/")
-			review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-				Verb: p.Verb, Group: p.Group, Resource: resource, Subresource: sub, Name: p.Name, Namespace: p.Namespace,
-			}
-			if err := r.client.Create(ctx, review); err != nil {
-				return fmt.Errorf("review the access %s %s: %w", p.Verb, p.Resource, err)
-			}
-			allowed[i] = review.Status.Allowed
-			return nil
-		})
+	for i, question := range questions {
+		reviews[i] = newReview(question)
+		group.Go(func() error { return c.Create(ctx, reviews[i]) })
 	}
 	if err := group.Wait(); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("review the permissions: %w", err)
 	}
-	var denied []Permission
-	for i, p := range required {
-		if !allowed[i] {
-			denied = append(denied, p)
-		}
-	}
-	return denied, nil
-}
-
-func (p Permission) toMissing() v1alpha1.MissingPermission {
-	return v1alpha1.MissingPermission{Verb: p.Verb, Group: p.Group, Resource: p.Resource, Namespace: p.Namespace}
+	return reviews, nil
 }
 
 func (p Permission) grantedBy(rule authorizationv1.ResourceRule) bool {
@@ -226,15 +163,15 @@ func anyOf(granted []string, one string) bool {
 }
 
 // scopeOf reports whether the resource is namespaced, and whether the cluster serves it (ok).
-func (r reviewer) scopeOf(p Permission) (namespaced, ok bool, err error) {
+func scopeOf(mapper meta.RESTMapper, p Permission) (namespaced, ok bool, err error) {
 	resource, _, _ := strings.Cut(p.Resource, "/")
 	// The mapper treats the core group, whose name is empty, as any group. It also returns one kind
 	// for each version.
-	kinds, err := r.mapper.KindsFor(schema.GroupVersionResource{Group: p.Group, Resource: resource})
+	kinds, err := mapper.KindsFor(schema.GroupVersionResource{Group: p.Group, Resource: resource})
 	i := slices.IndexFunc(kinds, func(gvk schema.GroupVersionKind) bool { return gvk.Group == p.Group })
 	var m *meta.RESTMapping
 	if err == nil && i >= 0 {
-		m, err = r.mapper.RESTMapping(kinds[i].GroupKind(), kinds[i].Version)
+		m, err = mapper.RESTMapping(kinds[i].GroupKind(), kinds[i].Version)
 	}
 	switch {
 	case meta.IsNoMatchError(err), err == nil && m == nil:

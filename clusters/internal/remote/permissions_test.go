@@ -12,7 +12,7 @@ import (
 )
 
 // A metrics server also serves pods, and autoscalers have two versions.
-func TestReviewer_ReviewsResourcesOfSeveralGroupsAndVersions(t *testing.T) {
+func TestScopeOf_FindsResourcesOfSeveralGroupsAndVersions(t *testing.T) {
 	mapper := meta.NewDefaultRESTMapper(nil)
 	for _, gvk := range []schema.GroupVersionKind{
 		{Version: "v1", Kind: "Pod"}, {Group: "metrics.k8s.io", Version: "v1beta1", Kind: "Pod"},
@@ -28,7 +28,7 @@ func TestReviewer_ReviewsResourcesOfSeveralGroupsAndVersions(t *testing.T) {
 		{"", "pods", true}, {"autoscaling", "horizontalpodautoscalers", true}, {"events.k8s.io", "events", true},
 		{"", "events", false}, {"apps", "deployments", false},
 	} {
-		namespaced, served, err := reviewer{mapper: mapper}.scopeOf(Permission{Verb: "list", Group: tc.group, Resource: tc.resource})
+		namespaced, served, err := scopeOf(mapper, Permission{Verb: "list", Group: tc.group, Resource: tc.resource})
 		if err != nil || served != tc.served || namespaced != tc.served {
 			t.Errorf("%s/%s: served %t, namespaced %t, error %v", tc.group, tc.resource, served, namespaced, err)
 		}

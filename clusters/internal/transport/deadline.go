@@ -4,116 +4,160 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"time"
 
 	"k8s.io/client-go/rest"
 )
 
-// WrapHubTransport applies the rules for calls to target clusters to every call that uses cfg, the
-// configuration of the hub. The transport follows no redirect and sends the credential only to the
-// server of cfg. A call must end within Timing.CallTimeout (default 10s). A watch must start within
-// Timing.WatchTimeout (default 60s). cfg.Timeout cannot replace these limits, because it would also
-// end running watches. WrapHubTransport returns an error if the server address in cfg is invalid.
+// Timing holds the time limits of the registry. Tests shorten them.
+type Timing struct {
+	// ConnectGrace is how long Resolve returns CauseNotKnownYet for a cluster whose first attempt to
+	// connect has not ended. After that Resolve returns CauseConnecting. Default 10s.
+	ConnectGrace time.Duration
+	// ProbeInterval is the pause between two probes of a connected cluster. Default 10s.
+	ProbeInterval time.Duration
+	// ProbeTimeout is the deadline of one probe. Default 5s.
+	ProbeTimeout time.Duration
+	// ProbeFailures is the number of consecutive failed probes after which a cluster is
+	// unreachable. One failed probe is enough if calls have failed for half of ProbeInterval.
+	// Default 5.
+	ProbeFailures int
+	// DiscoverEvery is the number of successful probes from one discovery to the next. Default 6.
+	DiscoverEvery int
+	// CallTimeout is the deadline of every call except watches. Default 10s.
+	CallTimeout time.Duration
+	// UnresponsiveAfter is how long several calls may wait for a cluster that sends nothing. After
+	// that, only one call continues to wait. Default 2s.
+	UnresponsiveAfter time.Duration
+	// WatchTimeout is the deadline for the response headers of a watch. Default 60s.
+	WatchTimeout time.Duration
+	// SyncTimeout is the deadline for the first synchronisation of informers. Default 60s.
+	SyncTimeout time.Duration
+	// RetryMin and RetryMax are the minimum and maximum time from the start of a failed attempt to
+	// connect to the start of the next one. Default 500ms and 10s.
+	RetryMin, RetryMax time.Duration
+}
+
+// WithDefaults returns t with the default for each zero value.
+func (t Timing) WithDefaults() Timing {
+	return Timing{
+		ConnectGrace:      cmp.Or(t.ConnectGrace, 10*time.Second),
+		ProbeInterval:     cmp.Or(t.ProbeInterval, 10*time.Second),
+		ProbeTimeout:      cmp.Or(t.ProbeTimeout, 5*time.Second),
+		ProbeFailures:     cmp.Or(t.ProbeFailures, 5),
+		DiscoverEvery:     cmp.Or(t.DiscoverEvery, 6),
+		CallTimeout:       cmp.Or(t.CallTimeout, 10*time.Second),
+		UnresponsiveAfter: cmp.Or(t.UnresponsiveAfter, 2*time.Second),
+		WatchTimeout:      cmp.Or(t.WatchTimeout, time.Minute),
+		SyncTimeout:       cmp.Or(t.SyncTimeout, time.Minute),
+		RetryMin:          cmp.Or(t.RetryMin, 500*time.Millisecond),
+		RetryMax:          cmp.Or(t.RetryMax, 10*time.Second),
+	}
+}
+
+// WrapHubTransport gives every call that uses cfg a deadline, and makes it follow no redirect.
+// cfg.Timeout cannot do this, because it would also end running watches.
 func WrapHubTransport(cfg *rest.Config, t Timing) error {
 	server, _, err := rest.DefaultServerUrlFor(cfg)
 	if err != nil {
 		return fmt.Errorf("address of the hub: %w", err)
 	}
-	t = t.WithDefaults()
-	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return &deadlineTransport{next: next, credentialServer: newCredentialServer(server), timing: t}
-	})
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return &guard{next, server, t.WithDefaults()} })
 	return nil
 }
 
-type deadlineTransport struct {
-	next             http.RoundTripper
-	credentialServer credentialServer
-	timing           Timing
+// guard applies the rules for every request, to the hub and to target clusters: a request goes only
+// to the server of the credential, follows no redirect, and has a deadline.
+type guard struct {
+	next   http.RoundTripper
+	server *url.URL
+	timing Timing
 }
 
-// WrappedRoundTripper returns the next transport, so that helpers of apimachinery find the
-// http.Transport.
-func (t *deadlineTransport) WrappedRoundTripper() http.RoundTripper { return t.next }
+// WrappedRoundTripper lets helpers of apimachinery find the http.Transport.
+func (g *guard) WrappedRoundTripper() http.RoundTripper { return g.next }
 
-// RoundTrip implements http.RoundTripper.
-func (t *deadlineTransport) RoundTrip(req *http.Request) (*http.Response, error) {
-	if err := t.credentialServer.check(req); err != nil {
-		return nil, err
+// RoundTrip implements http.RoundTripper. The deadline of a watch ends when the response headers
+// arrive. The deadline of any other request ends when the response body is closed.
+func (g *guard) RoundTrip(req *http.Request) (*http.Response, error) {
+	// The scheme counts too, because the same host may listen without TLS.
+	if req.URL.Scheme != g.server.Scheme || req.URL.Host != g.server.Host {
+		if req.Body != nil {
+			_ = req.Body.Close()
+		}
+		return nil, errOtherServer
 	}
-	d := t.timing.startDeadline(req)
-	resp, err := t.next.RoundTrip(req.WithContext(d.ctx))
+	limit, watch := g.timing.CallTimeout, isWatch(req)
+	if watch {
+		limit = g.timing.WatchTimeout
+	}
+	ctx, cancel := context.WithCancelCause(req.Context())
+	timer := time.AfterFunc(limit, func() { cancel(ErrDeadline) })
+	end := func() {
+		timer.Stop()
+		cancel(nil)
+	}
+	resp, err := g.next.RoundTrip(req.WithContext(ctx))
 	if err != nil {
-		err = d.WrapError(err)
-		d.end()
-		return nil, err
+		defer end()
+		return nil, withCause(ctx, err)
 	}
-	d.established(req)
-	disableRedirect(resp)
-	resp.Body = &deadlineBody{ReadCloser: resp.Body, deadline: d}
+	if watch {
+		timer.Stop()
+	}
+	// An http.Client does not follow a redirect without a Location. Anybody who runs a pod can send
+	// a redirect through services/proxy, to a path that only the operator may read.
+	if resp.StatusCode >= 300 && resp.StatusCode < 400 {
+		resp.Header.Del("Location")
+	}
+	resp.Body = &body{ReadCloser: resp.Body, onClose: end, wrapError: func(err error) error { return withCause(ctx, err) }}
 	return resp, nil
 }
 
-// deadline limits the duration of a request. For a watch it limits only the time until the response
-// headers arrive. It ends when the response body is closed.
-type deadline struct {
-	ctx    context.Context
-	cancel context.CancelCauseFunc
-	timer  *time.Timer
-}
-
-// startDeadline starts the deadline of req.
-func (t Timing) startDeadline(req *http.Request) *deadline {
-	limit := t.CallTimeout
-	if isWatch(req) {
-		limit = t.WatchTimeout
-	}
-	d := &deadline{}
-	d.ctx, d.cancel = context.WithCancelCause(req.Context())
-	d.timer = time.AfterFunc(limit, func() { d.cancel(ErrDeadline) })
-	return d
-}
-
-// established stops the timer of a watch, which may then run without a limit.
-func (d *deadline) established(req *http.Request) {
-	if isWatch(req) {
-		d.timer.Stop()
-	}
-}
-
-func (d *deadline) end() {
-	d.timer.Stop()
-	d.cancel(nil)
-}
-
-// WrapError adds ErrDeadline to err if the deadline ended the request.
-func (d *deadline) WrapError(err error) error {
-	if errors.Is(context.Cause(d.ctx), ErrDeadline) {
-		return fmt.Errorf("%w: %w", ErrDeadline, err)
+// withCause adds the reason why ctx has ended to err.
+func withCause(ctx context.Context, err error) error {
+	if cause := context.Cause(ctx); cause != nil && !errors.Is(err, cause) {
+		return fmt.Errorf("%w: %w", cause, err)
 	}
 	return err
 }
 
-type deadlineBody struct {
-	io.ReadCloser
-	deadline *deadline
+func isWatch(req *http.Request) bool {
+	w := req.URL.Query().Get("watch")
+	return w == "true" || w == "1"
 }
 
-func (b *deadlineBody) Read(p []byte) (int, error) {
+// body wraps the body of a response.
+type body struct {
+	io.ReadCloser
+	// check sees the data before the reader does, and can end the response with an error. It may be nil.
+	check     func([]byte) error
+	wrapError func(error) error
+	onClose   func()
+}
+
+func (b *body) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
+	if b.check != nil {
+		if refused := b.check(p[:n]); refused != nil {
+			n, err = 0, refused
+		}
+	}
 	if err != nil && !errors.Is(err, io.EOF) {
-		err = b.deadline.WrapError(err)
+		err = b.wrapError(err)
 	}
 	return n, err
 }
 
 // Close implements io.Closer.
-func (b *deadlineBody) Close() error {
-	defer b.deadline.end()
+func (b *body) Close() error {
+	defer b.onClose()
 	return b.ReadCloser.Close()
 }

@@ -13,7 +13,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 )
 
 func TestHubTransport_EndsCallsToAnUnresponsiveHub(t *testing.T) {

@@ -32,7 +32,20 @@ var (
 	ErrRefused = errors.New("connection refused")
 
 	errLocalAddress = errors.New("the host resolves to a loopback or link-local address, which is refused")
+	errOtherServer  = errors.New("the request is for another server than the one that the credential was issued for")
+	errNoJSON       = errors.New("the response is no JSON object")
 )
+
+// LimitError says which of the Limits a cluster exceeds. Conditions show its text.
+type LimitError string
+
+func (e LimitError) Error() string { return string(e) }
+
+// IsLimit reports whether err contains a LimitError.
+func IsLimit(err error) bool { return is[LimitError](err) }
+
+// LimitRemedy tells the user what to do when a cluster exceeds a limit.
+const LimitRemedy = "delete what `kubectl cinder orphans list` shows for this cluster, list only the needed namespaces in the field namespaces of the registration, or spread the Cinders over more clusters"
 
 // Error marks a failure of the connection. It does not mark error responses of the API
 // server or calls that the caller cancelled.
@@ -58,9 +71,7 @@ type StatusError struct {
 	Code int
 }
 
-func (e *StatusError) Error() string {
-	return fmt.Sprintf("answered %d to %s", e.Code, e.Path)
-}
+func (e *StatusError) Error() string { return fmt.Sprintf("answered %d to %s", e.Code, e.Path) }
 
 // serverClosed describes a server that refuses or closes connections. Chance decides which of the
 // two errors a call gets, and all messages about one outage must have the same text.
@@ -70,57 +81,44 @@ const serverClosed = "the server refuses connections or closes them"
 // errors themselves contain source ports and timestamps, which would change the condition at every
 // retry.
 func Describe(err error) string {
+	if limit, ok := errors.AsType[LimitError](err); ok {
+		return limit.Error()
+	}
+	if sync, ok := errors.AsType[*SyncError](err); ok {
+		return sync.Kind + " cannot be listed and watched: " + Describe(sync.Err)
+	}
+	if errors.Is(err, ErrRefused) || errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE) {
+		return serverClosed
+	}
+	for _, known := range []error{errLocalAddress, errOtherServer, ErrAnotherCluster, errNoJSON, ErrDeadline, ErrClosed} {
+		if errors.Is(err, known) {
+			return known.Error()
+		}
+	}
 	var (
 		statusErr *StatusError
-		expired   x509.CertificateInvalidError
-		unknown   x509.UnknownAuthorityError
-		hostname  x509.HostnameError
-		verify    *tls.CertificateVerificationError
-		header    tls.RecordHeaderError
-		dns       *net.DNSError
+		invalid   x509.CertificateInvalidError
 		op        *net.OpError
 		status    apierrors.APIStatus
 		errno     syscall.Errno
 		timeout   net.Error
 	)
-	var (
-		limitErr limitError
-		syncErr  *SyncError
-	)
 	switch {
-	case err == nil:
-		return ""
-	case errors.As(err, &limitErr):
-		return limitErr.Error()
-	case errors.As(err, &syncErr):
-		return syncErr.Kind + " cannot be listed and watched: " + Describe(syncErr.Err)
-	case errors.Is(err, errLocalAddress):
-		return errLocalAddress.Error()
-	case errors.Is(err, errOtherServer):
-		return errOtherServer.Error()
-	case errors.Is(err, ErrAnotherCluster):
-		return ErrAnotherCluster.Error()
-	case errors.Is(err, errNoJSON):
-		return errNoJSON.Error()
-	case errors.Is(err, ErrRefused), errors.Is(err, syscall.ECONNREFUSED), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
-		return serverClosed
-	case errors.Is(err, ErrDeadline):
-		return ErrDeadline.Error()
 	case errors.As(err, &statusErr):
 		return statusErr.Error()
 	case IsUnauthorized(err):
 		return "the credential is not accepted (401)"
-	case errors.As(err, &expired) && expired.Reason == x509.Expired:
+	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return "the server's certificate has expired or is not valid yet"
-	case errors.As(err, &unknown):
+	case is[x509.UnknownAuthorityError](err):
 		return "the server's certificate is signed by an unknown authority"
-	case errors.As(err, &hostname):
+	case is[x509.HostnameError](err):
 		return "the server's certificate is not valid for its host name"
-	case errors.As(err, &expired), errors.As(err, &verify):
+	case errors.As(err, &invalid), is[*tls.CertificateVerificationError](err):
 		return "the server's certificate cannot be verified"
-	case errors.As(err, &header):
+	case is[tls.RecordHeaderError](err):
 		return "the server does not speak TLS"
-	case errors.As(err, &dns):
+	case is[*net.DNSError](err):
 		return "the server's host name does not resolve"
 	case errors.As(err, &op) && op.Op == "proxyconnect":
 		return "the proxy cannot be reached"
@@ -133,13 +131,8 @@ func Describe(err error) string {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return serverClosed
 	case errors.As(err, &status):
-		s := status.Status()
-		return fmt.Sprintf("answered %d %s", s.Code, s.Reason)
-	case errors.Is(err, ErrClosed):
-		return ErrClosed.Error()
-	}
-	var transportErr *Error
-	if errors.As(err, &transportErr) {
+		return fmt.Sprintf("answered %d %s", status.Status().Code, status.Status().Reason)
+	case is[*Error](err):
 		return "the connection failed"
 	}
 	return err.Error()
@@ -147,17 +140,12 @@ func Describe(err error) string {
 
 // RemedyOf returns what the user must do about err, or an empty string if the usual advice fits.
 func RemedyOf(err error) string {
-	var (
-		unknown  x509.UnknownAuthorityError
-		hostname x509.HostnameError
-		limitErr limitError
-	)
 	switch {
-	case errors.As(err, &limitErr):
+	case IsLimit(err):
 		return LimitRemedy
-	case errors.As(err, &unknown):
+	case is[x509.UnknownAuthorityError](err):
 		return "correct certificate-authority-data in the kubeconfig of its registration"
-	case errors.As(err, &hostname):
+	case is[x509.HostnameError](err):
 		return "correct server, or set tls-server-name, in the kubeconfig of its registration"
 	}
 	return ""
@@ -165,9 +153,13 @@ func RemedyOf(err error) string {
 
 // IsUnauthorized reports whether the API server has answered 401.
 func IsUnauthorized(err error) bool {
-	var statusErr *StatusError
-	if errors.As(err, &statusErr) {
-		return statusErr.Code == http.StatusUnauthorized
+	if status, ok := errors.AsType[*StatusError](err); ok {
+		return status.Code == http.StatusUnauthorized
 	}
 	return apierrors.IsUnauthorized(err)
+}
+
+func is[T error](err error) bool {
+	_, ok := errors.AsType[T](err)
+	return ok
 }

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 
-	goruntime "runtime"
 	"strings"
 	"testing"
 
@@ -18,8 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 )
 
 func estimate(t *testing.T, content string) int64 {
@@ -87,16 +87,7 @@ func own(n int) string {
 			`"spec":{"a":"a","b":"b","c":20,"d":{"name":"x","key":"y"},"e":true,"f":"f","g":"g"},"status":{"conditions":[{"type":"Ready","status":"True","reason":"Created"}]}}`,
 			i, i, fields, fields)
 	}
-	return `{"kind":"UserList","apiVersion":"k8s.mariadb.com/v1alpha1","metadata":{"resourceVersion":"1"},"items":[` + repeat(n, item) + `]}`
-}
-
-// repeat joins the texts that of returns for the numbers below n.
-func repeat(n int, of func(i int) string) string {
-	parts := make([]string, n)
-	for i := range parts {
-		parts[i] = of(i)
-	}
-	return strings.Join(parts, ",")
+	return `{"kind":"UserList","apiVersion":"k8s.mariadb.com/v1alpha1","metadata":{"resourceVersion":"1"},"items":[` + servertest.Repeat(n, item) + `]}`
 }
 
 func TestJSONSizer_AllowsOrdinaryPages(t *testing.T) {
@@ -105,7 +96,7 @@ func TestJSONSizer_AllowsOrdinaryPages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	limit := Limits{}.withDefaults().Decoded
+	limit := Limits{}.WithDefaults().Decoded
 	for name, content := range map[string]string{"Deployments": string(deployments), "custom resources": own(page)} {
 		n := estimate(t, content)
 		t.Logf("%d KiB of %s are estimated at %d KiB", len(content)>>10, name, n>>10)
@@ -115,77 +106,12 @@ func TestJSONSizer_AllowsOrdinaryPages(t *testing.T) {
 	}
 }
 
-// hostile returns texts that take far more memory than their length, each with about n elements.
-func hostile(n int) map[string]string {
-	list := func(items string) string {
-		return `{"kind":"DeploymentList","apiVersion":"apps/v1","items":[` + items + `]}`
-	}
-	times := func(what string) string { return what + strings.Repeat(","+what, n-1) }
-	containers := func(what string) string {
-		return list(`{"spec":{"template":{"spec":{"containers":[` + times(what) + `]}}}}`)
-	}
-	custom := func(content string) string {
-		return `{"kind":"Own","apiVersion":"example.org/v1","spec":` + content + `}`
-	}
-	return map[string]string{
-		"empty items":                 list(times("{}")),
-		"items that are numbers":      list(times("0")),
-		"items that are null":         list(times("null")),
-		"empty containers":            containers("{}"),
-		"containers that are numbers": containers("0"),
-		"custom numbers":              custom("[" + times("1000") + "]"),
-		"custom objects":              custom("[" + times(`{"a":1}`) + "]"),
-		"custom nested objects":       custom(strings.Repeat(`{"a":`, 9000) + "0" + strings.Repeat("}", 9000)),
-		"custom lists":                custom("[" + times("[0]") + "]"),
-		"a large custom object":       custom(`{"x":0` + strings.Repeat(",", 1) + repeat(n, func(i int) string { return fmt.Sprintf(`"%d":0`, i) }) + "}"),
-	}
-}
-
 // TestJSONSizer_KnowsHostileTexts compares the estimate with the memory that the decoded text
 // really takes. The estimate may be too low by a factor, which the limits allow for.
 func TestJSONSizer_KnowsHostileTexts(t *testing.T) {
 	const tolerated = 4
-	inUse := func() int64 {
-		var m goruntime.MemStats
-		// A sync.Pool frees its content at the second collection.
-		goruntime.GC()
-		goruntime.GC()
-		goruntime.ReadMemStats(&m)
-		return int64(m.HeapAlloc)
-	}
-	for name, content := range hostile(5_000) {
-		t.Run(name, func(t *testing.T) {
-			measure := func() error {
-				before := inUse()
-				var decoded any = &appsv1.DeploymentList{}
-				if strings.Contains(name, "custom") {
-					decoded = &unstructured.Unstructured{}
-				}
-				_ = json.Unmarshal([]byte(content), decoded) // a decoder keeps what it has read before an error
-				took, estimated, counted := inUse()-before, estimate(t, content), MemorySize(decoded)
-				goruntime.KeepAlive(decoded)
-				t.Logf("%d KiB take %d KiB; estimated before %d KiB, counted after %d KiB", len(content)>>10, took>>10, estimated>>10, counted>>10)
-				if tolerated*estimated < took {
-					return fmt.Errorf("%d bytes are estimated at %d, and take %d", len(content), estimated, took)
-				}
-				// MemorySize does not count the free capacity of slices and maps.
-				if 2*counted < took || counted > 2*took+64<<10 {
-					return fmt.Errorf("the decoded object takes %d bytes, and counts as %d", took, counted)
-				}
-				return nil
-			}
-			// Goroutines of earlier tests may take or free memory during a measurement. Only a
-			// result that repeats counts.
-			err := measure()
-			for range 2 {
-				if err != nil {
-					err = measure()
-				}
-			}
-			if err != nil {
-				t.Error(err)
-			}
-		})
+	for name, content := range servertest.HostileJSON(5_000) {
+		servertest.CheckDecodedSize(t, name, content, func(_ any, took int64) bool { return tolerated*estimate(t, content) >= took })
 	}
 }
 

@@ -4,155 +4,144 @@
 package transport
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"sync/atomic"
 
 	"golang.org/x/time/rate"
 )
 
-// ErrLimitExceeded matches every limitError in errors.Is.
-var ErrLimitExceeded = errors.New("the cluster exceeds a limit")
-
-// limitError says which limit a cluster exceeds. Conditions show its text.
-type limitError string
-
-func (e limitError) Error() string { return string(e) }
-
-// Is makes errors.Is(err, ErrLimitExceeded) true.
-func (e limitError) Is(target error) bool { return target == ErrLimitExceeded }
-
-// LimitRemedy tells the user what to do when a cluster exceeds a limit.
-const LimitRemedy = "delete what `kubectl cinder orphans list` shows for this cluster, list only the needed namespaces in the field namespaces of the registration, or spread the Cinders over more clusters"
-
-// Limits bound the memory that one cluster can make the operator use, in bytes. Zero values mean
-// the defaults.
+// Limits bound the memory that one cluster can make the operator use. Zero values mean the defaults.
 type Limits struct {
-	// Responses bounds the responses that are being read at the same time. Default 64 MiB.
+	// Responses is the size in bytes of all responses that the operator reads at the same time,
+	// without watches. Default 64 MiB.
 	Responses int64
-	// Decoded bounds the memory that one response or one watch event takes once it is decoded. The
-	// operator reads not more than that in a second. Default 128 MiB.
+	// Event is the size in bytes of one event of a watch. Default 16 MiB.
+	Event int64
+	// Decoded limits the structure of a response or an event. It is the estimated size in bytes after
+	// decoding. The operator also reads at most this much in a second. Default 128 MiB.
 	Decoded int64
-	// Cached bounds the objects in the caches. Default 256 MiB.
-	Cached int64
+	// Objects is the number of objects in the caches. A large object counts as several. Default 65,536.
+	Objects int
 }
 
-func (l Limits) withDefaults() Limits {
-	orDefault(&l.Responses, 64<<20)
-	orDefault(&l.Decoded, 128<<20)
-	orDefault(&l.Cached, 256<<20)
-	return l
+// WithDefaults returns l with the default for each zero value.
+func (l Limits) WithDefaults() Limits {
+	return Limits{cmp.Or(l.Responses, 64<<20), cmp.Or(l.Event, 16<<20), cmp.Or(l.Decoded, 128<<20), cmp.Or(l.Objects, 1<<16)}
 }
 
-// ResponseLimits applies the Limits to one connection.
-type ResponseLimits struct {
+// responseLimits applies the Limits to the responses of one connection.
+type responseLimits struct {
 	Limits
 	// reading is the size of the responses that are being read.
 	reading atomic.Int64
-	// responses and events slow the connection down when it sends more than Limits.Decoded in a
-	// second. Watches have a limiter of their own, so that other calls need not wait for them.
-	responses, events *rate.Limiter
-	// exceeded is the reason to close the connection, or nil.
-	exceeded atomic.Pointer[limitError]
-	// onExceeded receives each error. It must not block.
-	onExceeded func(error)
+	// Watches have a rate limiter of their own, so that other calls do not wait for them.
+	responseRate, eventRate *rate.Limiter
 }
 
-// NewResponseLimits returns the limits of one connection. onExceeded receives the error of a
-// response that exceeds one of them.
-func NewResponseLimits(limits Limits, onExceeded func(error)) *ResponseLimits {
-	limits = limits.withDefaults()
+func newResponseLimits(limits Limits) *responseLimits {
+	limits = limits.WithDefaults()
 	perSecond := func() *rate.Limiter { return rate.NewLimiter(rate.Limit(limits.Decoded), int(limits.Decoded)) }
-	return &ResponseLimits{Limits: limits, responses: perSecond(), events: perSecond(), onExceeded: onExceeded}
+	return &responseLimits{Limits: limits, responseRate: perSecond(), eventRate: perSecond()}
 }
 
-// FailConnection returns the error for a cluster that exceeds a limit. It also records the error,
-// so that the operator closes the connection.
-func (l *ResponseLimits) FailConnection(format string, limit int64) error {
-	err := limitError(fmt.Sprintf(format, formatSize(limit)))
-	if l.exceeded.CompareAndSwap(nil, &err) {
-		l.onExceeded(err)
-	}
-	return err
-}
-
-// failCall returns the error for a response that exceeds a limit. Only the call with this response
-// fails: the objects of one tenant must not get the cluster disconnected for others. An attempt to
-// connect ends, because its caches would never synchronise.
-func (l *ResponseLimits) failCall(format string, limit int64) error {
-	err := limitError(fmt.Sprintf(format, formatSize(limit)))
-	l.onExceeded(err)
-	return err
-}
-
-// Err returns the reason to close the connection, or nil.
-func (l *ResponseLimits) Err() error {
-	if e := l.exceeded.Load(); e != nil {
-		return *e
-	}
-	return nil
-}
-
-// CheckCached returns an error if n bytes of cached objects are too many.
-func (l *ResponseLimits) CheckCached(n int64) error {
-	if n <= l.Cached {
-		return nil
-	}
-	return l.FailConnection("its cached objects exceed the limit of %s", l.Cached)
-}
-
-// limitedBody measures the body of one response while it is read.
+// limitedBody measures the body of one response.
 type limitedBody struct {
-	limits *ResponseLimits
-	watch  bool
-	json   *jsonSizer // nil if nobody decodes the response
-	// read is the number of bytes that count as being read. It is atomic, because close may run
-	// during a read.
+	*responseLimits
+	watch bool
+	json  *jsonSizer // nil if the operator does not decode the response
+	// read is this body's part of reading. It is atomic, because close may run during a read.
 	read atomic.Int64
 }
 
 // add counts the next part of the body. It waits if the cluster sends too fast, and returns an
 // error if the cluster exceeds a limit.
 func (b *limitedBody) add(ctx context.Context, p []byte) error {
-	l := b.limits
+	limiter := b.eventRate
 	if !b.watch {
+		limiter = b.responseRate
 		b.read.Add(int64(len(p)))
-		if l.reading.Add(int64(len(p))) > l.Responses {
-			return l.failCall("its responses exceed the limit of %s at a time", l.Responses)
+		if b.reading.Add(int64(len(p))) > b.Responses {
+			return exceeded("its responses exceed the limit of %d MiB at a time", b.Responses)
 		}
 	}
 	if b.json == nil {
 		return nil
 	}
 	size, largest, err := b.json.add(p)
-	if err != nil {
+	switch {
+	case err != nil:
 		return err
+	case b.watch && b.json.length > b.Event:
+		return exceeded("one of its watch events exceeds the limit of %d MiB", b.Event)
+	case largest > b.Decoded:
+		return exceeded("one of its responses exceeds the limit of %d MiB once it is decoded", b.Decoded)
 	}
-	if largest > l.Decoded {
-		fail := l.failCall
-		if b.watch {
-			fail = l.FailConnection
-		}
-		return fail("one of its responses exceeds the limit of %s once it is decoded", l.Decoded)
+	for left, burst := int(size), limiter.Burst(); left > 0 && err == nil; left -= burst {
+		err = limiter.WaitN(ctx, min(left, burst))
 	}
-	limiter := l.responses
-	if b.watch {
-		limiter = l.events
-	}
-	for left, burst := int(size), limiter.Burst(); left > 0; left -= burst {
-		if err := limiter.WaitN(ctx, min(left, burst)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return err
 }
 
-func (b *limitedBody) close() { b.limits.reading.Add(-b.read.Swap(0)) }
+func (b *limitedBody) close() { b.reading.Add(-b.read.Swap(0)) }
 
-func formatSize(n int64) string {
-	if n >= 1<<20 {
-		return fmt.Sprintf("%d MiB", n>>20)
+func exceeded(format string, bytes int64) error { return LimitError(fmt.Sprintf(format, bytes>>20)) }
+
+// The approximate memory that the parts of a JSON text take after decoding, in bytes.
+const (
+	jsonValueSize   = 8 << 10 // a response or a watch event, with the work to decode it
+	jsonElementSize = 1 << 10 // an element of an array, which often becomes a large struct
+	jsonNameSize    = 128     // a name in an object, with its place in a map
+)
+
+// maxJSONDepth is the depth at which decoders give up.
+const maxJSONDepth = 10_000
+
+// jsonSizer estimates the memory that JSON takes after decoding. The length says little, because
+// two bytes can become a struct of a kilobyte.
+type jsonSizer struct {
+	brackets          []byte // the open brackets, the innermost last
+	inString, escaped bool
+	// length and size are the bytes and the estimate of the response or event that is being read.
+	length, size int64
+}
+
+// add measures the next part of the text. It returns the estimate for this part, and for the largest
+// response or event in it. The text must consist of JSON objects, because some decoders would
+// recognise other encodings by their content.
+func (s *jsonSizer) add(p []byte) (total, largest int64, err error) {
+	for _, c := range p {
+		size := int64(1)
+		switch depth := len(s.brackets); {
+		case s.escaped:
+			s.escaped = false
+		case s.inString:
+			s.escaped, s.inString = c == '\\', c != '"'
+		case depth == 0 && c == '{':
+			s.brackets, size = append(s.brackets, c), jsonValueSize
+		case c == ' ', c == '\t', c == '\r', c == '\n':
+		case depth == 0, depth > maxJSONDepth:
+			return total, largest, errNoJSON
+		case c == '"':
+			s.inString = true
+		case c == '{':
+			s.brackets = append(s.brackets, c)
+		case c == '[':
+			s.brackets, size = append(s.brackets, c), jsonElementSize
+		case c == ',' && s.brackets[depth-1] == '[':
+			size = jsonElementSize
+		case c == ':':
+			size = jsonNameSize
+		case c == '}', c == ']':
+			s.brackets = s.brackets[:depth-1]
+		}
+		total, s.size, s.length = total+size, s.size+size, s.length+1
+		largest = max(largest, s.size)
+		// Spaces between two events count for the next one, because the decoder keeps them.
+		if len(s.brackets) == 0 && (c == '}' || c == ']') {
+			s.size, s.length = 0, 0
+		}
 	}
-	return fmt.Sprintf("%d KiB", n>>10)
+	return total, largest, nil
 }

@@ -4,7 +4,6 @@
 package transport
 
 import (
-	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -12,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
@@ -25,7 +24,7 @@ import (
 )
 
 // clientOf returns a client with limits for a server that gives every request the same response.
-func clientOf(t *testing.T, limits Limits, media, content string) (client.WithWatch, *ResponseLimits) {
+func clientOf(t *testing.T, limits Limits, media, content string) client.WithWatch {
 	t.Helper()
 	s, reg := tlsServer(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", media)
@@ -35,23 +34,14 @@ func clientOf(t *testing.T, limits Limits, media, content string) (client.WithWa
 			<-r.Context().Done()
 		}
 	})
-	life, end := context.WithCancel(context.Background())
-	limited := NewResponseLimits(limits, func(error) {})
-	tr, err := New(life, reg, Options{Timing: Timing{CallTimeout: time.Minute, WatchTimeout: time.Minute}, AllowLocal: true, Limits: limited})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		end()
-		tr.Close()
-	})
+	httpClient, _, _ := clientFor(t, reg, true, withLimits(limits))
 	mapper := meta.NewDefaultRESTMapper(nil)
 	mapper.Add(appsv1.SchemeGroupVersion.WithKind("Deployment"), meta.RESTScopeNamespace)
-	c, err := client.NewWithWatch(&rest.Config{Host: s.URL, Transport: tr}, client.Options{Scheme: clientgoscheme.Scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: tr}})
+	c, err := client.NewWithWatch(&rest.Config{Host: s.URL}, client.Options{Scheme: clientgoscheme.Scheme, Mapper: mapper, HTTPClient: httpClient})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return c, limited
+	return c
 }
 
 func TestTransport_AcceptsJSONOnly(t *testing.T) {
@@ -67,7 +57,7 @@ func TestTransport_AcceptsJSONOnly(t *testing.T) {
 		{"protobuf that is called JSON", runtime.ContentTypeJSON, "k8s\x00\x0a\x00", false},
 		{"YAML", runtime.ContentTypeYAML, "kind: DeploymentList\napiVersion: apps/v1\nitems:\n- {}\n", false},
 	} {
-		c, _ := clientOf(t, Limits{}, tt.media, tt.content)
+		c := clientOf(t, Limits{}, tt.media, tt.content)
 		got := &appsv1.DeploymentList{}
 		err := c.List(t.Context(), got)
 		if (err == nil) != tt.decoded || (len(got.Items) == 1) != tt.decoded {
@@ -81,7 +71,7 @@ func TestTransport_AcceptsJSONOnly(t *testing.T) {
 
 func TestTransport_ReadsAWatchOnlySoFast(t *testing.T) {
 	const events, perSecond = 40, 10
-	c, _ := clientOf(t, Limits{Decoded: perSecond * jsonValueSize}, runtime.ContentTypeJSON,
+	c := clientOf(t, Limits{Decoded: perSecond * jsonValueSize}, runtime.ContentTypeJSON,
 		strings.Repeat(`{"type":"ADDED","object":{"kind":"Deployment","apiVersion":"apps/v1"}}`+"\n", events))
 	began := time.Now()
 	w, err := c.Watch(t.Context(), &appsv1.DeploymentList{})
@@ -104,9 +94,7 @@ func TestTransport_DoesNotMeasureTheResponseOfAService(t *testing.T) {
 	s, reg := tlsServer(t, func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, strings.Repeat("[", 1_000_000))
 	})
-	c, tr, _ := clientFor(t, reg, true)
-	tr.Timing = Timing{CallTimeout: time.Minute, WatchTimeout: time.Minute}
-	tr.Limits = NewResponseLimits(Limits{Decoded: 1}, func(err error) { t.Error(err) })
+	c, _, _ := clientFor(t, reg, true, withLimits(Limits{Decoded: 1}))
 	resp, err := servertest.Get(t, c, s.URL)
 	if err != nil {
 		t.Fatal(err)
@@ -119,9 +107,7 @@ func TestTransport_DoesNotMeasureTheResponseOfAService(t *testing.T) {
 
 func TestTransport_CountsAResponseUntilItIsClosed(t *testing.T) {
 	s, reg := tlsServer(t, servertest.Endless)
-	c, tr, _ := clientFor(t, reg, true)
-	exceeded := 0
-	tr.Limits = NewResponseLimits(Limits{Responses: 1 << 20}, func(error) { exceeded++ })
+	c, tr, _ := clientFor(t, reg, true, withLimits(Limits{Responses: 1 << 20})) // the test fails if the connection is closed
 	for range 2 {
 		resp, err := servertest.Get(t, c, s.URL)
 		if err != nil {
@@ -129,15 +115,12 @@ func TestTransport_CountsAResponseUntilItIsClosed(t *testing.T) {
 		}
 		n, err := io.Copy(io.Discard, resp.Body)
 		var transportErr *Error
-		if !errors.Is(err, ErrLimitExceeded) || !errors.As(err, &transportErr) || n > tr.Limits.Responses {
+		if !IsLimit(err) || !errors.As(err, &transportErr) || n > tr.limits.Responses {
 			t.Errorf("after %d bytes an endless response ended with %v", n, err)
 		}
 		_ = resp.Body.Close()
-		if left := tr.Limits.reading.Load(); left != 0 {
+		if left := tr.limits.reading.Load(); left != 0 {
 			t.Errorf("%d bytes count after the response was closed", left)
 		}
-	}
-	if exceeded != 2 || tr.Limits.Err() != nil {
-		t.Errorf("onExceeded ran %d times, and the connection is closed because of %v", exceeded, tr.Limits.Err())
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 )
 
 // The clients follow redirects, like those of client-go and controller-runtime.

@@ -11,9 +11,8 @@ import (
 	"fmt"
 	"io"
 	"mime"
-	"net"
 	"net/http"
-	"strconv"
+	"net/url"
 	"strings"
 	"sync/atomic"
 
@@ -21,48 +20,47 @@ import (
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 )
 
-// CodeError replaces the status code in metrics when a request gets no response.
-const CodeError = "error"
-
-// Transport is the HTTP transport of one connection. It shares no sockets with other connections.
-// Closing it therefore closes every socket, and the next connection cannot reuse a socket that
-// hangs.
-type Transport struct {
-	Options
-	base *http.Transport
-	// credentialServer is the only server that may receive the token and the client certificate.
-	credentialServer credentialServer
-	// RoundTrip reads token for every request, so running informers use a new token too.
-	token atomic.Pointer[string]
-	// ctx cancels every call when the connection closes.
-	ctx     context.Context
-	sockets *sockets
+// Endpoint is the address of an API server and the credential for it.
+type Endpoint struct {
+	// Server is the https address of the API server. Proxy is the address of a proxy, or nil.
+	Server, Proxy *url.URL
+	// ServerName is the name that the server's certificate must have. Default: the host of Server.
+	ServerName string
+	// CA is the PEM bundle that verifies the server's certificate. Default: the system's CAs.
+	CA []byte
+	// Insecure turns the verification of the server's certificate off.
+	Insecure bool
+	// Cert and Key are the client certificate and its key as PEM, or empty.
+	Cert, Key []byte
+	// Token is the bearer token, or empty.
+	Token string
 }
 
-// SetToken makes all further requests use the token. It reports whether the token is a new one.
-func (t *Transport) SetToken(token string) bool {
-	return *t.token.Swap(&token) != token
-}
-
-// Options configures a transport.
+// Options configures a Transport.
 type Options struct {
 	Timing Timing
-	Limits *ResponseLimits
+	Limits Limits
 	// AllowLocal accepts loopback and link-local addresses.
 	AllowLocal bool
-	// CountRequest receives the verb of every request and its status code, or CodeError.
-	CountRequest func(verb, code string)
-	// OnDial runs for every new socket. It must not block.
-	OnDial func()
+	// OnResponse receives the verb and the status code of every request. The code is 0 if the
+	// request got no response.
+	OnResponse func(verb string, code int)
+	// OnWatchLimit receives the error of a watch that exceeds a limit. For any other response only the
+	// call fails: the objects of one tenant must not get the cluster disconnected for others.
+	OnWatchLimit func(error)
 }
 
-// New returns a transport that works until ctx ends.
+// Transport is the HTTP transport of one connection. It shares no sockets with other connections.
+type Transport struct {
+	opts   Options
+	ctx    context.Context
+	next   http.RoundTripper
+	limits *responseLimits
+	token  atomic.Pointer[string]
+}
+
+// New returns a transport. When ctx ends, its sockets close and its calls fail with ErrClosed.
 func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
-	tr := &Transport{
-		Options: opts, credentialServer: newCredentialServer(at.Server), ctx: ctx,
-		sockets: &sockets{ctx: ctx, onDial: opts.OnDial, conns: map[net.Conn]struct{}{}},
-	}
-	tr.token.Store(&at.Token)
 	tlsConfig := &tls.Config{
 		MinVersion: tls.VersionTLS12, ServerName: at.ServerName,
 		InsecureSkipVerify: at.Insecure, //nolint:gosec // only where the operator was started to allow it
@@ -78,75 +76,69 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 		}
 		tlsConfig.Certificates = []tls.Certificate{pair}
 	}
-	tr.base = &http.Transport{
-		// The limits for dialling and for the TLS handshake are longer than CallTimeout. The
-		// deadline of the call therefore ends first and gives ErrDeadline, which callers can
-		// distinguish from other faults.
-		TLSClientConfig: tlsConfig, TLSHandshakeTimeout: 2 * opts.Timing.CallTimeout, MaxIdleConnsPerHost: 8,
-		DialContext: tr.sockets.dialer(at, 2*opts.Timing.CallTimeout, opts.AllowLocal),
+	// The deadline of a call must end first, so that the caller gets ErrDeadline.
+	timeout := 2 * opts.Timing.CallTimeout
+	base := &http.Transport{
+		TLSClientConfig: tlsConfig, TLSHandshakeTimeout: timeout, MaxIdleConnsPerHost: 8, DialContext: dialer(ctx, at, timeout, opts.AllowLocal),
 	}
 	if at.Proxy != nil {
-		tr.base.Proxy = http.ProxyURL(at.Proxy)
+		base.Proxy = http.ProxyURL(at.Proxy)
 	}
-	utilnet.SetTransportDefaults(tr.base)
-	return tr, nil
+	t := &Transport{opts: opts, ctx: ctx, next: &guard{utilnet.SetTransportDefaults(base), at.Server, opts.Timing}, limits: newResponseLimits(opts.Limits)}
+	t.token.Store(&at.Token)
+	return t, nil
 }
 
-// Close closes every socket. Calls that still run fail: they took longer than the grace period of
-// connection.close.
-func (t *Transport) Close() {
-	t.base.CloseIdleConnections()
-	t.sockets.close()
-}
+// SetToken makes all further requests use the token, also those of running informers. It reports
+// whether the token is a new one.
+func (t *Transport) SetToken(token string) bool { return *t.token.Swap(&token) != token }
 
-// RoundTrip implements http.RoundTripper. It sends the request with the current token, and only to
-// the registered server. A deadline limits the whole call. For a watch it limits only the time
-// until the response headers arrive: a timeout of the http.Client would end running watches. The
-// deadline ends when the response body is closed.
+// RoundTrip implements http.RoundTripper. It adds the token, and applies the Limits to the response.
 func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
-	if err := t.credentialServer.check(req); err != nil {
-		return nil, &Error{err}
+	if t.ctx.Err() != nil {
+		return nil, &Error{ErrClosed}
 	}
-	parent, watch := req.Context(), isWatch(req)
-	d := t.Timing.startDeadline(req)
-	ctx := d.ctx
-	stop := context.AfterFunc(t.ctx, func() { d.cancel(ErrClosed) })
-	end := func() {
-		stop()
-		d.end()
+	ctx, verb, watch := req.Context(), req.Method, isWatch(req)
+	if watch {
+		verb = "WATCH"
 	}
-
-	req = utilnet.CloneRequest(req.WithContext(ctx))
+	req = utilnet.CloneRequest(req)
 	if token := *t.token.Load(); token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
-	acceptJSON(req)
-	resp, err := t.base.RoundTrip(req)
-	if err != nil {
-		err = connectionError(parent, ctx, err)
-		end()
-		t.recordRequest(req, watch, CodeError)
-		return nil, err
+	// The limits can measure only JSON.
+	if accept := req.Header.Get("Accept"); accept != "" {
+		req.Header.Set("Accept", strings.ReplaceAll(accept, runtime.ContentTypeProtobuf, runtime.ContentTypeJSON))
 	}
-	t.recordRequest(req, watch, codeLabel(resp.StatusCode))
-	d.established(req)
-	disableRedirect(resp)
-	resp.Body = &responseBody{
-		ReadCloser: resp.Body, parent: parent, ctx: ctx, end: end, limited: limitedBody{limits: t.Limits, watch: watch, json: sizerFor(req, resp)},
+	resp, err := t.next.RoundTrip(req)
+	if err != nil {
+		t.report(verb, 0)
+		return nil, t.connectionError(ctx, err)
+	}
+	t.report(verb, resp.StatusCode)
+	limited := &limitedBody{responseLimits: t.limits, watch: watch, json: sizerFor(req, resp)}
+	resp.Body = &body{
+		ReadCloser: resp.Body, onClose: limited.close,
+		check: func(p []byte) error { return limited.add(ctx, p) },
+		wrapError: func(err error) error {
+			if watch && IsLimit(err) {
+				t.opts.OnWatchLimit(err)
+			}
+			return t.connectionError(ctx, err)
+		},
 	}
 	return resp, nil
 }
 
-// acceptJSON makes a request ask for JSON instead of protobuf. One encoding is enough to measure.
-func acceptJSON(req *http.Request) {
-	if accept := req.Header.Get("Accept"); accept != "" {
-		req.Header.Set("Accept", strings.ReplaceAll(accept, runtime.ContentTypeProtobuf, runtime.ContentTypeJSON))
+func (t *Transport) report(verb string, code int) {
+	if t.ctx.Err() == nil { // a late request must not create the metrics of a removed cluster again
+		t.opts.OnResponse(verb, code)
 	}
 }
 
-// sizerFor returns a jsonSizer for a response that somebody decodes, and makes sure that it is
-// decoded as JSON. Nobody decodes an error in another format, or the response to a request without
-// an Accept header: a probe, or a call of a Service.
+// sizerFor returns a jsonSizer for a response that the operator decodes, and makes sure that it is
+// decoded as JSON. The operator does not decode an error in another format, or the response to a
+// request without an Accept header: a probe, or a call of a Service.
 func sizerFor(req *http.Request, resp *http.Response) *jsonSizer {
 	if req.Header.Get("Accept") == "" {
 		return nil
@@ -163,79 +155,38 @@ func sizerFor(req *http.Request, resp *http.Response) *jsonSizer {
 	return &jsonSizer{}
 }
 
-// codeLabel returns the metrics label for a status code. All unknown codes share one label, which
-// limits the number of series per cluster.
-func codeLabel(code int) string {
-	if http.StatusText(code) == "" {
-		return "other"
-	}
-	return strconv.Itoa(code)
-}
-
-func (t *Transport) recordRequest(req *http.Request, watch bool, code string) {
-	// A late request must not create the deleted series of a removed cluster again.
-	if t.CountRequest == nil || t.ctx.Err() != nil {
-		return
-	}
-	verb := req.Method
-	if watch {
-		verb = "WATCH"
-	}
-	t.CountRequest(verb, code)
-}
-
-// WrappedRoundTripper returns the http.Transport for helpers of apimachinery.
-func (t *Transport) WrappedRoundTripper() http.RoundTripper { return t.base }
-
-func isWatch(req *http.Request) bool {
-	w := req.URL.Query().Get("watch")
-	return w == "true" || w == "1"
-}
-
-// connectionError marks err as an Error, unless the caller cancelled the call. A deadline
-// or the circuit breaker may also cancel the caller's context; both count as failures of the
-// connection.
-func connectionError(parent, ctx context.Context, err error) error {
+// connectionError marks err as an Error, unless the caller has cancelled the call.
+func (t *Transport) connectionError(caller context.Context, err error) error {
 	switch {
-	case parent.Err() != nil && !errors.Is(context.Cause(parent), ErrDeadline) && !errors.Is(context.Cause(parent), ErrUnresponsive):
+	case errors.Is(err, ErrDeadline), errors.Is(err, ErrUnresponsive):
+	case caller.Err() != nil:
 		return err
-	case ctx.Err() != nil:
-		return &Error{fmt.Errorf("%w: %w", context.Cause(ctx), hideConnectionRefused(err))}
+	case t.ctx.Err() != nil:
+		err = fmt.Errorf("%w: %w", ErrClosed, err)
 	}
-	return &Error{hideConnectionRefused(err)}
-}
-
-// hideConnectionRefused hides a refused connection from client-go. A reflector that recognises this
-// error sleeps for up to a minute and ignores its context. It would delay the end of the connection
-// and of the process.
-func hideConnectionRefused(err error) error {
+	// A reflector that recognises a refused connection sleeps for up to a minute and ignores its
+	// context. It would delay the end of the connection and of the process.
 	if utilnet.IsConnectionRefused(err) {
-		return fmt.Errorf("%w: %s", ErrRefused, err.Error())
+		err = fmt.Errorf("%w: %s", ErrRefused, err.Error())
 	}
-	return err
+	return &Error{err}
 }
 
-type responseBody struct {
-	io.ReadCloser
-	parent, ctx context.Context
-	end         func()
-	limited     limitedBody
-}
-
-func (b *responseBody) Read(p []byte) (int, error) {
-	n, err := b.ReadCloser.Read(p)
-	if limitErr := b.limited.add(b.ctx, p[:n]); limitErr != nil {
-		n, err = 0, limitErr
+// Get sends a GET request, and returns the response with at most limit bytes of its body. accept may
+// be empty.
+func Get(ctx context.Context, c *http.Client, from *url.URL, accept string, limit int64) (code int, header http.Header, content []byte, err error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, from.String(), nil)
+	if err != nil {
+		return 0, nil, nil, err
 	}
-	if err != nil && !errors.Is(err, io.EOF) {
-		err = connectionError(b.parent, b.ctx, err)
+	if accept != "" {
+		req.Header.Set("Accept", accept)
 	}
-	return n, err
-}
-
-// Close implements io.Closer.
-func (b *responseBody) Close() error {
-	defer b.end()
-	b.limited.close()
-	return b.ReadCloser.Close()
+	resp, err := c.Do(req)
+	if err != nil {
+		return 0, nil, nil, err
+	}
+	defer resp.Body.Close()
+	content, err = io.ReadAll(io.LimitReader(resp.Body, limit))
+	return resp.StatusCode, resp.Header, content, err
 }

@@ -6,6 +6,7 @@ package transport
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -14,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/clusters/internal/servertest"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
 
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 )
@@ -28,42 +29,43 @@ func tlsServer(t *testing.T, h http.HandlerFunc) (*httptest.Server, *Endpoint) {
 	return s, &Endpoint{Server: servertest.ParseURL(t, s.URL), CA: servertest.CA(t).CertPEM, Token: secretValue}
 }
 
-func clientFor(t *testing.T, reg *Endpoint, allowLocal bool) (*http.Client, *Transport, context.CancelFunc) {
+// clientFor returns a client with short deadlines, and a function that ends its connection.
+func clientFor(t *testing.T, reg *Endpoint, allowLocal bool, change ...func(*Options)) (*http.Client, *Transport, context.CancelFunc) {
 	t.Helper()
 	life, end := context.WithCancel(context.Background())
-	tr, err := New(life, reg, Options{
+	t.Cleanup(end)
+	opts := Options{
 		Timing:     Timing{CallTimeout: 300 * time.Millisecond, WatchTimeout: 300 * time.Millisecond},
-		AllowLocal: allowLocal, Limits: NewResponseLimits(Limits{}, func(error) {}),
-	})
+		AllowLocal: allowLocal, OnResponse: func(string, int) {}, OnWatchLimit: func(err error) { t.Errorf("the connection is closed: %v", err) },
+	}
+	for _, c := range change {
+		c(&opts)
+	}
+	tr, err := New(life, reg, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
-		end()
-		tr.Close()
-	})
 	return &http.Client{Transport: tr}, tr, end
 }
 
+// withLimits is for tests in which no call may time out.
+func withLimits(limits Limits) func(*Options) {
+	return func(o *Options) {
+		o.Limits, o.Timing = limits, Timing{CallTimeout: time.Minute, WatchTimeout: time.Minute}
+	}
+}
+
 func TestTransport_DoesNotCountCallsOfAClosedConnection(t *testing.T) {
-	life, end := context.WithCancel(context.Background())
-	defer end()
 	s, reg := tlsServer(t, func(http.ResponseWriter, *http.Request) {})
 	var counted []string
-	tr, err := New(life, reg, Options{
-		Timing:     Timing{CallTimeout: time.Second, WatchTimeout: time.Second},
-		AllowLocal: true, Limits: NewResponseLimits(Limits{}, func(error) {}),
-		CountRequest: func(verb, code string) { counted = append(counted, verb+" "+code) },
+	c, _, end := clientFor(t, reg, true, withLimits(Limits{}), func(o *Options) {
+		o.OnResponse = func(verb string, code int) { counted = append(counted, fmt.Sprint(verb, " ", code)) }
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(tr.Close)
 	for _, alive := range []bool{true, false} {
 		if !alive {
 			end()
 		}
-		resp, err := servertest.Get(t, &http.Client{Transport: tr}, s.URL)
+		resp, err := servertest.Get(t, c, s.URL)
 		if (err == nil) != alive {
 			t.Fatalf("the connection lives: %t; error is %v", alive, err)
 		}
@@ -236,13 +238,5 @@ func TestDescribe_GivesTheSameTextForTheSameFault(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-func TestMetrics_GroupUnknownStatusCodes(t *testing.T) {
-	for code, want := range map[int]string{200: "200", 429: "429", 503: "503", 299: "other", 600: "other", 999: "other"} {
-		if got := codeLabel(code); got != want {
-			t.Errorf("codeLabel(%d) = %q, want %q", code, got, want)
-		}
 	}
 }

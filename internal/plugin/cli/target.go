@@ -33,7 +33,7 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	}
 	// The operator already checks the registration against its own flags. The plugin accepts every
 	// registration that the user may read.
-	reg, err := clusters.ReadRegistration(ctx, hub, source, key, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+	reg, err := ReadRegistration(ctx, hub, source, key, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
 	switch {
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("target cluster %q is not registered: there is no Secret %s on the hub", name, key)
@@ -42,5 +42,5 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	case err != nil:
 		return nil, fmt.Errorf("read the registration of target cluster %q: %w", name, err)
 	}
-	return e.connect(name, reg.Config())
+	return e.connect(name, RESTConfig(reg))
 }

@@ -72,7 +72,7 @@ func check(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) err
 
 // unreported returns an error that explains why the TargetCluster does not exist.
 func unreported(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) error {
-	_, err := clusters.ReadRegistration(ctx, hub, v1alpha1.TargetClusterSourceSecret, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name}, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+	_, err := cli.ReadRegistration(ctx, hub, v1alpha1.TargetClusterSourceSecret, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name}, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("cluster %q is not registered in namespace %s. To register it: %s", name, env.ClustersNamespace, registerAgain(name))
 	}

@@ -199,7 +199,7 @@ func (r *registration) checkSame(ctx context.Context, env *cli.Env, target types
 }
 
 func registeredUID(ctx context.Context, env *cli.Env, name string, reg *clusters.Registration) (types.UID, error) {
-	c, err := env.Connect(name, reg.Config())
+	c, err := env.Connect(name, cli.RESTConfig(reg))
 	if err != nil {
 		return "", err
 	}

@@ -33,8 +33,7 @@ func TestIsStatus_AcceptsOnlyAnswersOfTheAPIServer(t *testing.T) {
 		{"a good answer", "application/json", status(200), 200, false},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			resp := &http.Response{StatusCode: tt.code, Header: http.Header{"Content-Type": {tt.kind}}}
-			if got := isStatus(resp, []byte(tt.body)); got != tt.want {
+			if got := isStatus(tt.code, http.Header{"Content-Type": {tt.kind}}, []byte(tt.body)); got != tt.want {
 				t.Errorf("got %t", got)
 			}
 		})

@@ -10,7 +10,6 @@ import (
 )
 
 func TestUseIndex_OnlyForOneValueOfTheIndexedLabel(t *testing.T) {
-	s := &ChildInformers{ChildOptions: ChildOptions{IndexedLabel: "owner"}}
 	for name, tt := range map[string]struct {
 		opts []client.ListOption
 		want string
@@ -21,7 +20,7 @@ func TestUseIndex_OnlyForOneValueOfTheIndexedLabel(t *testing.T) {
 		"no label":      {nil, ""},
 	} {
 		var o client.ListOptions
-		o.ApplyOptions(s.useIndex(tt.opts))
+		o.ApplyOptions(useIndex("owner", tt.opts))
 		got := ""
 		if o.FieldSelector != nil {
 			got = o.FieldSelector.String()

@@ -1,22 +1,20 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package clusters
+package hubcache
 
 import (
 	"context"
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
-
-	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // If the cache returned false here, a controller that stops while it starts would report an error.
 func TestWaitForCacheSync_DistinguishesShutdownFromTimeout(t *testing.T) {
-	c, err := NewCache(labels.SelectorFromSet(ours))(hubConfig, cache.Options{Scheme: testScheme})
+	c, err := New(&rest.Config{}, cache.Options{}) // without informers it calls no API server
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,9 +33,6 @@ func TestWaitForCacheSync_DistinguishesShutdownFromTimeout(t *testing.T) {
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- c.Start(ctx) }()
-	if _, err := c.GetInformer(t.Context(), &v1alpha1.Cinder{}); err != nil {
-		t.Fatal(err)
-	}
 	if !c.WaitForCacheSync(t.Context()) {
 		t.Fatal("the cache did not sync")
 	}

@@ -1,5 +1,5 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package servertest has HTTPS servers and certificates for tests.
+// Package servertest has HTTPS servers, certificates and hostile responses for tests.
 package servertest

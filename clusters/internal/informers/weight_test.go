@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package informers
+
+import (
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	toolscache "k8s.io/client-go/tools/cache"
+
+	"c5c3.io/cinder-operator/clusters/target"
+	"c5c3.io/cinder-operator/test/e2e/servertest"
+)
+
+// recordingConnection counts the calls of an informer.
+type recordingConnection struct {
+	Connection
+	events, failures int
+}
+
+func (r *recordingConnection) Emit(target.Event) { r.events++ }
+func (r *recordingConnection) Fail(error)        { r.failures++ }
+
+func TestWeight_FollowsTheStoredObjects(t *testing.T) {
+	conn := &recordingConnection{}
+	c := &Cache{opts: Options{Connection: conn, MaxObjects: 12}, all: sets.New[*informer]()}
+	i := c.newInformer(toolscache.NewSharedIndexInformer(&toolscache.ListWatch{}, &corev1.ConfigMap{}, 0, nil), gvkConfigMap, &corev1.ConfigMap{}, roleChild)
+	sized := func(namespace string, weight int) *corev1.ConfigMap {
+		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "x"}, Data: map[string]string{"x": strings.Repeat("x", (weight-1)*weightUnit)}}
+	}
+	for n, step := range []struct {
+		obj                    any
+		deleted                bool
+		total, inOne, failures int
+	}{
+		{sized("one", 1), false, 1, 1, 0},
+		{sized("one", 9), false, 9, 9, 0},
+		{sized("two", 3), false, 12, 9, 0},
+		{sized("two", 4), false, 13, 9, 1},
+		{sized("one", 8), false, 12, 8, 1},
+		// A deletion frees what was stored, whatever the event contains.
+		{sized("one", 100), true, 4, 0, 1},
+		{toolscache.DeletedFinalStateUnknown{Key: "two/x", Obj: sized("two", 1)}, true, 0, 0, 1},
+	} {
+		i.onEvent(nil, step.obj, step.deleted)
+		if total, inOne := c.count("one"); total != step.total || inOne != step.inOne || conn.failures != step.failures || conn.events != n+1 {
+			t.Errorf("step %d: the weight is %d, and %d in one namespace; %d failures, %d events", n, total, inOne, conn.failures, conn.events)
+		}
+	}
+	if len(i.weights)+len(i.storedIn) != 0 {
+		t.Errorf("all objects are gone, but %v and %v remain", i.weights, i.storedIn)
+	}
+}
+
+// The weight does not count the free capacity of slices and maps, so it may be too low by half.
+func TestWeight_IsCloseToTheMemoryOfHostileObjects(t *testing.T) {
+	for name, content := range servertest.HostileJSON(5_000) {
+		servertest.CheckDecodedSize(t, name, content, func(decoded any, took int64) bool {
+			counted := int64(weight(decoded)) * weightUnit
+			return 2*counted >= took && counted <= 2*took+64<<10
+		})
+	}
+}

@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package remote
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/registration"
+	"c5c3.io/cinder-operator/clusters/target"
+)
+
+// ConnectionState is the state of the connection to a registered cluster. Its values are reasons of
+// the condition Connected.
+type ConnectionState string
+
+// The states of a connection.
+const (
+	StateConnecting   ConnectionState = "Connecting"
+	StateConnected    ConnectionState = "Connected"
+	StateUnreachable  ConnectionState = "Unreachable"
+	StateUnauthorized ConnectionState = "Unauthorized"
+	StateSyncFailed   ConnectionState = "CacheSyncFailed"
+)
+
+// Status describes a registered cluster at one moment. It never changes, so readers need no lock.
+type Status struct {
+	Registration *registration.Parsed
+	State        ConnectionState
+	// Conn is set in StateConnected and nil in every other state.
+	Conn *Connection
+	// Attempted is true after the first attempt to connect has succeeded or failed.
+	Attempted bool
+	// Cause describes the fault of a lost connection, and remedy what the user must do about it.
+	// remedy is empty if the usual advice fits. since is the start of the outage.
+	Cause, remedy string
+	since         time.Time
+
+	name      string
+	opts      *Options
+	graceEnds time.Time
+	lastInfo  *ClusterInfo // of the last connection, or nil
+}
+
+// ClusterInfo holds the facts that a TargetCluster still shows after the connection is lost.
+type ClusterInfo struct {
+	Version      string
+	capabilities v1alpha1.TargetClusterCapabilities
+	permissions  *accountPermissions // nil if no review has succeeded
+}
+
+// Info returns the facts of the current or the last connection, or nil if there never was one.
+func (st *Status) Info() *ClusterInfo {
+	if c := st.Conn; c != nil {
+		return &ClusterInfo{c.version, c.Served().Capabilities, c.permissions.Load()}
+	}
+	return st.lastInfo
+}
+
+// IsLost reports whether the connection was lost or could not be made.
+func (st *Status) IsLost() bool { return st.Conn == nil && st.State != StateConnecting }
+
+// withConnection returns the status of a connected cluster, or of a connecting one if conn is nil.
+func (st *Status) withConnection(conn *Connection) Status {
+	next := *st
+	next.lastInfo, next.Conn, next.State, next.Cause, next.remedy = st.Info(), conn, StateConnecting, "", ""
+	if conn != nil {
+		next.State = StateConnected
+	}
+	return next
+}
+
+// isStarting reports whether the first attempt to connect runs, and its grace period has not ended.
+func (st *Status) isStarting() bool {
+	return st.Registration.Refusal == nil && !st.Attempted && time.Now().Before(st.graceEnds)
+}
+
+// checkNamespace returns an error if the registration does not let custom resources of a namespace
+// use the cluster. Children live in the namespace with the same name on the target.
+func (st *Status) checkNamespace(namespace string, deletion bool) error {
+	switch parsed := st.Registration; {
+	case parsed.Refusal != nil:
+		return target.Refused(st.name, parsed.Refusal.String(), parsed.ObjectName())
+	case !deletion && !parsed.Reg.Allows(namespace, st.opts.RequireAllowedNamespaces):
+		return target.NamespaceNotAllowed(st.name, namespace, parsed.ObjectName())
+	case !deletion && namespace != "" && namespace == parsed.AccountNamespace:
+		return target.NamespaceReserved(st.name, fmt.Sprintf("namespace %q of target cluster %q", namespace, st.name), "the operator's ServiceAccount")
+	case !parsed.Reg.Covers(namespace):
+		return target.NamespaceNotServed(st.name, namespace, parsed.ObjectName())
+	}
+	return nil
+}
+
+// serves reports whether the operator may watch the objects of users in a namespace.
+func (st *Status) serves(namespace string) bool {
+	return st.checkNamespace(namespace, false) == nil && (st.opts.Namespace == "" || st.opts.Namespace == namespace)
+}
+
+// Resolve returns the cluster for a custom resource in the namespace. deletion says that the custom
+// resource is being deleted. Every error is an *UnavailableError.
+func (st *Status) Resolve(namespace string, deletion bool) (target.Target, error) {
+	err := st.checkNamespace(namespace, deletion)
+	switch {
+	case err != nil:
+	case st.isStarting():
+		err = target.Connecting(st.name, target.CauseNotKnownYet, "waiting for "+st.Registration.Reg.Host(), nil)
+	case st.State == StateUnauthorized:
+		err = target.Unavailable(st.name, target.CauseUnauthorized, st.since, st.Cause, st.remedy, nil)
+	case st.IsLost():
+		err = target.Unavailable(st.name, target.CauseUnreachable, st.since, st.Cause, st.remedy, nil)
+	case st.Conn == nil, !st.Conn.reg.Covers(namespace): // a new namespace needs a new connection
+		err = target.Connecting(st.name, target.CauseConnecting, "waiting for "+st.Registration.Reg.Host(), nil)
+	default:
+		err = st.Conn.Check()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return st.Conn, nil
+}
+
+// Describe writes the owner and the status of tc. duplicate names another registration that leads
+// to the same cluster, or is empty. Describe returns false if tc must keep its status for now.
+func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
+	parsed := st.Registration
+	if st.isStarting() && len(tc.Status.Conditions) > 0 {
+		return false // the status from before the restart is probably still correct
+	}
+	tc.OwnerReferences = []metav1.OwnerReference{{
+		APIVersion: parsed.Ref.APIVersion, Kind: parsed.Ref.Kind, Name: parsed.Ref.Name, UID: parsed.Ref.UID,
+	}}
+	status := &tc.Status
+	status.Source = parsed.Source
+	status.Server, status.Namespaces, status.AllowedNamespaces, status.Admits = "", nil, nil, ""
+	if parsed.Reg != nil {
+		status.Server = parsed.Reg.Host()
+		status.Namespaces = slices.Clone(parsed.Reg.Namespaces)
+		status.AllowedNamespaces = slices.Clone(parsed.Reg.AllowedNamespaces)
+		status.Admits = parsed.Reg.AllowedSummary(st.opts.RequireAllowedNamespaces)
+	}
+	info := st.Info()
+	if info != nil {
+		status.KubernetesVersion = info.Version
+		status.Capabilities = &info.capabilities
+		if info.permissions != nil {
+			status.MissingPermissions = slices.Clone(info.permissions.missing)
+		}
+	}
+	accepted, connected := acceptedCondition(parsed), st.connectedCondition(duplicate)
+	// Ready does not depend on Permitted: the account may lack permissions that no Cinder needs.
+	ready := condition(metav1.ConditionTrue, v1alpha1.ReasonAllReady, "Cinders can be created on the cluster")
+	if accepted.Status != metav1.ConditionTrue {
+		ready = accepted
+	} else if connected.Status != metav1.ConditionTrue {
+		ready = connected
+	}
+	permitted := permittedCondition(info)
+	if parsed.Refusal != nil {
+		connected = condition(metav1.ConditionUnknown, v1alpha1.ReasonPending, "The registration is refused")
+		permitted = connected
+	}
+	accepted.Type, connected.Type, permitted.Type, ready.Type = v1alpha1.ConditionAccepted, v1alpha1.ConditionConnected, v1alpha1.ConditionPermitted, v1alpha1.ConditionReady
+	for _, c := range []metav1.Condition{accepted, connected, permitted, ready} {
+		c.ObservedGeneration = tc.Generation
+		meta.SetStatusCondition(&status.Conditions, c)
+	}
+	return true
+}
+
+func condition(status metav1.ConditionStatus, reason, message string) metav1.Condition {
+	return metav1.Condition{Status: status, Reason: reason, Message: message}
+}
+
+func acceptedCondition(parsed *registration.Parsed) metav1.Condition {
+	c := condition(metav1.ConditionTrue, v1alpha1.ReasonAccepted, "The registration is usable")
+	if parsed.Refusal != nil {
+		c = condition(metav1.ConditionFalse, parsed.Refusal.Reason, parsed.Refusal.Detail())
+	} else if parsed.UnknownKeys != "" {
+		c.Message += "; the operator does not know these keys of the Secret, and ignores them: " + parsed.UnknownKeys
+	}
+	if parsed.Ignored.Name != "" {
+		c.Message += "; the " + registration.ObjectName(parsed.Ignored) + " of the same name is ignored"
+	}
+	return c
+}
+
+func (st *Status) connectedCondition(duplicate string) metav1.Condition {
+	switch reason := string(st.State); {
+	case st.State == StateConnecting:
+		return condition(metav1.ConditionUnknown, reason, "Waiting for the first answer of the API server")
+	case st.IsLost():
+		return condition(metav1.ConditionFalse, reason, strings.TrimSuffix(st.Cause+"; "+st.remedy, "; "))
+	case duplicate != "":
+		return condition(metav1.ConditionTrue, reason, "The API server answers; it is the same cluster as "+duplicate)
+	default:
+		return condition(metav1.ConditionTrue, reason, "The API server answers")
+	}
+}
+
+func permittedCondition(info *ClusterInfo) metav1.Condition {
+	const remedy = " status.missingPermissions lists. Grant it on the cluster; the operator notices it automatically"
+	switch {
+	case info == nil || info.permissions == nil:
+		return condition(metav1.ConditionUnknown, v1alpha1.ReasonPending, "The cluster has not said yet what the registered account may do")
+	case info.permissions.truncated:
+		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks more than"+remedy)
+	case len(info.permissions.missing) > 0:
+		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks what"+remedy)
+	}
+	return condition(metav1.ConditionTrue, v1alpha1.ReasonPermitted, "The registered account may do what the operator needs")
+}
