@@ -6,10 +6,12 @@ package clusters
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"runtime"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -26,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/remote"
 )
 
 // tenants holds the namespaces in use on the cluster "edge".
@@ -241,6 +244,44 @@ func TestInputs_AreReadLiveWhileTheWatchIsForbidden(t *testing.T) {
 	f.reads(t, target, key, "one")
 	if _, err := target.Inputs().Secret(t.Context(), types.NamespacedName{Namespace: ns, Name: "absent"}); !apierrors.IsNotFound(err) {
 		t.Errorf("an absent Secret: %v", err)
+	}
+}
+
+func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
+	ns := newNamespace(t, targetAdmin)
+	var code, answered atomic.Int64
+	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
+		if code.Load() == 0 || r.URL.Path != "/api/v1/namespaces/"+ns+"/secrets" {
+			return false
+		}
+		answered.Add(1)
+		http.Error(w, "no", int(code.Load()))
+		return true
+	})
+	// Only requested probes run, so that the operator does not renew the caches.
+	f := newFleet(t, longTimeouts, func(o *Options) { o.ProbeInterval = 20 * time.Second })
+	f.register("edge", s.kubeconfig(t))
+	target := f.connected("edge")
+	f.reads(t, target, client.ObjectKeyFromObject(secretIn(t, ns, "early", "one")), "one")
+	in := inputsOf(t, target)
+	awaitWatched(t, in, ns)
+
+	code.Store(http.StatusForbidden)
+	s.CloseClientConnections()
+	awaitAnswers := func(n int64, meanwhile func()) {
+		eventually(t, 30*time.Second, func(context.Context) error {
+			if meanwhile(); answered.Load() < n {
+				return errNotYet
+			}
+			return nil
+		})
+	}
+	awaitAnswers(2, func() {})
+	late := secretIn(t, ns, "late", "two")
+	code.Store(http.StatusInternalServerError)
+	awaitAnswers(answered.Load()+2, target.(*remote.Connection).RequestDiscovery)
+	if _, err := in.Secret(t.Context(), client.ObjectKeyFromObject(late)); apierrors.IsNotFound(err) {
+		t.Error("the objects from before the refusal answer a read")
 	}
 }
 

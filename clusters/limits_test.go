@@ -6,6 +6,7 @@ package clusters
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -146,6 +147,19 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: "one of its responses exceeds the limit of 32 MiB once it is decoded",
 		},
 		{
+			name: "an error without end for a watch", limits: Limits{Responses: 1 << 20},
+			act: func(w http.ResponseWriter, r *http.Request) bool {
+				if r.URL.Path != "/api/v1/configmaps" {
+					return false
+				}
+				w.Header().Set("Content-Type", "text/plain")
+				w.WriteHeader(http.StatusInternalServerError)
+				servertest.Endless(w, r)
+				return true
+			},
+			message: "its responses exceed the limit of 1 MiB at a time",
+		},
+		{
 			name: "an event without end", limits: Limits{Event: 1 << 20},
 			act: watchConfigMaps(func(i int) string {
 				if i == 0 {
@@ -275,6 +289,31 @@ func endlessPages(path, kind, version, items string) func(w http.ResponseWriter,
 		_, _ = fmt.Fprintf(w, `{"kind":%q,"apiVersion":%q,"metadata":{"resourceVersion":"1","continue":"more"},"items":[%s]}`, kind, version, items)
 		return true
 	}
+}
+
+func TestSlowListWithoutEnd_IsAFailure(t *testing.T) {
+	ns := newNamespace(t, targetAdmin)
+	pages := endlessPages("/api/v1/namespaces/"+ns+"/secrets", "PartialObjectMetadataList", "meta.k8s.io/v1", "")
+	s := newStage(t, targetConfig, pages)
+	f := newFleet(t, longTimeouts, func(o *Options) { o.SyncTimeout, o.Limits.Objects = 3*time.Second, 1<<30 })
+	f.register("edge", s.kubeconfig(t))
+	first := f.connected("edge")
+	var continued atomic.Bool
+	slow := func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Query().Has("continue") {
+			continued.Store(true)
+			retry.Wait(r.Context(), 100*time.Millisecond, nil)
+		}
+		return pages(w, r)
+	}
+	s.act.Store(&slow)
+	eventually(t, 30*time.Second, func(ctx context.Context) error {
+		_, _ = first.Inputs().Secret(ctx, types.NamespacedName{Namespace: ns, Name: "absent"}) // starts the informer
+		if now, _ := f.resolve("edge", "default"); now == first || !continued.Load() {
+			return errors.New("the caches were not renewed")
+		}
+		return nil
+	})
 }
 
 func TestInputs_DoNotKeepHugeContent(t *testing.T) {

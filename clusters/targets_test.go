@@ -231,12 +231,9 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 				}
 				return nil
 			})
-			eventually(t, 5*time.Second, func(context.Context) error {
-				if contentsOf(inputsOf(t, on.Target)) != 0 {
-					return errors.New("the content of a deleted Secret is kept")
-				}
-				return nil
-			})
+			if contentsOf(inputsOf(t, on.Target)) != 0 {
+				t.Error("the content of a deleted Secret is kept")
+			}
 		})
 	}
 }

@@ -71,8 +71,8 @@ type Options struct {
 
 	References      []schema.GroupVersionKind
 	NamespacesInUse func(context.Context) ([]string, error)
-	// Interval is the pause between two calls of NamespacesInUse.
-	Interval time.Duration
+	// Interval is the pause between two calls of NamespacesInUse. ListTimeout limits a list with all its pages.
+	Interval, ListTimeout time.Duration
 	// MaxObjects limits the weight of all cached objects. 0 means no limit.
 	MaxObjects int
 }

@@ -25,8 +25,8 @@ import (
 // acceptDiscovery asks for all kinds of a cluster in one response.
 const acceptDiscovery = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
-// The limits are several times what real clusters serve.
-const maxVersions, maxKinds = 2000, 10000
+// The limits are several times what real clusters serve. maxNames is the length of all names of a kind.
+const maxVersions, maxKinds, maxNames = 2000, 10000, 1000
 
 var (
 	// ErrOldCluster says that the cluster does not know acceptDiscovery.
@@ -87,6 +87,9 @@ func discover(ctx context.Context, httpClient *http.Client, server *url.URL, old
 			}
 		}
 	}
+	if len(s.kinds) > maxKinds {
+		return nil, errTooManyAPIs
+	}
 	return s, nil
 }
 
@@ -129,6 +132,9 @@ func (s *ServedKinds) addVersion(gv schema.GroupVersion, version apidiscoveryv2.
 
 func (s *ServedKinds) add(m *meta.RESTMapping, singular string) {
 	gvk := m.GroupVersionKind
+	if len(gvk.Group)+len(gvk.Version)+len(gvk.Kind)+len(m.Resource.Resource)+len(singular) > maxNames {
+		return
+	}
 	s.kinds[gvk] = m
 	s.Mapper.AddSpecific(gvk, m.Resource, gvk.GroupVersion().WithResource(cmp.Or(singular, strings.ToLower(gvk.Kind))), m.Scope)
 	// A controller-runtime cache that is limited to namespaces looks up the scope of the List kind.

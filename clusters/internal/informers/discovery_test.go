@@ -73,3 +73,25 @@ func TestDiscovery_LimitsTheNumberOfKinds(t *testing.T) {
 		}
 	}
 }
+
+// A hostile cluster adds a version in each discovery, and calls the earlier ones stale.
+func TestDiscovery_LimitsTheKindsThatItKeeps(t *testing.T) {
+	versions := ""
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.WriteString(w, `{"kind":"APIGroupDiscoveryList","items":[`+map[string]string{"/apis": `{"versions":[` + versions + `]}`}[r.URL.Path]+`]}`)
+	}))
+	t.Cleanup(s.Close)
+	kinds := servertest.Repeat(maxKinds*2/3, func(i int) string { return fmt.Sprintf(`{"responseKind":{"kind":"K%d"}}`, i) })
+	versions = `{"version":"v1","resources":[{"responseKind":{"kind":"` + strings.Repeat("K", 2000) + `"}},` + kinds + `]}`
+	first, err := discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(first.kinds) != maxKinds*2/3 {
+		t.Errorf("%d kinds are kept, want all but the one with the long name", len(first.kinds))
+	}
+	versions = `{"version":"v1","freshness":"Stale"},{"version":"v2","resources":[` + kinds + `]}`
+	if _, err := discover(t.Context(), s.Client(), servertest.ParseURL(t, s.URL), first); !errors.Is(err, errTooManyAPIs) {
+		t.Errorf("the second discovery: %v", err)
+	}
+}

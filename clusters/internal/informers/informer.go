@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -55,14 +56,16 @@ const (
 // client-go only logs, and it counts the objects.
 type informer struct {
 	toolscache.SharedIndexInformer
-	cache      *Cache
-	gvk        schema.GroupVersionKind
-	objectType reflect.Type
-	role       role
-	watchRate  flowcontrol.RateLimiter
+	cache       *Cache
+	gvk         schema.GroupVersionKind
+	objectType  reflect.Type
+	role        role
+	watchRate   flowcontrol.RateLimiter
+	listStarted time.Time // only the reflector's goroutine uses it
 
 	// cache.mu guards the fields below.
 	synced bool
+	stale  bool  // the cluster has refused a call, and no new list is complete yet
 	err    error // of the last list or watch call
 	// weights has the weight of each stored object. stored is their sum, and storedIn their sum in
 	// each namespace.
@@ -126,7 +129,7 @@ func (i *informer) unavailable() error {
 		return errNotServed
 	case isRefused(i.err):
 		return i.err
-	case !i.synced:
+	case !i.synced, i.stale:
 		return errNotSynced
 	}
 	return nil
@@ -166,7 +169,7 @@ func send[T any](ctx context.Context, i *informer, startsList bool, call func() 
 			return out, err
 		}
 		i.update(func() {
-			if i.err = err; startsList || err != nil {
+			if i.err, i.stale = err, i.stale || isRefused(err); startsList || err != nil {
 				i.listed = 0
 			}
 		})
@@ -188,7 +191,14 @@ func list[T runtime.Object](ctx context.Context, opts metav1.ListOptions, call f
 	if opts.Limit > 0 { // without a limit, the reflector may expect all objects in one response
 		opts.Limit, opts.ResourceVersion = pageSize, "" // with the version "0", API servers ignore the limit
 	}
-	page, err := send(ctx, i, opts.Continue == "", func() (T, error) { return call(ctx, opts) })
+	page, err := send(ctx, i, opts.Continue == "", func() (none T, _ error) {
+		if opts.Continue == "" {
+			i.listStarted = time.Now()
+		} else if time.Since(i.listStarted) > i.cache.opts.ListTimeout {
+			return none, fmt.Errorf("the list has no end: %w", transport.ErrDeadline)
+		}
+		return call(ctx, opts)
+	})
 	if err != nil {
 		return page, err
 	}
@@ -205,12 +215,12 @@ func list[T runtime.Object](ctx context.Context, opts metav1.ListOptions, call f
 
 // addListed counts a part of a list. After the last part, onEvent counts the objects.
 func (i *informer) addListed(weight int, last bool) {
-	i.cache.mu.Lock()
-	defer i.cache.mu.Unlock()
-	i.listed += weight
-	if i.cache.checkLimit(); last {
-		i.listed = 0
-	}
+	i.update(func() {
+		i.listed += weight
+		if i.cache.checkLimit(); last {
+			i.listed, i.stale = 0, false
+		}
+	})
 }
 
 // openWatch opens a watch for the informer of ctx. The initial events of a watch count like a list.
@@ -338,4 +348,84 @@ func (i *informer) changed(old, now client.Object) bool {
 	}
 	return before.GetUID() != after.GetUID() || before.GetGeneration() != after.GetGeneration() ||
 		!before.GetDeletionTimestamp().Equal(after.GetDeletionTimestamp()) || !reflect.DeepEqual(before.Object["status"], after.Object["status"])
+}
+
+// weightUnit is the memory in bytes for which an object counts once.
+const weightUnit = 4 << 10
+
+// weight returns how often an object counts towards Options.MaxObjects. If each object counted
+// once, a cluster could fill the operator's memory with a few thousand large objects.
+func weight(obj any) int { return 1 + memorySize(reflect.ValueOf(obj))/weightUnit }
+
+// TooManyObjects returns the error for a cluster whose caches exceed the limit.
+func TooManyObjects(limit int) error {
+	return transport.LimitError(fmt.Sprintf("its caches exceed the limit of %d objects (a large object counts once for every 4 KiB)", limit))
+}
+
+// count returns the weight of all cached objects, and of those in one namespace. The caller holds mu.
+func (c *Cache) count(namespace string) (total, inNamespace int) {
+	for i := range c.all {
+		total += max(i.stored, i.listed) // a new list replaces the stored objects
+		inNamespace += i.storedIn[namespace]
+	}
+	return total, inNamespace
+}
+
+// checkLimit ends the connection if the caches hold too many objects. The caller holds mu.
+func (c *Cache) checkLimit() {
+	if c.opts.MaxObjects == 0 {
+		return
+	}
+	if total, _ := c.count(""); total > c.opts.MaxObjects {
+		c.opts.Connection.Fail(TooManyObjects(c.opts.MaxObjects))
+	}
+}
+
+// CheckSpace implements target.Target. A namespace may take as much as is still free. One namespace
+// thus gets at most a half of the limit, two get a third each, and some always remains for others.
+func (c *Cache) CheckSpace(namespace string) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if total, own := c.count(namespace); c.opts.MaxObjects > 0 && own > c.opts.MaxObjects-total {
+		return target.NamespaceFull(c.Name(), namespace)
+	}
+	return nil
+}
+
+// memorySize estimates the memory that a value refers to, in bytes.
+func memorySize(v reflect.Value) int {
+	sum := 0
+	switch v.Kind() {
+	case reflect.String:
+		return v.Len()
+	case reflect.Pointer, reflect.Interface:
+		if !v.IsNil() {
+			sum = int(v.Elem().Type().Size()) + memorySize(v.Elem())
+		}
+	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[time.Time]() {
+			return 0 // all times share their time zones
+		}
+		for i := range v.NumField() {
+			sum += memorySize(v.Field(i))
+		}
+	case reflect.Slice:
+		v = v.Slice(0, v.Cap()) // JSON with a repeated key can leave large values behind the end
+		sum = v.Len() * int(v.Type().Elem().Size())
+		for i := 0; i < v.Len() && v.Type().Elem().Kind() != reflect.Uint8; i++ {
+			sum += memorySize(v.Index(i))
+		}
+	case reflect.Map:
+		const header, minSlots = 64, 8
+		if !v.IsNil() {
+			sum = header
+		}
+		if n := v.Len(); n > 0 { // a map keeps free slots
+			sum += max(minSlots, n+n/2) * int(v.Type().Key().Size()+v.Type().Elem().Size())
+		}
+		for entry := v.MapRange(); entry.Next(); {
+			sum += memorySize(entry.Key()) + memorySize(entry.Value())
+		}
+	}
+	return sum
 }

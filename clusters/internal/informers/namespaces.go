@@ -137,6 +137,9 @@ func (c *Cache) lookup(gvk schema.GroupVersionKind, key client.ObjectKey) (*info
 	}
 	found, _, err := w.informers[gvk].GetStore().GetByKey(toolscache.ObjectName(key).String())
 	obj, _ := found.(client.Object)
+	if obj == nil {
+		delete(w.informers[gvk].contents, key.Name) // its event may not have arrived yet
+	}
 	return w.informers[gvk], obj, err
 }
 

@@ -165,7 +165,9 @@ func (a *Accessor) connect(ctx context.Context, st Status, renewal bool) Status 
 	}
 	switch {
 	case err == nil:
-		a.opts.Metrics.countReconnect(a.name, a.reconnectReason)
+		if a.reconnectReason != "" {
+			a.opts.Metrics.reconnects.WithLabelValues(a.name, a.reconnectReason).Inc()
+		}
 		a.reconnectReason, a.probes = "Changed", probeState{connectedAt: time.Now(), lastCounted: time.Now()}
 		st.Attempted = true
 		return st.withConnection(conn)

@@ -133,7 +133,7 @@ func (c *Connection) newCache(name string, cfg *rest.Config, maxObjects int, ser
 	c.Cache, err = informers.New(informers.Options{
 		Name: name, Connection: c, Config: cfg, HTTPClient: c.httpClient, Scheme: o.Scheme, Logger: c.log,
 		Children: children, ChildSelector: o.ChildSelector, IndexedLabel: o.IndexedLabel, ChildNamespaces: namespaces,
-		References: o.References, Interval: o.ProbeInterval, MaxObjects: maxObjects,
+		References: o.References, Interval: o.ProbeInterval, ListTimeout: o.SyncTimeout, MaxObjects: maxObjects,
 		NamespacesInUse: func(ctx context.Context) ([]string, error) {
 			if o.NamespacesInUse == nil {
 				return nil, errors.ErrUnsupported
@@ -150,7 +150,8 @@ func (c *Connection) open(ctx context.Context, name string, serves func(namespac
 	c.transport, err = transport.New(c.ctx, &c.reg.Endpoint, transport.Options{
 		Timing: c.opts.Timing, Limits: c.opts.Limits, AllowLocal: c.opts.AllowLocal, OnWatchLimit: c.Fail,
 		OnResponse: func(verb string, code int) {
-			if c.opts.Metrics.countRequest(name, verb, code); code != 0 {
+			c.opts.Metrics.requests.WithLabelValues(name, verb, codeLabel(code)).Inc()
+			if code != 0 {
 				c.breaker.recordResponse()
 			}
 		},
@@ -213,10 +214,8 @@ func (c *Connection) rediscover(ctx context.Context) {
 // have ended.
 func (c *Connection) close(grace time.Duration) {
 	c.closing.Store(true)
-	for end := time.Now().Add(grace); c.calls.Load() > 0 && time.Now().Before(end); {
-		if !retry.Wait(c.ctx, 10*time.Millisecond, nil) {
-			break
-		}
+	for end := time.Now().Add(grace); c.calls.Load() > 0 && time.Now().Before(end) && c.ctx.Err() == nil; {
+		retry.Wait(c.ctx, 10*time.Millisecond, nil)
 	}
 	c.cancel(transport.ErrClosed)
 	c.running.Wait()

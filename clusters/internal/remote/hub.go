@@ -34,7 +34,7 @@ func (c *Connection) RunHub(ctx context.Context) {
 	defer c.running.Wait()
 	c.running.Go(func() { c.Run(ctx) })
 	backoff := retry.NewBackoff(c.opts.RetryMin, c.opts.RetryMax)
-	for pause := time.Duration(0); retry.Wait(ctx, pause, nil); {
+	for pause := time.Duration(0); retry.Wait(ctx, pause, c.probeRequested); {
 		if err := c.refreshHub(ctx); err == nil {
 			backoff.Reset()
 			pause = c.opts.ProbeInterval * time.Duration(c.opts.DiscoverEvery)
@@ -42,6 +42,7 @@ func (c *Connection) RunHub(ctx context.Context) {
 			c.log.Error(err, "Updating the hub's caches failed")
 			pause = backoff.Next()
 		}
+		retry.Wait(ctx, c.opts.RetryMin, nil) // requests for a discovery must not make a busy loop
 	}
 }
 

@@ -68,16 +68,6 @@ func (m *Metrics) SetUp(old, now *Status) {
 	m.up.WithLabelValues(now.name, string(now.Registration.Source)).Set(value)
 }
 
-func (m *Metrics) countReconnect(cluster, reason string) {
-	if reason != "" {
-		m.reconnects.WithLabelValues(cluster, reason).Inc()
-	}
-}
-
-func (m *Metrics) countRequest(cluster, verb string, code int) {
-	m.requests.WithLabelValues(cluster, verb, codeLabel(code)).Inc()
-}
-
 // codeLabel gives all unknown status codes one label, which limits the number of series.
 func codeLabel(code int) string {
 	switch {

@@ -54,8 +54,8 @@ type accountPermissions struct {
 // reviewPermissions finds out which required permissions the account of the connection lacks, and
 // reports whether the result has changed. If the review fails, the last result stays.
 func (c *Connection) reviewPermissions(ctx context.Context) bool {
-	namespaces, limited := c.reg.WatchedNamespaces(c.opts.Namespace)
 	required := c.opts.Permissions
+	namespaces, limited := c.reg.WatchedNamespaces(c.opts.Namespace)
 	if limited && len(namespaces) == 0 {
 		required = nil // no custom resource can use this cluster
 	}

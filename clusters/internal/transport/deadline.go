@@ -84,8 +84,8 @@ type guard struct {
 // WrappedRoundTripper lets helpers of apimachinery find the http.Transport.
 func (g *guard) WrappedRoundTripper() http.RoundTripper { return g.next }
 
-// RoundTrip implements http.RoundTripper. The deadline of a watch ends when the response headers
-// arrive. The deadline of any other request ends when the response body is closed.
+// RoundTrip implements http.RoundTripper. The deadline of a watch ends when the server has
+// accepted it. The deadline of any other request ends when the response body is closed.
 func (g *guard) RoundTrip(req *http.Request) (*http.Response, error) {
 	// The scheme counts too, because the same host may listen without TLS.
 	if req.URL.Scheme != g.server.Scheme || req.URL.Host != g.server.Host {
@@ -109,7 +109,7 @@ func (g *guard) RoundTrip(req *http.Request) (*http.Response, error) {
 		defer end()
 		return nil, withCause(ctx, err)
 	}
-	if watch {
+	if watch && resp.StatusCode == http.StatusOK {
 		timer.Stop()
 	}
 	// An http.Client does not follow a redirect without a Location. Anybody who runs a pod can send

@@ -19,8 +19,8 @@ import (
 func TestHubTransport_EndsCallsToAnUnresponsiveHub(t *testing.T) {
 	stall := make(chan struct{})
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == "/body" {
-			w.WriteHeader(http.StatusOK)
+		if code := map[string]int{"/body": http.StatusOK, "/error": http.StatusInternalServerError}[r.URL.Path]; code != 0 {
+			w.WriteHeader(code)
 			_ = http.NewResponseController(w).Flush()
 		}
 		select {
@@ -40,7 +40,7 @@ func TestHubTransport_EndsCallsToAnUnresponsiveHub(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range []string{"/headers", "/body", "/headers?watch=true"} {
+	for _, path := range []string{"/headers", "/body", "/headers?watch=true", "/error?watch=true"} {
 		t.Run("a call that stalls at "+path, func(t *testing.T) {
 			resp, err := servertest.Get(t, c, s.URL+path)
 			if err == nil {

@@ -116,6 +116,7 @@ func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 		return nil, t.connectionError(ctx, err)
 	}
 	t.report(verb, resp.StatusCode)
+	watch = watch && resp.StatusCode == http.StatusOK // client-go reads an error like any other response
 	limited := &limitedBody{responseLimits: t.limits, watch: watch, json: sizerFor(req, resp)}
 	resp.Body = &body{
 		ReadCloser: resp.Body, onClose: limited.close,

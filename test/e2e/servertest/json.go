@@ -41,6 +41,7 @@ func HostileJSON(n int) map[string]string {
 		"items that are null":         list(times("null")),
 		"empty containers":            containers("{}"),
 		"containers that are numbers": containers("0"),
+		"a key that appears twice":    list(`{"metadata":{"finalizers":["a","` + strings.Repeat("x", 200*n) + `"],"finalizers":["a"]}}`),
 		"custom numbers":              custom("[" + times("1000") + "]"),
 		"custom objects":              custom("[" + times(`{"a":1}`) + "]"),
 		"custom nested objects":       custom(strings.Repeat(`{"a":`, 9000) + "0" + strings.Repeat("}", 9000)),
