@@ -35,7 +35,7 @@ type (
 	ChildKind = target.ChildKind
 	// Event is a change of an object on a cluster.
 	Event = target.Event
-	// UnavailableError says why a cluster cannot serve.
+	// UnavailableError says why a cluster cannot be used.
 	UnavailableError = target.UnavailableError
 	// UnavailableCause is the reason of an UnavailableError.
 	UnavailableCause = target.UnavailableCause

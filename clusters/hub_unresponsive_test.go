@@ -83,7 +83,7 @@ func TestUnresponsiveHub_OneSourceDelaysNoOther(t *testing.T) {
 			f.connected(tt.serves)
 			for _, name := range []string{tt.waits, "nobody"} { // an unregistered name looks the same as one that cannot be read
 				message := f.unavailable(name, CauseConnecting)
-				if !strings.Contains(message, "the registrations are being read; if that lasts, the operator's log says why") {
+				if !strings.Contains(message, "the registrations are being read; if this takes long, see the operator's log") {
 					t.Errorf("message %q", message)
 				}
 			}

@@ -51,7 +51,7 @@ type Registry struct {
 	graceOver     atomic.Bool // ConnectGrace has passed since Start
 	running       sync.WaitGroup
 
-	mu        sync.Mutex // guards the fields below; never held across a call
+	mu        sync.Mutex // guards the fields below; never held during an API request
 	accessors map[string]*remote.Accessor
 	// ended has a channel for the newest goroutine of each cluster. It is closed when the goroutine ends.
 	ended map[string]chan struct{}
@@ -81,15 +81,13 @@ func New(opts Options) (r *Registry, err error) {
 	if r.accountNamespace, err = hubAccountNamespace(opts.Hub.GetConfig()); err != nil {
 		return nil, err
 	}
-	if r.hub, err = newHub(opts, r.connections); err != nil || opts.ClustersNamespace == "" {
-		return r, err
+	if r.hub, err = newHub(opts, r.connections); err == nil && opts.ClustersNamespace != "" {
+		r.registrations, err = registration.NewReconciler(registration.ReconcilerOptions{
+			ParseOptions: ParseOptions{AllowInsecure: opts.AllowInsecure, AllowLocal: opts.AllowLocal},
+			Hub:          opts.Hub, Namespace: opts.ClustersNamespace, Timing: opts.Timing, Logger: opts.Logger, Serves: r.hub.Serves,
+			Set: r.setRegistration, OnSynced: r.notifyUnread, IsRegistered: func(name string) bool { return r.status(name) != nil },
+		})
 	}
-	r.registrations, err = registration.NewReconciler(registration.ReconcilerOptions{
-		ParseOptions: ParseOptions{AllowInsecure: opts.AllowInsecure, AllowLocal: opts.AllowLocal},
-		Hub:          opts.Hub, Namespace: opts.ClustersNamespace, Timing: opts.Timing, Logger: opts.Logger,
-		Serves: r.hub.Serves, Set: r.setRegistration, OnSynced: r.notifyUnread,
-		IsRegistered: func(name string) bool { return r.status(name) != nil },
-	})
 	return r, err
 }
 
@@ -104,7 +102,7 @@ func (r *Registry) Start(ctx context.Context, _ multicluster.Aware) error {
 	}
 	grace := time.AfterFunc(r.opts.ConnectGrace, func() {
 		if !r.registrations.Synced() {
-			r.opts.Logger.Info("The registrations cannot be read yet. Until then, the operator treats no cluster as removed")
+			r.opts.Logger.Info("The registrations are not read yet. Until they are, the operator treats no cluster as removed")
 		}
 		r.graceOver.Store(true)
 		r.notifyUnread()
@@ -166,7 +164,8 @@ func (r *Registry) lookup(name string) (*remote.Status, UnavailableCause) {
 	if r.registrations == nil || !r.registrations.MayExist(name) {
 		return nil, CauseNotRegistered
 	}
-	if r.unread.Insert(name); r.graceOver.Load() {
+	r.unread.Insert(name)
+	if r.graceOver.Load() {
 		return nil, CauseConnecting
 	}
 	return nil, CauseNotKnownYet
@@ -182,10 +181,13 @@ func (r *Registry) status(name string) *remote.Status {
 // not registered, and ErrNotKnownYet if its state is not known yet.
 func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err error) {
 	st, cause := r.lookup(tc.Name)
-	if cause == CauseNotRegistered || st != nil && st.Describe(tc, r.duplicateOf(st.Conn)) {
-		return st != nil, nil
+	if cause == CauseNotRegistered {
+		return false, nil
 	}
-	return st != nil, ErrNotKnownYet
+	if st == nil || !st.Describe(tc, r.duplicateOf(st.Conn)) {
+		return st != nil, ErrNotKnownYet
+	}
+	return true, nil
 }
 
 // duplicateOf names the hub or another registration that leads to the same cluster as conn, or
@@ -256,7 +258,8 @@ func (r *Registry) setRegistration(ctx context.Context, name string, parsed *reg
 			r.run(ctx, name, a)
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			if close(ended); r.ended[name] == ended {
+			close(ended)
+			if r.ended[name] == ended {
 				delete(r.ended, name)
 			}
 		})
@@ -282,7 +285,8 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 	if old.Info() != nil {
 		r.record(old.Registration.Ref, corev1.EventTypeNormal, eventDisconnected, "Deregistered", "The cluster is not registered any more")
 	}
-	if r.connections.Metrics.Forget(name); r.opts.OnDeregistered != nil {
+	r.connections.Metrics.Forget(name)
+	if r.opts.OnDeregistered != nil {
 		r.opts.OnDeregistered(name)
 	}
 }
@@ -312,7 +316,7 @@ func (r *Registry) publish(name string, old, now *remote.Status) {
 }
 
 // record records an event on a registration. The recorder merges events that differ only in their
-// note, so different faults need different actions.
+// note, so pass a different action for each kind of fault.
 func (r *Registry) record(on corev1.ObjectReference, kind, reason, action, note string) {
 	r.opts.Recorder.Eventf(&on, nil, kind, reason, action, "%s", strings.ToValidUTF8(note[:min(len(note), noteLimit)], ""))
 }

@@ -9,11 +9,11 @@ import (
 	"time"
 )
 
-// UnavailableCause is the reason why a target cluster cannot serve.
+// UnavailableCause is the reason why a target cluster cannot be used.
 type UnavailableCause string
 
 const (
-	// CauseNotKnownYet means that the operator does not know yet whether the cluster can serve. The
+	// CauseNotKnownYet means that the operator does not know yet whether the cluster can be used. The
 	// caller must write no status, and wait for an event of ClusterSource. There are four cases:
 	//
 	//   - The operator has just started, and has not read the registrations or the hub yet.
@@ -48,7 +48,7 @@ const (
 	CauseNamespaceFull UnavailableCause = "NamespaceFull"
 )
 
-// UnavailableError says why a target cluster cannot serve. Conditions show its text as their
+// UnavailableError says why a target cluster cannot be used. Conditions show its text as their
 // message. The text starts with the words that docs/explanation/target-clusters.md lists, and ends
 // with the next step for the user.
 type UnavailableError struct {
@@ -96,7 +96,7 @@ func Connecting(cluster string, cause UnavailableCause, detail string, err error
 // UnreadRegistrations says that the operator has not read the registrations yet.
 func UnreadRegistrations(cluster string, cause UnavailableCause) error {
 	return unavailable(cluster, cause, nil,
-		"target cluster %q is connecting: the registrations are being read; if that lasts, the operator's log says why they cannot be", cluster)
+		"target cluster %q is connecting: the registrations are being read; if this takes long, see the operator's log", cluster)
 }
 
 // Unavailable describes an outage. fault says what failed, and remedy what to do. If remedy is

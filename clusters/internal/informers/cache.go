@@ -91,7 +91,7 @@ type Cache struct {
 	synced            atomic.Bool
 	running           sync.WaitGroup
 
-	mu  sync.Mutex      // guards the fields below; never held across a call
+	mu  sync.Mutex      // guards the fields below; never held during an API request
 	ctx context.Context // nil before Run
 	all sets.Set[*informer]
 	// children has one informer for each kind and each of ChildNamespaces.
@@ -231,7 +231,8 @@ func (c *Cache) checkSync() (synced bool, failure error) {
 			if !errors.Is(i.unavailable(), errNotSynced) {
 				continue
 			}
-			if synced = false; i.err != nil && (failure == nil || transport.IsLimit(i.err)) {
+			synced = false
+			if i.err != nil && (failure == nil || transport.IsLimit(i.err)) {
 				failure = &transport.SyncError{Kind: gvk.Kind, Err: i.err}
 			}
 		}
@@ -318,8 +319,9 @@ func (c childClient) checkCached(obj runtime.Object) error {
 		return err
 	}
 	gvk, err := apiutil.GVKForObject(obj, c.opts.Scheme)
-	if gvk.Kind = strings.TrimSuffix(gvk.Kind, "List"); err != nil || !slices.Contains(c.childKinds, gvk) {
-		return err // the cache refuses other kinds by itself
+	gvk.Kind = strings.TrimSuffix(gvk.Kind, "List")
+	if err != nil || !slices.Contains(c.childKinds, gvk) {
+		return err // nil for a kind that is not a child: the cache itself refuses it
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -30,8 +30,8 @@ import (
 const (
 	// pageSize is the number of objects in one page of a list.
 	pageSize = 100
-	// minPageWeight is the least weight of a page that is not the last one. Endless empty pages thus
-	// reach the limit too.
+	// minPageWeight is the minimum that a page counts towards MaxObjects, so that an endless list of
+	// empty pages reaches the limit too.
 	minPageWeight = 32
 	// WatchBurst is the number of watches that an informer opens without a pause. After that it opens
 	// one in a second.
@@ -152,7 +152,7 @@ func (i *informer) update(change func()) {
 	if before != now && i.role == roleChild && c.Synced() {
 		c.opts.Connection.NotifyChanged()
 	}
-	if before && !now || transport.IsUnauthorized(i.err) {
+	if (before && !now) || transport.IsUnauthorized(i.err) {
 		c.opts.Connection.RequestDiscovery()
 	}
 }
@@ -162,14 +162,16 @@ func (i *informer) update(change func()) {
 func send[T any](ctx context.Context, i *informer, startsList bool, call func() (T, error)) (out T, err error) {
 	for {
 		served := i.cache.Served()
-		if err = errNotServed; served.kinds[i.gvk] != nil {
+		err = errNotServed
+		if served.kinds[i.gvk] != nil {
 			out, err = call()
 		}
 		if ctx.Err() != nil {
 			return out, err
 		}
 		i.update(func() {
-			if i.err, i.stale = err, i.stale || isRefused(err); startsList || err != nil {
+			i.err, i.stale = err, i.stale || isRefused(err)
+			if startsList || err != nil {
 				i.listed = 0
 			}
 		})
@@ -217,7 +219,8 @@ func list[T runtime.Object](ctx context.Context, opts metav1.ListOptions, call f
 func (i *informer) addListed(weight int, last bool) {
 	i.update(func() {
 		i.listed += weight
-		if i.cache.checkLimit(); last {
+		i.cache.checkLimit()
+		if last {
 			i.listed, i.stale = 0, false
 		}
 	})
@@ -247,7 +250,8 @@ func openWatch(ctx context.Context, opts metav1.ListOptions, call toolscache.Wat
 		case reflect.TypeOf(ev.Object) != i.objectType:
 			return ev, false // the reflector would ignore it, so it must not end the counting
 		case ev.Type != watch.Bookmark:
-			if i.strip(ev.Object); initial {
+			i.strip(ev.Object)
+			if initial {
 				i.addListed(weight(ev.Object), false)
 			}
 		case initial && ev.Object.(client.Object).GetAnnotations()[metav1.InitialEventsAnnotationKey] == "true":
@@ -310,11 +314,11 @@ func (i *informer) onEvent(old, obj any, deleted bool) {
 		return
 	}
 	ev.Old, _ = old.(client.Object)
-	now := 0
-	if !deleted {
-		now = weight(obj)
+	if deleted {
+		i.store(client.ObjectKeyFromObject(ev.Object), 0)
+	} else {
+		i.store(client.ObjectKeyFromObject(ev.Object), weight(obj))
 	}
-	i.store(client.ObjectKeyFromObject(ev.Object), now)
 	if ev.Old == nil || i.changed(ev.Old, ev.Object) {
 		i.cache.opts.Connection.Emit(ev)
 	}
@@ -326,10 +330,12 @@ func (i *informer) store(key client.ObjectKey, weight int) {
 	defer i.cache.mu.Unlock()
 	growth := weight - i.weights[key]
 	i.stored += growth
-	if i.weights[key] = weight; weight == 0 {
+	i.storedIn[key.Namespace] += growth
+	i.weights[key] = weight
+	if weight == 0 {
 		delete(i.weights, key)
 	}
-	if i.storedIn[key.Namespace] += growth; i.storedIn[key.Namespace] == 0 {
+	if i.storedIn[key.Namespace] == 0 {
 		delete(i.storedIn, key.Namespace)
 	}
 	delete(i.contents, key.Name)
@@ -373,16 +379,13 @@ func (c *Cache) count(namespace string) (total, inNamespace int) {
 
 // checkLimit ends the connection if the caches hold too many objects. The caller holds mu.
 func (c *Cache) checkLimit() {
-	if c.opts.MaxObjects == 0 {
-		return
-	}
-	if total, _ := c.count(""); total > c.opts.MaxObjects {
+	if total, _ := c.count(""); c.opts.MaxObjects > 0 && total > c.opts.MaxObjects {
 		c.opts.Connection.Fail(TooManyObjects(c.opts.MaxObjects))
 	}
 }
 
-// CheckSpace implements target.Target. A namespace may take as much as is still free. One namespace
-// thus gets at most a half of the limit, two get a third each, and some always remains for others.
+// CheckSpace implements target.Target. It fails if the namespace uses more than the free space. So
+// one namespace gets at most half of the limit, two get a third each, and some space stays free.
 func (c *Cache) CheckSpace(namespace string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -410,7 +413,7 @@ func memorySize(v reflect.Value) int {
 			sum += memorySize(v.Field(i))
 		}
 	case reflect.Slice:
-		v = v.Slice(0, v.Cap()) // JSON with a repeated key can leave large values behind the end
+		v = v.Slice(0, v.Cap()) // a repeated JSON key can leave large values between len and cap
 		sum = v.Len() * int(v.Type().Elem().Size())
 		for i := 0; i < v.Len() && v.Type().Elem().Kind() != reflect.Uint8; i++ {
 			sum += memorySize(v.Index(i))

@@ -40,7 +40,7 @@ type rawRegistration struct {
 }
 
 // parseKubeconfig checks the kubeconfig and the namespace lists of a registration.
-// It accepts only kubeconfig keys that are known to be harmless, and refuses every other key. A
+// In the current cluster and user, it refuses every key that is not known to be harmless. A
 // kubeconfig can name programs to run and files to read, and client-go would run and read them in
 // the operator's pod.
 func parseKubeconfig(data rawRegistration, opts ParseOptions) (*Registration, *Refusal) {
@@ -53,7 +53,7 @@ func parseKubeconfig(data rawRegistration, opts ParseOptions) (*Registration, *R
 	doc := map[string]any{}
 	// The refusal omits the parser's error, which may quote a credential from the document.
 	if err := yaml.UnmarshalStrict(data.Kubeconfig, &doc); err != nil {
-		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is no well-formed YAML document")
+		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is not valid YAML")
 	}
 	p := &kubeconfigParser{opts: opts, out: &Registration{}}
 	if refusal := p.parseDocument(doc); refusal != nil {
@@ -85,7 +85,7 @@ func (p *kubeconfigParser) parseDocument(doc map[string]any) *Refusal {
 	if !ok || current == "" {
 		return invalid("current-context", "is not set")
 	}
-	context, at, refusal := findEntry(doc, "contexts", "context", current, "current-context names no context of the document")
+	context, at, refusal := findEntry(doc, "contexts", "context", current, "has no entry with the name in current-context")
 	if refusal != nil {
 		return refusal
 	}
@@ -127,7 +127,7 @@ func findEntry(doc map[string]any, list, key, name, missingMessage string) (map[
 		}
 		at = fmt.Sprintf("%s[%d].%s", list, i, key)
 		if found, ok = fields[key].(map[string]any); !ok {
-			return nil, "", invalid(at, "is missing or no mapping")
+			return nil, "", invalid(at, "is missing or is not a mapping")
 		}
 	}
 	if found == nil {
@@ -171,7 +171,7 @@ func (p *kubeconfigParser) parseClusterField(key, field string, value any) *Refu
 		return parseBase64(field, value, &p.out.CA)
 	case "insecure-skip-tls-verify":
 		if value != true {
-			return invalid(field, "is no boolean")
+			return invalid(field, "is not a boolean")
 		}
 		if !p.opts.AllowInsecure {
 			return insecure(field, "is refused: the server has to be verified; give its CA in certificate-authority-data")
@@ -219,7 +219,7 @@ func fileReference(field, instead string) *Refusal {
 func parseString(field string, value any, to *string) *Refusal {
 	s, ok := value.(string)
 	if !ok {
-		return invalid(field, "is no string")
+		return invalid(field, "is not a string")
 	}
 	if strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r == 0x7f }) {
 		return invalid(field, "contains a control character")
@@ -231,7 +231,7 @@ func parseString(field string, value any, to *string) *Refusal {
 func parseBase64(field string, value any, to *[]byte) *Refusal {
 	s, ok := value.(string)
 	if !ok {
-		return invalid(field, "is no string")
+		return invalid(field, "is not a string")
 	}
 	// base64 tools wrap long lines, so spaces and line breaks are ignored. A PEM block that was
 	// pasted without base64 encoding fails here.
@@ -251,7 +251,7 @@ func (p *kubeconfigParser) parseServer(field string, value any) (refusal *Refusa
 	case u.Scheme == "http":
 		return insecure(field, "is refused: plain http would send the credential in the clear; use https")
 	case u.Scheme != "https":
-		return invalid(field, "is no https address")
+		return invalid(field, "is not an https address")
 	case u.User != nil:
 		return insecure(field, "is refused: it carries user information; use a token or a client certificate")
 	case u.RawQuery != "" || u.Fragment != "":
@@ -265,7 +265,7 @@ func (p *kubeconfigParser) parseProxy(field string, value any) (refusal *Refusal
 		return refusal
 	}
 	if !slices.Contains([]string{"http", "https", "socks5", "socks5h"}, p.out.Proxy.Scheme) {
-		return invalid(field, "is no http, https or socks5 address")
+		return invalid(field, "is not an http, https or socks5 address")
 	}
 	return p.checkLocalAddress(field, p.out.Proxy)
 }
@@ -273,11 +273,11 @@ func (p *kubeconfigParser) parseProxy(field string, value any) (refusal *Refusal
 func parseAddress(field string, value any) (*url.URL, *Refusal) {
 	s, ok := value.(string)
 	if !ok {
-		return nil, invalid(field, "is no string")
+		return nil, invalid(field, "is not a string")
 	}
 	u, err := url.Parse(s)
 	if err != nil || u.Hostname() == "" || u.Opaque != "" {
-		return nil, invalid(field, "is no address with scheme and host")
+		return nil, invalid(field, "is not an address with scheme and host")
 	}
 	return u, nil
 }
@@ -318,7 +318,7 @@ func (p *kubeconfigParser) validate() *Refusal {
 	}
 	if len(r.Cert) > 0 {
 		if _, err := tls.X509KeyPair(r.Cert, r.Key); err != nil {
-			return invalid("users[].user.client-certificate-data", "and client-key-data are no PEM certificate pair")
+			return invalid("users[].user.client-certificate-data", "and client-key-data are not a PEM certificate pair")
 		}
 	}
 	if len(r.CA) > 0 && !x509.NewCertPool().AppendCertsFromPEM(r.CA) {
@@ -343,7 +343,7 @@ func (p *kubeconfigParser) parseLists(data rawRegistration) *Refusal {
 	for _, entry := range strings.Split(*data.APIServerCIDRs, ",") {
 		prefix, err := netip.ParsePrefix(strings.TrimSpace(entry))
 		if err != nil {
-			return invalid(v1alpha1.RegistrationKeyAPIServerCIDRs, "is no comma-separated list of networks such as 192.0.2.0/24")
+			return invalid(v1alpha1.RegistrationKeyAPIServerCIDRs, "is not a comma-separated list of networks such as 192.0.2.0/24")
 		}
 		p.out.APIServerCIDRs = append(p.out.APIServerCIDRs, prefix.Masked())
 	}
@@ -363,7 +363,7 @@ func parseNamespaces(key string, value *string, wildcard string) ([]string, *Ref
 	for _, entry := range strings.Split(*value, ",") {
 		entry = strings.TrimSpace(entry)
 		if len(validation.IsDNS1123Label(entry)) > 0 && (wildcard == "" || entry != wildcard) {
-			return nil, &Refusal{v1alpha1.ReasonNamespacesInvalid, key, "is no comma-separated list of namespace names"}
+			return nil, &Refusal{v1alpha1.ReasonNamespacesInvalid, key, "is not a comma-separated list of namespace names"}
 		}
 		out = append(out, entry)
 	}

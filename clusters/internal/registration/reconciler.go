@@ -152,12 +152,14 @@ func (r *Reconciler) waitForSync(ctx context.Context, startKubeconfigs, startClu
 	for pause := retry.NewBackoff(10*time.Millisecond, min(r.opts.Timing.RetryMax, time.Second)); retry.Wait(ctx, pause.Next(), nil); {
 		served, err := r.opts.Serves(gvkCluster)
 		if served {
-			if startKubeconfigs(); r.kubeconfigs.HasSynced() {
-				startClusters()
-			}
+			startKubeconfigs()
 		}
-		complete := r.clusters.HasSynced()
-		if r.secrets.HasSynced() && (complete || err == nil && !served) && !r.synced.Swap(true) {
+		if r.kubeconfigs.HasSynced() {
+			startClusters()
+		}
+		complete, noClusterAPI := r.clusters.HasSynced(), err == nil && !served
+		if !r.Synced() && r.secrets.HasSynced() && (complete || noClusterAPI) {
+			r.synced.Store(true)
 			r.opts.OnSynced()
 		}
 		if complete && r.Synced() {
@@ -185,7 +187,7 @@ func (r *Reconciler) reconcile(ctx context.Context, name string, isRetry bool) (
 	}
 	// After an error the last registration stays. If there is none and the retry fails too, the
 	// cluster is registered as refused, so that its TargetCluster shows the error.
-	if err == nil || parsed != nil && isRetry && !r.opts.IsRegistered(name) {
+	if err == nil || (parsed != nil && isRetry && !r.opts.IsRegistered(name)) {
 		r.opts.Set(ctx, name, parsed)
 	}
 	return err == nil

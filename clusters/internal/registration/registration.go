@@ -101,7 +101,7 @@ type Refusal struct {
 
 func (r *Refusal) String() string { return r.Reason + ": " + r.Detail() }
 
-// Detail returns the reason as one sentence for a condition.
+// Detail returns Field and Message as one sentence for a condition.
 func (r *Refusal) Detail() string { return strings.TrimSpace(r.Field + " " + r.Message) }
 
 // Parsed is the result of parsing the registration of one cluster. It holds either the accepted

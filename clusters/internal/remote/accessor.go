@@ -52,7 +52,7 @@ type wantedRegistration struct {
 // probeState describes the probes of the current connection.
 type probeState struct {
 	connectedAt time.Time
-	// last is the start of the last probe. lastCounted ignores requested probes that have failed.
+	// last is the start of the last probe, and lastCounted of the last scheduled or successful one.
 	last, lastCounted   time.Time
 	successes, failures int
 }
@@ -76,7 +76,8 @@ func (a *Accessor) SetRegistration(parsed *registration.Parsed) {
 		return
 	}
 	ctx, cancel := context.WithCancel(a.ctx)
-	if a.wanted.Store(&wantedRegistration{parsed, ctx, cancel}); old != nil {
+	a.wanted.Store(&wantedRegistration{parsed, ctx, cancel})
+	if old != nil {
 		old.cancel()
 	}
 }
@@ -158,7 +159,8 @@ func (a *Accessor) connect(ctx context.Context, st Status, renewal bool) Status 
 	}
 	// Without this pause, one kind that cannot be watched would cause a new list of all kinds after
 	// every probe.
-	if a.renew, a.renewAt = false, (time.Time{}); renewal {
+	a.renew, a.renewAt = false, time.Time{}
+	if renewal {
 		a.renewAt = time.Now().Add(a.renewBackoff.Next())
 	} else {
 		a.renewBackoff.Reset()
@@ -181,7 +183,7 @@ func (a *Accessor) connect(ctx context.Context, st Status, renewal bool) Status 
 	return a.disconnect(st, err, time.Now())
 }
 
-// disconnect returns the status after an error. The caches go with the connection: they would be
+// disconnect returns the status after an error. The caches are dropped too: they would be
 // stale when the cluster returns, and their watches would resume only after their own backoff.
 func (a *Accessor) disconnect(st Status, err error, since time.Time) Status {
 	if !st.IsLost() { // otherwise the same outage continues, even if its cause changes
@@ -193,7 +195,7 @@ func (a *Accessor) disconnect(st Status, err error, since time.Time) Status {
 	case transport.IsUnauthorized(err):
 		st.State = StateUnauthorized
 	case transport.IsLimit(err):
-		st.State, a.retryAt = StateSyncFailed, time.Now().Add(a.opts.RetryMax) // each attempt reads as much again
+		st.State, a.retryAt = StateSyncFailed, time.Now().Add(a.opts.RetryMax) // a retry downloads the same data again
 	case errors.Is(err, transport.ErrSync):
 		st.State = StateSyncFailed
 	}
@@ -251,7 +253,8 @@ func (a *Accessor) probe(ctx context.Context, st Status) Status {
 		return a.disconnect(st, err, time.Now())
 	case scheduled, callsKeepFailing:
 		o := conn.breaker.recordFailure(err, false)
-		if a.probes.failures++; a.probes.failures >= a.opts.ProbeFailures || callsKeepFailing {
+		a.probes.failures++
+		if a.probes.failures >= a.opts.ProbeFailures || callsKeepFailing {
 			return a.disconnect(st, err, o.since)
 		}
 	}

@@ -32,7 +32,7 @@ func TestAPIServerCIDRs_HaveOneNetworkPerAddress(t *testing.T) {
 		"IPv6":                  {[]string{"2001:db8::1"}, []string{"2001:db8::1/128"}, ""},
 		"IPv4 in IPv6":          {[]string{"::ffff:192.0.2.1"}, []string{"192.0.2.1/32"}, ""},
 		"none":                  {nil, nil, "no address"},
-		"a name":                {[]string{"api.example.org"}, nil, `"api.example.org" is no address`},
+		"a name":                {[]string{"api.example.org"}, nil, `"api.example.org" is not an IP address`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -45,7 +45,7 @@ type circuitBreaker struct {
 	// requestProbe and notifyChanged must not block. notifyChanged makes rejected callers try again.
 	requestProbe, notifyChanged func()
 
-	mu           sync.Mutex // guards the fields below; never held across a call
+	mu           sync.Mutex // guards the fields below; never held during an API request
 	state        breakerState
 	calls        []*pendingCall // the oldest first
 	lastResponse time.Time
@@ -154,7 +154,8 @@ func (b *circuitBreaker) update() {
 // recordResponse notes that the cluster has answered a call, a probe or an informer.
 func (b *circuitBreaker) recordResponse() {
 	b.locked(func() {
-		if b.lastResponse = time.Now(); b.state == halfOpen {
+		b.lastResponse = time.Now()
+		if b.state == halfOpen {
 			b.state = closed
 		}
 	})
@@ -186,7 +187,7 @@ func (b *circuitBreaker) recordFailure(err error, isCall bool) (current outage) 
 	return current
 }
 
-// recordGoodProbe ends the current outage.
+// recordGoodProbe ends the current outage, unless nextRecovery is still in the future.
 func (b *circuitBreaker) recordGoodProbe() {
 	b.locked(func() {
 		b.failingSince = time.Time{}

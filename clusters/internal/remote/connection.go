@@ -221,7 +221,7 @@ func (c *Connection) close(grace time.Duration) {
 	c.running.Wait()
 }
 
-// Done returns a channel that is closed when the connection has ended its calls.
+// Done returns a channel that is closed when the connection is closed or exceeds a limit.
 func (c *Connection) Done() <-chan struct{} { return c.ctx.Done() }
 
 func (c *Connection) requestProbe() { retry.Notify(c.probeRequested) }
@@ -257,7 +257,7 @@ func (c *Connection) Check() error {
 }
 
 // closedError has CauseNotKnownYet, because a closed connection says nothing about the cluster. The
-// new Status of the cluster starts the next pass, unless the operator stops.
+// next Status of the cluster triggers a new reconcile, unless the operator is stopping.
 func (c *Connection) closedError() error {
 	return target.Connecting(c.Name(), target.CauseNotKnownYet, "the operator has closed its last connection", transport.ErrClosed)
 }
@@ -347,4 +347,46 @@ func (c *Connection) get(ctx context.Context, path string) ([]byte, error) {
 		err = &transport.StatusError{Path: path, Code: code}
 	}
 	return body, err
+}
+
+// NewHub returns the connection to the hub. The operator trusts the hub, so this connection has no
+// limits. It is never probed or replaced.
+func NewHub(cfg *rest.Config, httpClient *http.Client, opts *Options) (*Connection, error) {
+	server, _, err := rest.DefaultServerUrlFor(cfg)
+	if err != nil {
+		return nil, fmt.Errorf("address of the hub: %w", err)
+	}
+	c := newConnection(context.Background(), "", &registration.Registration{Endpoint: transport.Endpoint{Server: server, CA: cfg.CAData}}, opts)
+	c.httpClient = httpClient
+	return c, c.newCache("", cfg, 0, func(string) bool { return true })
+}
+
+// RunHub runs the caches of the hub and repeats the discovery until ctx ends. The hub can be used
+// as soon as Synced returns true.
+func (c *Connection) RunHub(ctx context.Context) {
+	defer c.running.Wait()
+	c.running.Go(func() { c.Run(ctx) })
+	backoff := retry.NewBackoff(c.opts.RetryMin, c.opts.RetryMax)
+	for pause := time.Duration(0); retry.Wait(ctx, pause, c.probeRequested); {
+		if err := c.refreshHub(ctx); err == nil {
+			backoff.Reset()
+			pause = c.opts.ProbeInterval * time.Duration(c.opts.DiscoverEvery)
+		} else if ctx.Err() == nil {
+			c.log.Error(err, "Updating the hub's caches failed")
+			pause = backoff.Next()
+		}
+		retry.Wait(ctx, c.opts.RetryMin, nil) // requests for a discovery must not make a busy loop
+	}
+}
+
+func (c *Connection) refreshHub(ctx context.Context) error {
+	err := c.callWithDeadline(ctx, func(ctx context.Context) error { return c.Discover(ctx, c.reg.Server) })
+	if err != nil || c.Synced() {
+		return err
+	}
+	if c.uid, err = c.readUID(ctx); err != nil {
+		return err
+	}
+	defer c.NotifyChanged()
+	return c.waitForCaches(ctx)
 }

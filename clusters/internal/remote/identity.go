@@ -56,7 +56,7 @@ func (c *Connection) verifyClusterID(ctx context.Context, reader client.Reader) 
 	case err == nil && uid != c.uid:
 		return transport.ErrAnotherCluster
 	default:
-		return err // without the namespace, it is probably a new cluster that is not ready yet
+		return err // also NotFound: a cluster without kube-system is probably a new one
 	}
 }
 

@@ -102,8 +102,9 @@ func MissingPermissions(ctx context.Context, c client.Client, mapper meta.RESTMa
 	}
 	for i, review := range rules {
 		for _, p := range byRules {
-			switch p.Namespace = namespaces[i]; {
-			case slices.ContainsFunc(review.Status.ResourceRules, p.grantedBy):
+			p.Namespace = namespaces[i]
+			switch {
+			case slices.ContainsFunc(review.Status.ResourceRules, p.grantedBy): // granted
 			case review.Status.Incomplete:
 				individual = append(individual, p)
 			default:

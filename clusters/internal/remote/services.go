@@ -103,7 +103,7 @@ func cidrsOf(slice *discoveryv1.EndpointSlice) ([]string, error) {
 		for _, text := range endpoint.Addresses {
 			addr, err := netip.ParseAddr(text)
 			if err != nil {
-				return nil, fmt.Errorf("%q is no address", text)
+				return nil, fmt.Errorf("%q is not an IP address", text)
 			}
 			networks = append(networks, netip.PrefixFrom(addr.Unmap(), addr.Unmap().BitLen()))
 		}

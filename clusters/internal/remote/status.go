@@ -205,14 +205,14 @@ func (st *Status) connectedCondition(duplicate string) metav1.Condition {
 }
 
 func permittedCondition(info *ClusterInfo) metav1.Condition {
-	const remedy = " status.missingPermissions lists. Grant it on the cluster; the operator notices it automatically"
+	const remedy = ". Grant them on the cluster; the operator notices this automatically"
 	switch {
 	case info == nil || info.permissions == nil:
 		return condition(metav1.ConditionUnknown, v1alpha1.ReasonPending, "The cluster has not said yet what the registered account may do")
 	case info.permissions.truncated:
-		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks more than"+remedy)
+		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks permissions: status.missingPermissions shows some of them"+remedy)
 	case len(info.permissions.missing) > 0:
-		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks what"+remedy)
+		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks permissions: see status.missingPermissions"+remedy)
 	}
 	return condition(metav1.ConditionTrue, v1alpha1.ReasonPermitted, "The registered account may do what the operator needs")
 }

@@ -23,7 +23,7 @@ type Timing struct {
 	ConnectGrace time.Duration
 	// ProbeInterval is the pause between two probes of a connected cluster. Default 10s.
 	ProbeInterval time.Duration
-	// ProbeTimeout is the deadline of one probe. Default 5s.
+	// ProbeTimeout is the deadline of each of the two requests of a probe. Default 5s.
 	ProbeTimeout time.Duration
 	// ProbeFailures is the number of consecutive failed probes after which a cluster is
 	// unreachable. One failed probe is enough if calls have failed for half of ProbeInterval.
@@ -84,8 +84,8 @@ type guard struct {
 // WrappedRoundTripper lets helpers of apimachinery find the http.Transport.
 func (g *guard) WrappedRoundTripper() http.RoundTripper { return g.next }
 
-// RoundTrip implements http.RoundTripper. The deadline of a watch ends when the server has
-// accepted it. The deadline of any other request ends when the response body is closed.
+// RoundTrip implements http.RoundTripper. For a watch, the deadline applies only until the server
+// accepts it. For any other request, it applies until the response body is closed.
 func (g *guard) RoundTrip(req *http.Request) (*http.Response, error) {
 	// The scheme counts too, because the same host may listen without TLS.
 	if req.URL.Scheme != g.server.Scheme || req.URL.Host != g.server.Host {
@@ -112,8 +112,8 @@ func (g *guard) RoundTrip(req *http.Request) (*http.Response, error) {
 	if watch && resp.StatusCode == http.StatusOK {
 		timer.Stop()
 	}
-	// An http.Client does not follow a redirect without a Location. Anybody who runs a pod can send
-	// a redirect through services/proxy, to a path that only the operator may read.
+	// Remove Location, so that the http.Client cannot follow the redirect. Otherwise any pod behind
+	// services/proxy could redirect the operator to a path that only the operator may read.
 	if resp.StatusCode >= 300 && resp.StatusCode < 400 {
 		resp.Header.Del("Location")
 	}

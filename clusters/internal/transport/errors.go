@@ -33,7 +33,7 @@ var (
 
 	errLocalAddress = errors.New("the host resolves to a loopback or link-local address, which is refused")
 	errOtherServer  = errors.New("the request is for another server than the one that the credential was issued for")
-	errNoJSON       = errors.New("the response is no JSON object")
+	errNoJSON       = errors.New("the response is not a JSON object")
 )
 
 // LimitError says which of the Limits a cluster exceeds. Conditions show its text.

@@ -19,8 +19,8 @@ type Limits struct {
 	Responses int64
 	// Event is the size in bytes of one event of a watch. Default 16 MiB.
 	Event int64
-	// Decoded limits the structure of a response or an event. It is the estimated size in bytes after
-	// decoding. The operator also reads at most this much in a second. Default 128 MiB.
+	// Decoded is the estimated size in bytes of one response or event after decoding. It is also the
+	// maximum that the operator decodes in a second. Default 128 MiB.
 	Decoded int64
 	// Objects is the number of objects in the caches. A large object counts as several. Default 65,536.
 	Objects int

@@ -51,7 +51,7 @@ func TestUnreadRegistrations_DelayNoOtherCinder(t *testing.T) {
 	lab.WaitReady(t, harness.ReadyTimeout, local)
 	t.Logf("the Cinder on the hub is Ready after %s", time.Since(began).Round(time.Millisecond))
 	lab.WaitFor(t, harness.ReadyTimeout, remote,
-		unavailable(`target cluster "held-back" is connecting: the registrations are being read; if that lasts, the operator's log says why`))
+		unavailable(`target cluster "held-back" is connecting: the registrations are being read; if this takes long, see the operator's log`))
 	if len(remote.Finalizers) != 0 {
 		t.Errorf("the Cinder on the target has the finalizers %v", remote.Finalizers)
 	}
