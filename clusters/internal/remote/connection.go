@@ -358,7 +358,8 @@ func NewHub(cfg *rest.Config, httpClient *http.Client, opts *Options) (*Connecti
 	}
 	c := newConnection(context.Background(), "", &registration.Registration{Endpoint: transport.Endpoint{Server: server, CA: cfg.CAData}}, opts)
 	c.httpClient = httpClient
-	return c, c.newCache("", cfg, 0, func(string) bool { return true })
+	err = c.newCache("", cfg, 0, func(string) bool { return true })
+	return c, err
 }
 
 // RunHub runs the caches of the hub and repeats the discovery until ctx ends. The hub can be used
