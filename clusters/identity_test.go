@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"runtime"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -73,6 +74,14 @@ func TestReplacedCluster_IsAnotherTarget(t *testing.T) {
 	if _, ok := AsUnavailable(err); !ok {
 		t.Errorf("a write over the former connection: %v", err)
 	}
+}
+
+func TestRegistrationOfAnotherCluster_HasItsOwnEvent(t *testing.T) {
+	f := newFleet(t, longTimeouts)
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	f.connected("edge")
+	f.register("edge", kubeconfig(t, hubConfig, ""))
+	f.awaitRecorded("ClusterConnected Connected to " + strings.TrimSuffix(hubConfig.Host, "/"))
 }
 
 // The account may read the namespace kube-system only after a while. The operator notices this by

@@ -282,6 +282,7 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 	if ctx.Err() != nil {
 		return // the operator stops, and the cluster is still registered
 	}
+	r.opts.Logger.Info("The cluster is not registered any more", "cluster", name)
 	if old.Info() != nil {
 		r.record(old.Registration.Ref, corev1.EventTypeNormal, eventDisconnected, "Deregistered", "The cluster is not registered any more")
 	}
@@ -303,7 +304,7 @@ func (r *Registry) publish(name string, old, now *remote.Status) {
 	case refusal != nil && (before.Refusal == nil || *before.Refusal != *refusal || before.Ref.UID != parsed.Ref.UID):
 		log.Info("The registration is refused", "reason", refusal.Reason, "field", refusal.Field)
 		r.record(parsed.Ref, corev1.EventTypeWarning, eventRefused, refusal.Reason, refusal.String())
-	case now.Conn != nil && old.Conn == nil:
+	case now.Conn != nil && (old.Conn == nil || !now.Conn.HasUID(old.Conn.UID())):
 		log.Info("Connected", "server", parsed.Reg.Host(), "version", now.Info().Version, "uid", now.Conn.UID())
 		r.record(parsed.Ref, corev1.EventTypeNormal, eventConnected, string(now.State), "Connected to "+parsed.Reg.Host()+", Kubernetes "+now.Info().Version)
 	case now.IsLost() && (now.State != old.State || now.Cause != old.Cause):

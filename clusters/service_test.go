@@ -110,3 +110,22 @@ func TestAPIServerCIDRs_ErrorNamesTheOverride(t *testing.T) {
 		}
 	}
 }
+
+func TestServiceProxy_RefusedCredentialStartsAProbe(t *testing.T) {
+	f := newFleet(t, longTimeouts, func(o *Options) { o.ProbeInterval = time.Hour })
+	var revoked atomic.Bool
+	s := newStage(t, targetConfig, func(w http.ResponseWriter, _ *http.Request) bool {
+		if revoked.Load() {
+			http.Error(w, "who are you", http.StatusUnauthorized)
+			return true
+		}
+		return false
+	})
+	f.register("edge", s.kubeconfig(t))
+	target := f.connected("edge")
+	revoked.Store(true)
+	if _, err := target.ServiceProxy(t.Context(), ServiceRequest{Namespace: "default", Name: "cinder", Port: "8776", Path: "/healthcheck"}); err != nil {
+		t.Fatal(err)
+	}
+	f.unavailable("edge", CauseUnauthorized)
+}

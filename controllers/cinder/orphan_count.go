@@ -82,7 +82,7 @@ func setupOrphans(mgr mcmanager.Manager, opts Options) error {
 func newOrphanGauge() *prometheus.GaugeVec {
 	return prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "cinder_operator_orphaned_children",
-		Help: "Children on the target cluster whose Cinder is gone from the hub.",
+		Help: "Children on the target cluster whose Cinder is gone from the hub. The operator counts them when the cluster connects, and every 10 minutes.",
 	}, []string{"cluster"})
 }
 

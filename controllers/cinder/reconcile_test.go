@@ -146,6 +146,8 @@ func TestHealthCondition_NamesTheFault(t *testing.T) {
 	}
 	f.awaitMessage(v1alpha1.ConditionCinderAPIReady,
 		`the operator's account lacks the right "get services/proxy" for the health probe; apply the roles of this operator version again on the hub`)
+	suite.health.set(f.ns, clusters.ServiceResponse{StatusCode: http.StatusUnauthorized, FromProxy: true})
+	f.awaitMessage(v1alpha1.ConditionCinderAPIReady, "the cluster's API server answers 401 to the health probe; renew the credential of the operator's account on the hub")
 	suite.health.set(f.ns, clusters.ServiceResponse{StatusCode: http.StatusOK})
 	f.awaitCondition(v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonAllReady)
 }

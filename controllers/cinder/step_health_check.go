@@ -4,6 +4,7 @@
 package cinder
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,9 +37,8 @@ const (
 // probe is the result of a health probe. The reason is empty if the API is healthy.
 type probe struct {
 	reason, message string
-	// forbidden says that the operator has no permission to reach the API through the API server of
-	// the cluster.
-	forbidden bool
+	// remedy says what the user must do if the fault is not in the pods of the API. It is usually empty.
+	remedy string
 }
 
 // reconcileHealthCheck reports the result of the last health probe. The probes run in the
@@ -60,10 +60,7 @@ func (r *Reconciler) reconcileHealthCheck(_ context.Context, p *Pass) (ctrl.Resu
 	case found.reason == "":
 		p.setTrue(typ, v1alpha1.ReasonAPIHealthy, healthyMessage(p.Cinder))
 	default:
-		next := "look at the pods of Deployment " + name.String()
-		if found.forbidden {
-			next = "apply the roles of this operator version again"
-		}
+		next := cmp.Or(found.remedy, "look at the pods of Deployment "+name.String())
 		p.setFalse(typ, found.reason, "%s; %s on %s", found.message, next, p.Target)
 	}
 	return ctrl.Result{}, nil
@@ -192,9 +189,14 @@ func fromProxy(resp clusters.ServiceResponse) probe {
 		return probe{reason: v1alpha1.ReasonConnectionFailed, message: "the cluster's API server cannot connect to the API"}
 	case has("timeout", "deadline exceeded", "timed out"), resp.StatusCode == http.StatusGatewayTimeout:
 		return probe{reason: v1alpha1.ReasonHealthCheckTimeout, message: noAnswer}
+	case resp.StatusCode == http.StatusUnauthorized:
+		return probe{
+			reason: v1alpha1.ReasonHealthCheckFailed, remedy: "renew the credential of the operator's account",
+			message: "the cluster's API server answers 401 to the health probe",
+		}
 	case resp.StatusCode == http.StatusForbidden:
 		return probe{
-			reason: v1alpha1.ReasonHealthCheckFailed, forbidden: true,
+			reason: v1alpha1.ReasonHealthCheckFailed, remedy: "apply the roles of this operator version again",
 			message: `the operator's account lacks the right "get services/proxy" for the health probe`,
 		}
 	}

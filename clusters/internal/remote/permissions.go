@@ -22,14 +22,11 @@ import (
 )
 
 const (
-	// maxMissing is the maximum number of missing permissions that a TargetCluster lists. An
-	// account without any permission lacks every permission in every namespace.
+	// maxMissing is the maximum number of missing permissions that a TargetCluster lists.
 	maxMissing = 256
-
 	// namespaceWithoutBindings is a namespace without RoleBindings. An account has only those
 	// permissions there that it has in all namespaces.
 	namespaceWithoutBindings = "cinder-operator-rights-in-every-namespace"
-
 	// reviewsAtOnce is the maximum number of reviews that run at the same time.
 	reviewsAtOnce = 8
 )

@@ -49,6 +49,9 @@ func (c *Connection) ServiceProxy(ctx context.Context, req target.ServiceRequest
 		out = target.ServiceResponse{StatusCode: code, Body: body, FromProxy: isStatus(code, header, body)}
 		return nil
 	})
+	if out.StatusCode == http.StatusUnauthorized {
+		c.requestProbe() // only a probe can tell the API server's 401 from that of a pod
+	}
 	if errors.Is(err, transport.ErrDeadline) {
 		return out, err
 	}

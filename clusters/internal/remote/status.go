@@ -137,8 +137,7 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 		APIVersion: parsed.Ref.APIVersion, Kind: parsed.Ref.Kind, Name: parsed.Ref.Name, UID: parsed.Ref.UID,
 	}}
 	status := &tc.Status
-	status.Source = parsed.Source
-	status.Server, status.Namespaces, status.AllowedNamespaces, status.Admits = "", nil, nil, ""
+	status.Source, status.Server, status.Namespaces, status.AllowedNamespaces, status.Admits = parsed.Source, "", nil, nil, ""
 	if parsed.Reg != nil {
 		status.Server = parsed.Reg.Host()
 		status.Namespaces = slices.Clone(parsed.Reg.Namespaces)
@@ -147,8 +146,7 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	}
 	info := st.Info()
 	if info != nil {
-		status.KubernetesVersion = info.Version
-		status.Capabilities = &info.capabilities
+		status.KubernetesVersion, status.Capabilities = info.Version, &info.capabilities
 		if info.permissions != nil {
 			status.MissingPermissions = slices.Clone(info.permissions.missing)
 		}
