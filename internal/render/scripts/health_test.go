@@ -419,24 +419,29 @@ func TestHealth_ASchedulerNeedsTheBrokerAndTheDatabaseAlone(t *testing.T) {
 func TestHealth_TheProbeWaitsForAChangeWhenThePodIsUnready(t *testing.T) {
 	t.Parallel()
 	p := newPod(t, "cinder-volume")
-	probe := func(limit time.Duration) (message string, waited bool) {
-		began := time.Now()
-		out, _ := p.health("probe", "2", fmt.Sprint(limit.Seconds())).CombinedOutput()
-		return string(out), time.Since(began) >= limit
+	// startProbe starts a probe. The function that it returns waits for the result.
+	startProbe := func(limit time.Duration) func() (message string, waited bool) {
+		var out bytes.Buffer
+		began, cmd := time.Now(), p.health("probe", "2", fmt.Sprint(limit.Seconds()))
+		cmd.Stdout, cmd.Stderr = &out, &out
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		return func() (string, bool) {
+			_ = cmd.Wait() // the probe fails, because the pod is unready
+			return out.String(), time.Since(began) >= limit
+		}
 	}
 	for i, limit := range []time.Duration{patience, patience, 3 * time.Second} {
-		if message, waited := probe(limit); !strings.HasPrefix(message, "message broker: ") || waited != (i == 2) {
+		if message, waited := startProbe(limit)(); !strings.HasPrefix(message, "message broker: ") || waited != (i == 2) {
 			t.Errorf("probe %d says %q, and has waited: %t", i+1, message, waited)
 		}
 	}
-	var waiting sync.WaitGroup
-	defer waiting.Wait()
-	waiting.Go(func() {
-		if message, waited := probe(patience); !strings.HasPrefix(message, "storage: ") || waited {
-			t.Errorf("after a change the probe says %q, and has waited: %t", message, waited)
-		}
-	})
+	result := startProbe(patience)
 	p.start()
+	if message, waited := result(); !strings.HasPrefix(message, "storage: ") || waited {
+		t.Errorf("after a change the probe says %q, and has waited: %t", message, waited)
+	}
 }
 
 // The scheduler gives no work to a service whose last report is old.
