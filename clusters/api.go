@@ -93,6 +93,9 @@ func WrapHubTransport(cfg *rest.Config, t Timing) error { return transport.WrapH
 // MissingPermissions returns the required permissions that the account of c lacks on its cluster,
 // sorted. It checks the given namespaces, or all namespaces if the list is empty.
 func MissingPermissions(ctx context.Context, c client.Client, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
+	if len(namespaces) == 0 {
+		namespaces = []string{""}
+	}
 	return remote.MissingPermissions(ctx, c, c.RESTMapper(), required, namespaces)
 }
 

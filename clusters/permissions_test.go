@@ -162,6 +162,13 @@ func TestPermissions_MissingOnesAreListedPerNamespace(t *testing.T) {
 	f.lacks("all", all("")...)
 }
 
+func TestPermissions_AreReviewedWithoutACommonNamespace(t *testing.T) {
+	f := newFleet(t, longTimeouts, withPermissions, func(o *Options) { o.Namespace = "default" })
+	sa, _ := limited(t, childRules)
+	f.register("edge", kubeconfig(t, targetConfig, "", withToken(tokenOf(t, sa))), map[string]string{v1alpha1.RegistrationKeyNamespaces: "kube-public"})
+	f.lacks("edge", "get /namespaces []", "get discovery.k8s.io/endpointslices [default]")
+}
+
 func TestMissingPermissions_ReviewsTheAccountOfTheClient(t *testing.T) {
 	one, two := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
 	sa, _ := limited(t, childRules, one)

@@ -51,14 +51,13 @@ type accountPermissions struct {
 // reviewPermissions finds out which required permissions the account of the connection lacks, and
 // reports whether the result has changed. If the review fails, the last result stays.
 func (c *Connection) reviewPermissions(ctx context.Context) bool {
-	required := c.opts.Permissions
 	namespaces, limited := c.reg.WatchedNamespaces(c.opts.Namespace)
-	if limited && len(namespaces) == 0 {
-		required = nil // no custom resource can use this cluster
+	if !limited {
+		namespaces = []string{""}
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.SyncTimeout, transport.ErrDeadline)
 	defer cancel()
-	missing, err := MissingPermissions(ctx, c.Cluster.GetClient(), c.Served().Mapper, required, namespaces)
+	missing, err := MissingPermissions(ctx, c.Cluster.GetClient(), c.Served().Mapper, c.opts.Permissions, namespaces)
 	if err != nil {
 		if ctx.Err() == nil {
 			c.log.Info("The cluster does not say what its account may do", "cause", transport.Describe(err))
@@ -70,15 +69,12 @@ func (c *Connection) reviewPermissions(ctx context.Context) bool {
 }
 
 // MissingPermissions returns the required permissions that the account of c lacks, sorted. It checks
-// the given namespaces, or all if the list is empty. It ignores resources that are not served.
+// the given namespaces; "" stands for all. It ignores resources that are not served.
 //
 // One SelfSubjectRulesReview per namespace covers most permissions. The others need a
 // SelfSubjectAccessReview each: permissions on a cluster-scoped resource or in one fixed namespace,
 // and those that an incomplete rules review does not grant.
 func MissingPermissions(ctx context.Context, c client.Client, mapper meta.RESTMapper, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
-	if len(namespaces) == 0 {
-		namespaces = []string{""}
-	}
 	var individual, byRules, lacking []Permission
 	for _, p := range required {
 		switch namespaced, ok, err := scopeOf(mapper, p); {
