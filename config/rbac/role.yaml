@@ -36,6 +36,7 @@ rules:
   resources:
   - cinderbackupbackends
   verbs:
+  - get
   - list
   - watch
 - apiGroups:

@@ -93,6 +93,7 @@ type Reconciler struct {
 
 	hub           client.Client
 	apiReader     client.Reader // of the hub, past the cache
+	cinders       *pipeline.Store
 	steps         *pipeline.Engine[*Pass]
 	metrics       *metrics
 	health        *healthProbes
@@ -203,6 +204,7 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		http:          newProbeClient(),
 		now:           time.Now,
 	}
+	r.cinders = pipeline.NewStore(r.hub, r.apiReader)
 	r.backupTargets = r.listBackupTargets
 	r.health = newHealthProbes(r.probeAPI, opts.Intervals)
 	r.steps = r.newEngine(opts.Pipeline)

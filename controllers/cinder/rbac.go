@@ -8,7 +8,7 @@ package cinder
 // child names its owner with blockOwnerDeletion. An API server that enforces owner reference
 // permissions then requires the right to update the finalizers subresource of the owner.
 
-// +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders,verbs=list;watch;patch
+// +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders/status,verbs=patch
 // +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders/finalizers,verbs=update
 // +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinderbackends;cinderbackupbackends,verbs=list;watch

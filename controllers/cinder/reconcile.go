@@ -27,7 +27,7 @@ import (
 // Reconcile runs one pass over one Cinder.
 func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ctrl.Result, error) {
 	cr := &v1alpha1.Cinder{}
-	if err := r.hub.Get(ctx, req.NamespacedName, cr); err != nil {
+	if err := r.cinders.Get(ctx, req.NamespacedName, cr); err != nil {
 		if apierrors.IsNotFound(err) {
 			r.forget(req.NamespacedName)
 			return ctrl.Result{}, nil
@@ -129,7 +129,7 @@ func (r *Reconciler) finish(ctx context.Context, p *Pass, status *pipeline.Statu
 	if cr.Paused() {
 		p.setReadyPaused()
 	}
-	if writeErr := status.Write(ctx, r.hub, cr); writeErr != nil {
+	if writeErr := status.Write(ctx, r.cinders, cr); writeErr != nil {
 		if apierrors.IsConflict(writeErr) {
 			// The copy was stale. The watch delivers the current one soon.
 			pipeline.LogEarlyEnd(ctx, "", writeErr.Error())

@@ -6,6 +6,7 @@ package cinder_test
 import (
 	"context"
 	"errors"
+	"sync"
 	"testing"
 	"time"
 
@@ -39,6 +40,8 @@ type watchFixture struct {
 	registrations string
 	// everywhere: the operator serves all namespaces.
 	everywhere bool
+	// cacheGate stops the updates of the Cinder in the operator's cache while a test holds it.
+	cacheGate sync.Mutex
 }
 
 // newWatchFixture starts an operator and a Ready Cinder that uses every watched kind. The operator
@@ -83,6 +86,11 @@ func (s *watchFixture) serve() {
 	if s.everywhere {
 		scope = ""
 	}
+	caches.ByObject = map[client.Object]cache.ByObject{&v1alpha1.Cinder{}: {Transform: func(obj any) (any, error) {
+		s.cacheGate.Lock()
+		defer s.cacheGate.Unlock()
+		return cache.TransformStripManagedFields()(obj)
+	}}}
 	local, err := manager.New(suite.fullConfig, mcmanager.Options{
 		Scheme:     suite.scheme,
 		NewCache:   hubcache.New,

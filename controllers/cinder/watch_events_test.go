@@ -275,6 +275,21 @@ func TestWatches_EachEventTriggersAReconcile(t *testing.T) {
 	}
 }
 
+// The pods fail and come back before the cache has the status that says that they failed. The
+// cached Cinder is still Ready, so a pass over it would find nothing to write.
+func TestStatus_IsCorrectedWhileTheCacheIsBehind(t *testing.T) {
+	t.Parallel()
+	s := newWatchFixture(t, "", false)
+	s.rest()
+	s.cacheGate.Lock()
+	defer s.cacheGate.Unlock()
+
+	s.available(cinderName, 0)
+	s.awaitCondition(v1alpha1.ConditionDeploymentReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDeployment)
+	s.available(cinderName, 3)
+	s.awaitReady()
+}
+
 func (s *watchFixture) walk(l watchCase) {
 	s.Helper()
 	s.Logf("case %s %s", l.kind, l.what)

@@ -10,7 +10,8 @@
 // logs the step and the cause at debug level.
 //
 // Steps set conditions and status fields in memory only. The controller writes the status once, at
-// the end of every pass, and only if it differs from the stored one.
+// the end of every pass, and only if it differs from the stored one. Store makes sure that the next
+// pass sees this write.
 //
 // The package knows nothing about Cinder.
 package pipeline

@@ -14,7 +14,8 @@ import (
 )
 
 // IgnoreOwnWrites drops the updates that a controller makes itself: those that change only the
-// status, or only add finalizers. They need no further pass.
+// status, or only add finalizers. They need no further pass, if the controller reads the object
+// with a Store.
 func IgnoreOwnWrites() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return SpecOrMetadataChanged(e.ObjectOld, e.ObjectNew) }}
 }

@@ -14,9 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// statusWriteTimeout is the deadline of the status write at the end of a pass.
-const statusWriteTimeout = 10 * time.Second
-
 // StatusWriter writes the status of one object once, at the end of a pass.
 type StatusWriter struct {
 	stored     client.Object
@@ -41,7 +38,7 @@ func NewStatusWriter(obj client.Object, conditions func(client.Object) *[]metav1
 //
 // Write returns an error and writes nothing when ctx has ended, because the operator stops then. Calls
 // that were cancelled by the stop would look like failures of the cluster.
-func (s *StatusWriter) Write(ctx context.Context, c client.Client, obj client.Object) error {
+func (s *StatusWriter) Write(ctx context.Context, store *Store, obj client.Object) error {
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("write status of %s/%s: the pass was stopped: %w", obj.GetNamespace(), obj.GetName(), err)
 	}
@@ -53,11 +50,9 @@ func (s *StatusWriter) Write(ctx context.Context, c client.Client, obj client.Ob
 	// patched the metadata, for example a finalizer.
 	base, _ := s.stored.DeepCopyObject().(client.Object)
 	base.SetResourceVersion(obj.GetResourceVersion())
-	ctx, cancel := context.WithTimeout(ctx, statusWriteTimeout)
-	defer cancel()
 	into, _ := obj.DeepCopyObject().(client.Object)
 	patch := client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{})
-	if err := c.Status().Patch(ctx, into, patch); client.IgnoreNotFound(err) != nil {
+	if err := store.patchStatus(ctx, into, patch); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("write status of %s/%s: %w", obj.GetNamespace(), obj.GetName(), err)
 	}
 	obj.SetResourceVersion(into.GetResourceVersion())

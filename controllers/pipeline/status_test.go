@@ -24,7 +24,9 @@ func pdbConditions(o client.Object) *[]metav1.Condition {
 	return &o.(*policyv1.PodDisruptionBudget).Status.Conditions
 }
 
-func TestStatus_OnARealAPIServer(t *testing.T) {
+// startAPIServer starts a real API server and returns a client for it.
+func startAPIServer(t *testing.T) client.WithWatch {
+	t.Helper()
 	env := &envtest.Environment{}
 	if err := apiservers.Frugal(); err != nil {
 		t.Fatal(err)
@@ -38,10 +40,15 @@ func TestStatus_OnARealAPIServer(t *testing.T) {
 			t.Errorf("stop the API server: %v", err)
 		}
 	})
-	c, err := client.New(cfg, client.Options{})
+	c, err := client.NewWithWatch(cfg, client.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
+	return c
+}
+
+func TestStatus_OnARealAPIServer(t *testing.T) {
+	c := startAPIServer(t)
 	one := intstr.FromInt32(1)
 	newPDB := func(t *testing.T, name string) *policyv1.PodDisruptionBudget {
 		pdb := &policyv1.PodDisruptionBudget{
@@ -65,7 +72,7 @@ func TestStatus_OnARealAPIServer(t *testing.T) {
 		s := NewStatusWriter(pdb, pdbConditions)
 		s.now = func() time.Time { return at }
 		do(&pdb.Status.Conditions)
-		return s.Write(t.Context(), c, pdb)
+		return s.Write(t.Context(), NewStore(c, c), pdb)
 	}
 	t0 := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 
@@ -91,7 +98,7 @@ func TestStatus_OnARealAPIServer(t *testing.T) {
 		s := NewStatusWriter(pdb, pdbConditions)
 		stop()
 		SetFalse(&pdb.Status.Conditions, 1, "A", "Away", "the call was cut off")
-		if err := s.Write(ctx, c, pdb); !errors.Is(err, context.Canceled) {
+		if err := s.Write(ctx, NewStore(c, c), pdb); !errors.Is(err, context.Canceled) {
 			t.Errorf("Write answers %v", err)
 		}
 		if after := live(t, "stopped").ResourceVersion; after != before {

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
@@ -37,7 +38,14 @@ func startControllers(t *testing.T, f *fixture) client.Client {
 	t.Helper()
 	// The connections of the test's own client remain open.
 	before := goleak.IgnoreCurrent()
-	mgr, err := mcmanager.New(config, nil, mcmanager.Options{Scheme: scheme, Metrics: metricsserver.Options{BindAddress: "0"}})
+	mgr, err := mcmanager.New(config, nil, mcmanager.Options{
+		Scheme: scheme, Metrics: metricsserver.Options{BindAddress: "0"},
+		Cache: cache.Options{DefaultTransform: func(obj any) (any, error) {
+			f.cacheGate.Lock()
+			defer f.cacheGate.Unlock()
+			return obj, nil
+		}},
+	})
 	must(t, err)
 	local := mgr.GetLocalManager()
 	for _, index := range []struct {
@@ -105,6 +113,32 @@ func (f *fixture) eventually(obj client.Object, condition, want string) {
 	if err != nil {
 		f.t.Fatalf("%s %s: %s = %s, want %s: %v", kindOf(obj).name, obj.GetName(), condition, got, want, err)
 	}
+}
+
+// The cluster is lost and comes back before the cache has the status that says that it is lost. The
+// cached satellite is still Ready, so a pass over it would find nothing to write.
+func TestStatus_IsCorrectedWhileTheCacheIsBehind(t *testing.T) {
+	both(t, func(t *testing.T, f *fixture, obj client.Object) {
+		f.project(obj)
+		f.mustPass(obj)
+		f.expect(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
+		startControllers(t, f)
+		// The status of a second satellite shows that the controller of this kind has started.
+		other, _ := obj.DeepCopyObject().(client.Object)
+		other.SetName("other")
+		other.SetResourceVersion("")
+		must(t, api.Create(f.ctx, other))
+		f.eventually(other, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsNotRequired)
+		f.cacheGate.Lock()
+		defer f.cacheGate.Unlock()
+
+		f.registry.answer(&clusters.UnavailableError{Cluster: "edge-1", Cause: clusters.CauseUnreachable, Message: "unreachable"})
+		f.registry.changed("edge-1")
+		f.eventually(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonTargetClusterUnavailable)
+		f.registry.answer(nil)
+		f.registry.changed("edge-1")
+		f.eventually(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
+	})
 }
 
 func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {

@@ -38,13 +38,18 @@ const (
 // reconciler reconciles one of the two kinds.
 type reconciler struct {
 	Options
-	kind kind
+	kind  kind
+	store *pipeline.Store
+}
+
+func newReconciler(opts Options, k kind) *reconciler {
+	return &reconciler{Options: opts, kind: k, store: pipeline.NewStore(opts.Client, opts.APIReader)}
 }
 
 // Reconcile updates the status of one satellite.
 func (r *reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ctrl.Result, error) {
 	obj := r.kind.object()
-	if err := r.Client.Get(ctx, req.NamespacedName, obj); err != nil {
+	if err := r.store.Get(ctx, req.NamespacedName, obj); err != nil {
 		if apierrors.IsNotFound(err) {
 			return ctrl.Result{}, nil
 		}
@@ -70,7 +75,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 		return ctrl.Result{}, err
 	}
 	s.copyReadyReason()
-	if werr := status.Write(ctx, r.Client, obj); werr != nil {
+	if werr := status.Write(ctx, r.store, obj); werr != nil {
 		if err == nil && apierrors.IsConflict(werr) {
 			return ctrl.Result{RequeueAfter: requeueConflict}, nil
 		}

@@ -35,8 +35,7 @@ import (
 // The controllers of both kinds read and write on the hub. What they read of a
 // target cluster is granted there.
 //
-// +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders,verbs=get;list;watch
-// +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinderbackends;cinderbackupbackends,verbs=list;watch
+// +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders;cinderbackends;cinderbackupbackends,verbs=get;list;watch
 // +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinderbackends,verbs=patch
 // +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinderbackends/status;cinderbackupbackends/status,verbs=patch
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
@@ -79,7 +78,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		return errors.New("set up the satellite controllers: client, API reader, registry, projector and recorder are required")
 	}
 	for _, k := range []kind{backends(), backupBackends()} {
-		if err := setup(mgr, &reconciler{Options: opts, kind: k}); err != nil {
+		if err := setup(mgr, newReconciler(opts, k)); err != nil {
 			return fmt.Errorf("set up the controller of %s: %w", k.name, err)
 		}
 	}

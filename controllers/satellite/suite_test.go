@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"sync"
 	"testing"
 	"time"
 
@@ -77,6 +78,8 @@ type fixture struct {
 	target    *target
 	recorder  *recorder
 	options   Options
+	// cacheGate stops the updates of the manager's cache while a test holds it.
+	cacheGate sync.Mutex
 }
 
 const cinderName = "cinder"
@@ -152,7 +155,7 @@ func rbdBackend(namespace string) *v1alpha1.CinderBackend {
 // pass runs one pass over obj and then reads obj again.
 func (f *fixture) pass(obj client.Object) (ctrl.Result, error) {
 	f.t.Helper()
-	r := &reconciler{Options: f.options, kind: kindOf(obj)}
+	r := newReconciler(f.options, kindOf(obj))
 	result, err := r.Reconcile(f.ctx, mcreconcile.Request{Request: reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)}})
 	if getErr := api.Get(f.ctx, client.ObjectKeyFromObject(obj), obj); client.IgnoreNotFound(getErr) != nil {
 		f.t.Fatal(getErr)

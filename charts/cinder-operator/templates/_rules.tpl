@@ -31,6 +31,7 @@
   resources:
   - cinderbackupbackends
   verbs:
+  - get
   - list
   - watch
 - apiGroups:

@@ -24,7 +24,8 @@ import (
 // excused are the permissions that the audit logs of this test may lack. Each has the reason why
 // the chart grants it.
 var excused = map[string]string{
-	"cinder.openstack.c5c3.io/cinders get":               "the operator reads the Cinder of a CinderBackend from the API server if the cache lacks it",
+	"cinder.openstack.c5c3.io/cinders get":               cacheIsBehind,
+	"cinder.openstack.c5c3.io/cinderbackupbackends get":  cacheIsBehind,
 	"cinder.openstack.c5c3.io/cinders/finalizers update": "an API server with the admission plugin OwnerReferencesPermissionEnforcement checks it",
 	"cinder.openstack.c5c3.io/targetclusters update":     "another registration with the same name becomes the owner of the TargetCluster",
 	"cinder.openstack.c5c3.io/targetclusters delete":     "the garbage collector may delete it first",
@@ -34,7 +35,10 @@ var excused = map[string]string{
 	"authorization.k8s.io/subjectaccessreviews create": readsMetrics,
 }
 
-const readsMetrics = "TestCharts/PrometheusReadsProtectedMetrics checks it"
+const (
+	cacheIsBehind = "the operator reads the object from the API server only while its cache is behind"
+	readsMetrics  = "TestCharts/PrometheusReadsProtectedMetrics checks it"
+)
 
 // The charts grant exactly the permissions that the operator uses. This test checks the APIs that
 // each cluster serves. TestEveryReasonIsReached checks the APIs of other projects.
