@@ -94,6 +94,14 @@ func WakeSharing(ctx context.Context, hub client.Client, q workqueue.TypedRateLi
 	(&Reconciler{hub: hub}).enqueueSharingCinders("", nil).Delete(ctx, event.TypedDeleteEvent[client.Object]{Object: cr}, q)
 }
 
+// WakeSharingAfterUpdate enqueues the Cinders that an update of the connections concerns.
+func WakeSharingAfterUpdate(ctx context.Context, hub client.Client, q workqueue.TypedRateLimitingInterface[mcreconcile.Request], was, is *v1alpha1.Cinder) {
+	(&Reconciler{hub: hub}).enqueueSharingCinders("", nil).Update(ctx, event.TypedUpdateEvent[client.Object]{ObjectOld: was, ObjectNew: is}, q)
+}
+
+// SharedVhostNote is the start of the warning about a shared virtual host.
+var SharedVhostNote = exclusiveVhost.note
+
 // NFSDriverFault returns why the cluster of a pass cannot mount NFS exports.
 func NFSDriverFault(ctx context.Context, p *Pass) string { return p.nfsDriverFault(ctx) }
 

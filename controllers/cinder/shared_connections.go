@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -83,6 +84,12 @@ func (o exclusiveConnection) digest(p *Pass, local bool, id ...string) string {
 	return o.prefix + render.Digest(append(id, where)...)[:32]
 }
 
+// reportedIn reports whether the conditions say that the connection is shared.
+func (o exclusiveConnection) reportedIn(conditions []metav1.Condition) bool {
+	c := meta.FindStatusCondition(conditions, o.condition)
+	return c != nil && strings.Contains(c.Message, o.note)
+}
+
 // reportSharing stores the hashes of what the Cinder uses, and returns a note with the other
 // Cinders that use the same; empty if there are none. It warns once when the sharing begins, and
 // not when the list of Cinders changes later.
@@ -104,8 +111,7 @@ func (r *Reconciler) reportSharing(ctx context.Context, p *Pass, thing exclusive
 	}
 	note := listNote(thing.note, describeCinders(others, p.Cinder.Namespace))
 	if _, given := r.eventDedup.lastNote(p.Cinder, fault); !given {
-		said := meta.FindStatusCondition(p.storedConditions, thing.condition)
-		r.warnOnce(p, fault, nil, note, said != nil && strings.Contains(said.Message, thing.note) && slices.Equal(former, status.Connections))
+		r.warnOnce(p, fault, nil, note, thing.reportedIn(p.storedConditions) && slices.Equal(former, status.Connections))
 	}
 	return note, nil
 }
@@ -178,14 +184,23 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 		if !ok || !formerOK {
 			return
 		}
-		others, err := r.otherCindersUsing(ctx, cr, symmetricDifference(activeConnections(former), activeConnections(cr)))
+		changed := symmetricDifference(activeConnections(former), activeConnections(cr))
+		if len(changed) == 0 {
+			return
+		}
+		keys, err := r.otherCindersUsing(ctx, cr, changed)
 		if err != nil {
 			log.FromContext(ctx).Error(err, "wake the Cinders that share something", "cinder", client.ObjectKeyFromObject(cr))
 		}
-		for _, other := range others {
+		// Until the cache had the new connections, no change of another Cinder could wake this one.
+		// So its own warning may be missing or outdated.
+		if len(activeConnections(cr)) > 0 && (len(keys) > 0 || exclusiveDatabase.reportedIn(cr.Status.Conditions) || exclusiveVhost.reportedIn(cr.Status.Conditions)) {
+			keys = append(keys, client.ObjectKeyFromObject(cr))
+		}
+		for _, key := range keys {
 			q.(priorityqueue.PriorityQueue[mcreconcile.Request]).AddWithOpts(
 				priorityqueue.AddOpts{Priority: ptr.To(handler.LowPriority)},
-				mcreconcile.Request{Request: request(other.Namespace, other.Name)})
+				mcreconcile.Request{Request: request(key.Namespace, key.Name)})
 		}
 	}
 	return handler.TypedFuncs[client.Object, mcreconcile.Request]{

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -164,4 +165,49 @@ func TestCindersThatShareAConnectionWaitForChangedOnes(t *testing.T) {
 		}
 		return nil
 	})
+}
+
+// While a pass stores new connections, other Cinders cannot find them, so they cannot wake this
+// Cinder when they start or stop to use the same.
+func TestSharedConnections_AreCheckedAgainAfterTheyAreStored(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	hub := cachedHub(t)
+	f.create(suite.full, namespace(f.ns))
+	shared, own := "vhost-shared-"+f.ns, "vhost-own-"+f.ns
+	other := sampleCinder(f.ns, "nowhere")
+	f.create(suite.full, other)
+	other.Status.Connections = []string{shared}
+	if err := suite.full.Status().Update(t.Context(), other); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		before, after, message string
+		want                   []string
+	}{
+		"another Cinder began to share":    {after: shared, want: []string{cinderName, "self"}},
+		"the other Cinder stopped sharing": {after: own, message: cinder.SharedVhostNote, want: []string{"self"}},
+		"nobody shares":                    {after: own},
+		"only the message changed":         {before: shared, after: shared, message: cinder.SharedVhostNote},
+	} {
+		was := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "self"}}
+		is := was.DeepCopy()
+		was.Status.Connections, is.Status.Connections = strings.Fields(c.before), strings.Fields(c.after)
+		is.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSecretsReady, Message: c.message}}
+		f.eventually(name, func(ctx context.Context) error {
+			queue := pipeline.FairQueue(4, func(types.NamespacedName) (string, bool) { return "", true })(f.ns, workqueue.DefaultTypedControllerRateLimiter[mcreconcile.Request]())
+			defer queue.ShutDown()
+			cinder.WakeSharingAfterUpdate(ctx, hub, queue, was, is)
+			var got []string
+			for range queue.Len() {
+				req, _ := queue.Get()
+				queue.Done(req)
+				got = append(got, req.Name)
+			}
+			if slices.Sort(got); !slices.Equal(got, c.want) {
+				return fmt.Errorf("%v are woken, want %v", got, c.want)
+			}
+			return nil
+		})
+	}
 }
