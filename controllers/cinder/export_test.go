@@ -94,7 +94,7 @@ func WakeSharing(ctx context.Context, hub client.Client, q workqueue.TypedRateLi
 	(&Reconciler{hub: hub}).enqueueSharingCinders("", nil).Delete(ctx, event.TypedDeleteEvent[client.Object]{Object: cr}, q)
 }
 
-// WakeSharingAfterUpdate enqueues the Cinders that an update of the connections concerns.
+// WakeSharingAfterUpdate enqueues the Cinders that are affected by a change of connections.
 func WakeSharingAfterUpdate(ctx context.Context, hub client.Client, q workqueue.TypedRateLimitingInterface[mcreconcile.Request], was, is *v1alpha1.Cinder) {
 	(&Reconciler{hub: hub}).enqueueSharingCinders("", nil).Update(ctx, event.TypedUpdateEvent[client.Object]{ObjectOld: was, ObjectNew: is}, q)
 }

@@ -192,8 +192,8 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 		if err != nil {
 			log.FromContext(ctx).Error(err, "wake the Cinders that share something", "cinder", client.ObjectKeyFromObject(cr))
 		}
-		// Until the cache had the new connections, no change of another Cinder could wake this one.
-		// So its own warning may be missing or outdated.
+		// Wake cr, too. It may have missed changes of other Cinders before its new connections
+		// reached the cache.
 		if len(activeConnections(cr)) > 0 && (len(keys) > 0 || exclusiveDatabase.reportedIn(cr.Status.Conditions) || exclusiveVhost.reportedIn(cr.Status.Conditions)) {
 			keys = append(keys, client.ObjectKeyFromObject(cr))
 		}

@@ -275,8 +275,8 @@ func TestWatches_EachEventTriggersAReconcile(t *testing.T) {
 	}
 }
 
-// The pods fail and come back before the cache has the status that says that they failed. The
-// cached Cinder is still Ready, so a pass over it would find nothing to write.
+// The pods fail and recover while the cached Cinder is still Ready. A pass that reads only the cache
+// would not correct the status.
 func TestStatus_IsCorrectedWhileTheCacheIsBehind(t *testing.T) {
 	t.Parallel()
 	s := newWatchFixture(t, "", false)

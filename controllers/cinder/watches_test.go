@@ -167,8 +167,8 @@ func TestCindersThatShareAConnectionWaitForChangedOnes(t *testing.T) {
 	})
 }
 
-// While a pass stores new connections, other Cinders cannot find them, so they cannot wake this
-// Cinder when they start or stop to use the same.
+// A Cinder can miss changes of other Cinders until its new connections reach the cache. So it must
+// check again.
 func TestSharedConnections_AreCheckedAgainAfterTheyAreStored(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)

@@ -18,15 +18,16 @@ const storeTimeout = 10 * time.Second
 // Store reads the custom resources of one kind and writes their status. A read never returns an
 // object that is older than the last status write.
 //
-// The cache alone does not promise that. A pass over an outdated copy may find the status already
-// right, and write nothing. The wrong status would then stay, because a change of the status starts
-// no pass.
+// The cache alone does not promise that. A pass may compute the same status as an outdated copy has,
+// and write nothing. The API server would then keep a wrong status, because a change of the status
+// starts no pass.
 //
 // Calls for different objects may run at the same time. Calls for one object must not.
 type Store struct {
 	client    client.Client
 	apiReader client.Reader
-	// latest has the resourceVersion of each object whose cached copy may be outdated.
+	// latest maps the key of an object to the last resourceVersion that the API server returned. It is
+	// empty after a failed write. An object without an entry is read from the cache.
 	latest sync.Map
 }
 

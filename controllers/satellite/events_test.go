@@ -115,8 +115,8 @@ func (f *fixture) eventually(obj client.Object, condition, want string) {
 	}
 }
 
-// The cluster is lost and comes back before the cache has the status that says that it is lost. The
-// cached satellite is still Ready, so a pass over it would find nothing to write.
+// The cluster is lost and returns while the cached satellite is still Ready. A pass that reads only
+// the cache would not correct the status.
 func TestStatus_IsCorrectedWhileTheCacheIsBehind(t *testing.T) {
 	both(t, func(t *testing.T, f *fixture, obj client.Object) {
 		f.project(obj)

@@ -36,7 +36,7 @@ var excused = map[string]string{
 }
 
 const (
-	cacheIsBehind = "the operator reads the object from the API server only while its cache is behind"
+	cacheIsBehind = "the operator reads the object from the API server only if its cached copy may be outdated or missing"
 	readsMetrics  = "TestCharts/PrometheusReadsProtectedMetrics checks it"
 )
 
