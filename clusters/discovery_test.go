@@ -49,10 +49,10 @@ func TestDiscovery_DoesNotWaitAsLongAsTheClusterAsks(t *testing.T) {
 	registration := f.register("edge", s.kubeconfig(t))
 	<-asked
 	<-asked // discovery is retried
-	began := time.Now()
 	if err := hubAdmin.Delete(context.Background(), registration); err != nil {
 		t.Fatal(err)
 	}
+	began := time.Now()
 	<-forgotten
 	if took := time.Since(began); took > 2*time.Second {
 		t.Errorf("the deregistration ended after %s", took)

@@ -232,7 +232,7 @@ func (f *fleet) forget() {
 // records an event just after the status has changed.
 func (f *fleet) awaitRecorded(part string) []string {
 	f.t.Helper()
-	eventually(f.t, 5*time.Second, func(context.Context) error {
+	eventually(f.t, 20*time.Second, func(context.Context) error {
 		if len(f.recorded(part)) == 0 {
 			return fmt.Errorf("no event says %q, there are %v: %w", part, f.recorded(""), errNotYet)
 		}

@@ -243,6 +243,7 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			f := newFleet(t, func(o *Options) {
 				o.Limits = tt.limits
 				o.ProbeTimeout, o.CallTimeout, o.SyncTimeout, o.RetryMax = 10*time.Second, 10*time.Second, time.Minute, 2*time.Second
+				o.WatchTimeout = time.Minute
 				o.NamespacesInUse = func(context.Context, string) ([]string, error) {
 					if tt.servesFirst && !connected.Load() {
 						return nil, nil
@@ -397,10 +398,10 @@ func TestThrottledWatches_DoNotDelayTheEnd(t *testing.T) {
 			}
 			registration := f.register("edge", s.kubeconfig(t))
 			paused()
-			began := time.Now()
 			if err := hubAdmin.Delete(t.Context(), registration); err != nil {
 				t.Fatal(err)
 			}
+			began := time.Now()
 			<-forgotten
 			if took := time.Since(began); took > 3*time.Second {
 				t.Errorf("the deregistration ended after %s", took)

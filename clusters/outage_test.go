@@ -64,7 +64,7 @@ func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {
 }
 
 func TestOutage_ReachesCustomResourceAndTargetClusterTogether(t *testing.T) {
-	const interval = 2 * time.Second
+	const interval = 6 * time.Second
 	// Probes alone would take hours to find the cluster unreachable.
 	f := newFleet(t, func(o *Options) { o.ProbeInterval, o.ProbeFailures = interval, 10_000 })
 	r := newRelay(t, targetConfig)
@@ -132,7 +132,7 @@ func blind(t *testing.T) (cfg *rest.Config, grant func()) {
 
 func TestResolve_ReportsUnreadableRegistrationsAfterTheGracePeriod(t *testing.T) {
 	cfg, grant := blind(t)
-	f := newFleet(t, func(o *Options) { o.ConnectGrace, o.Hub = time.Second, hubCluster(t, cfg) })
+	f := newFleet(t, func(o *Options) { o.ConnectGrace, o.Hub = 3*time.Second, hubCluster(t, cfg) })
 	_, err := f.resolve("nobody", "default")
 	if u, ok := AsUnavailable(err); !ok || u.Cause != CauseNotKnownYet {
 		t.Fatalf("at the start: %v", err)

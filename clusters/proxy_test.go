@@ -213,6 +213,7 @@ func newStage(t *testing.T, cfg *rest.Config, act func(w http.ResponseWriter, r 
 	s.TLS = &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{servertest.CA(t).Issue(t, "stage").TLS(t)}}
 	s.StartTLS()
 	t.Cleanup(func() {
+		_ = s.Listener.Close() // a watch that reconnects now would block Close
 		s.CloseClientConnections()
 		s.Close()
 	})

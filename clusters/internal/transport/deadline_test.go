@@ -53,7 +53,7 @@ func TestHubTransport_EndsCallsToAnUnresponsiveHub(t *testing.T) {
 		})
 	}
 	t.Run("an established watch outlives the limit", func(t *testing.T) {
-		resp, err := servertest.Get(t, c, s.URL+"/body?watch=true")
+		resp, err := openWatch(t, c, s.URL+"/body?watch=true")
 		if err != nil {
 			t.Fatal(err)
 		}

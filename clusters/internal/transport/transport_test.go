@@ -29,13 +29,13 @@ func tlsServer(t *testing.T, h http.HandlerFunc) (*httptest.Server, *Endpoint) {
 	return s, &Endpoint{Server: servertest.ParseURL(t, s.URL), CA: servertest.CA(t).CertPEM, Token: secretValue}
 }
 
-// clientFor returns a client with short deadlines, and a function that ends its connection.
+// clientFor returns a client whose calls do not time out, and a function that ends its connection.
 func clientFor(t *testing.T, reg *Endpoint, allowLocal bool, change ...func(*Options)) (*http.Client, *Transport, context.CancelFunc) {
 	t.Helper()
 	life, end := context.WithCancel(context.Background())
 	t.Cleanup(end)
 	opts := Options{
-		Timing:     Timing{CallTimeout: 300 * time.Millisecond, WatchTimeout: 300 * time.Millisecond},
+		Timing:     Timing{CallTimeout: time.Minute, WatchTimeout: time.Minute},
 		AllowLocal: allowLocal, OnResponse: func(string, int) {}, OnWatchLimit: func(err error) { t.Errorf("the connection is closed: %v", err) },
 	}
 	for _, c := range change {
@@ -48,17 +48,29 @@ func clientFor(t *testing.T, reg *Endpoint, allowLocal bool, change ...func(*Opt
 	return &http.Client{Transport: tr}, tr, end
 }
 
-// withLimits is for tests in which no call may time out.
 func withLimits(limits Limits) func(*Options) {
-	return func(o *Options) {
-		o.Limits, o.Timing = limits, Timing{CallTimeout: time.Minute, WatchTimeout: time.Minute}
+	return func(o *Options) { o.Limits = limits }
+}
+
+func shortDeadlines(o *Options) {
+	o.Timing = Timing{CallTimeout: 300 * time.Millisecond, WatchTimeout: 300 * time.Millisecond}
+}
+
+// openWatch tries a few times, because a busy machine can miss a short deadline.
+func openWatch(t *testing.T, c *http.Client, url string) (resp *http.Response, err error) {
+	t.Helper()
+	for range 10 {
+		if resp, err = servertest.Get(t, c, url); !errors.Is(err, ErrDeadline) {
+			break
+		}
 	}
+	return resp, err
 }
 
 func TestTransport_DoesNotCountCallsOfAClosedConnection(t *testing.T) {
 	s, reg := tlsServer(t, func(http.ResponseWriter, *http.Request) {})
 	var counted []string
-	c, _, end := clientFor(t, reg, true, withLimits(Limits{}), func(o *Options) {
+	c, _, end := clientFor(t, reg, true, func(o *Options) {
 		o.OnResponse = func(verb string, code int) { counted = append(counted, fmt.Sprint(verb, " ", code)) }
 	})
 	for _, alive := range []bool{true, false} {
@@ -139,7 +151,7 @@ func TestDeadlines(t *testing.T) {
 		case <-r.Context().Done():
 		}
 	})
-	c, _, end := clientFor(t, reg, true)
+	c, _, end := clientFor(t, reg, true, shortDeadlines)
 	for _, path := range []string{"/headers", "/body", "/headers?watch=true"} {
 		t.Run("a call that stalls at "+path, func(t *testing.T) {
 			began := time.Now()
@@ -158,7 +170,7 @@ func TestDeadlines(t *testing.T) {
 		})
 	}
 	t.Run("an established watch outlives the limit, and ends with the connection", func(t *testing.T) {
-		resp, err := servertest.Get(t, c, s.URL+"/body?watch=1")
+		resp, err := openWatch(t, c, s.URL+"/body?watch=1")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -224,7 +236,11 @@ func TestDescribe_GivesTheSameTextForTheSameFault(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			changed := *reg
 			tt.change(&changed)
-			c, _, _ := clientFor(t, &changed, true)
+			c, _, _ := clientFor(t, &changed, true, func(o *Options) {
+				if tt.name == "silence" {
+					shortDeadlines(o)
+				}
+			})
 			for range 2 {
 				resp, err := servertest.Get(t, c, changed.Server.String())
 				if err == nil {

@@ -113,6 +113,7 @@ func (c *Cluster) Proxy(t testing.TB) *Proxy {
 	p.ca, p.server.TLS = ca, &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{cert}}
 	p.server.StartTLS()
 	t.Cleanup(func() {
+		_ = p.server.Listener.Close() // a watch that reconnects now would block Close
 		p.server.CloseClientConnections()
 		p.server.Close()
 	})
