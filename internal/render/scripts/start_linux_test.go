@@ -20,8 +20,8 @@ type container struct {
 	output *bufio.Scanner
 }
 
-// startContainer starts a service. The shell script program stands in for its program, and for the
-// Python of the script health.
+// startContainer starts a service. The argument program is a shell script. It replaces the service
+// and python3.
 func startContainer(t *testing.T, service, program string) container {
 	t.Helper()
 	i := newImage(t)
