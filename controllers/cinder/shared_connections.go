@@ -194,7 +194,9 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 		}
 		// Wake cr, too. It may have missed changes of other Cinders before its new connections
 		// reached the cache.
-		if len(activeConnections(cr)) > 0 && (len(keys) > 0 || exclusiveDatabase.reportedIn(cr.Status.Conditions) || exclusiveVhost.reportedIn(cr.Status.Conditions)) {
+		shares := len(keys) > 0
+		warns := exclusiveDatabase.reportedIn(cr.Status.Conditions) || exclusiveVhost.reportedIn(cr.Status.Conditions)
+		if (shares || warns) && len(activeConnections(cr)) > 0 {
 			keys = append(keys, client.ObjectKeyFromObject(cr))
 		}
 		for _, key := range keys {

@@ -15,8 +15,8 @@ import (
 // storeTimeout is the deadline of one call of a Store to the API server.
 const storeTimeout = 10 * time.Second
 
-// Store reads the custom resources of one kind and writes their status. A read never returns an
-// object that is older than the last status write.
+// Store reads the custom resources of one kind and writes their status. Get never returns an
+// object that is older than the last status that the Store wrote.
 //
 // The cache alone does not promise that. A pass may compute the same status as an outdated copy has,
 // and write nothing. The API server would then keep a wrong status, because a change of the status
@@ -47,7 +47,8 @@ func (s *Store) Get(ctx context.Context, key client.ObjectKey, obj client.Object
 	cached := obj.GetResourceVersion()
 	latest, ok := s.latest.Load(key)
 	if ok && latest != cached {
-		// Do not ask which version is higher: after a restore of etcd, the numbers go back.
+		// Do not ask which version is higher, as the MutationCache of client-go does: after a restore
+		// of etcd, the numbers go back.
 		ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 		defer cancel()
 		if err := s.apiReader.Get(ctx, key, obj); err != nil {

@@ -6,6 +6,7 @@ package scripts_test
 import (
 	"bufio"
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,7 +14,7 @@ import (
 	"testing"
 )
 
-// container is the script start as the first process of a PID namespace.
+// container is the script start with the service that it runs.
 type container struct {
 	*testing.T
 	cmd    *exec.Cmd
@@ -28,25 +29,46 @@ func startContainer(t *testing.T, service, program string) container {
 	for _, name := range []string{service, "python3", "cinder-manage"} {
 		i.write("usr/bin/"+name, "#!/bin/sh\n"+program)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	t.Cleanup(cancel)
-	cmd := exec.CommandContext(ctx, "sh", filepath.Join(i.root, "etc/cinder/scripts/start"), service)
-	cmd.Env = []string{"PATH=" + filepath.Join(i.root, "usr/bin") + ":" + os.Getenv("PATH")}
-	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID}
-	if uid := os.Getuid(); uid != 0 {
-		cmd.SysProcAttr.Cloneflags |= syscall.CLONE_NEWUSER
-		cmd.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{ContainerID: uid, HostID: uid, Size: 1}}
+	c, err := i.start(service, syscall.CLONE_NEWPID)
+	if os.IsPermission(err) {
+		// Only root may create a PID namespace. Without one, the kernel drops no signal, but the
+		// tests still check which process comes first and that it passes signals on.
+		c, err = i.start(service, 0)
 	}
-	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := cmd.Start(); os.IsPermission(err) {
-		t.Skipf("this user may not create a PID namespace: %v", err)
-	} else if err != nil {
-		t.Fatal(err)
+	return c
+}
+
+// start runs the script start. It kills all its processes at the end of the test, or after a timeout.
+func (i image) start(service string, cloneFlags uintptr) (container, error) {
+	ctx, cancel := context.WithTimeout(i.Context(), patience)
+	i.Cleanup(cancel)
+	cmd := exec.CommandContext(ctx, "sh", filepath.Join(i.root, "etc/cinder/scripts/start"), service)
+	cmd.Env = []string{"PATH=" + filepath.Join(i.root, "usr/bin") + ":" + os.Getenv("PATH")}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: cloneFlags, Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		return container{}, err
 	}
-	return container{t, cmd, bufio.NewScanner(out)}
+	if err := cmd.Start(); err != nil {
+		return container{}, err
+	}
+	i.Cleanup(func() {
+		_ = cmd.Cancel()
+		_ = cmd.Wait()
+	})
+	return container{i.T, cmd, bufio.NewScanner(out)}, nil
+}
+
+// firstPID returns the process ID of the script, as the service sees it.
+func (c container) firstPID() int {
+	if c.cmd.SysProcAttr.Cloneflags != 0 {
+		return 1
+	}
+	return c.cmd.Process.Pid
 }
 
 func (c container) awaitLine(want string) {
@@ -63,7 +85,7 @@ func (c container) signal(s syscall.Signal) {
 	}
 }
 
-// exitCode waits for the end of the container. The code is -1 if the test had to kill it.
+// exitCode waits for the end of the container. The code is -1 if a signal has ended the script itself.
 func (c container) exitCode() int {
 	_ = c.cmd.Wait()
 	return c.cmd.ProcessState.ExitCode()
@@ -73,11 +95,11 @@ func (c container) exitCode() int {
 func TestStart_StopsAServiceThatStillLoads(t *testing.T) {
 	for _, service := range []string{"uwsgi", "cinder-scheduler", "cinder-volume", "cinder-backup"} {
 		t.Run(service, func(t *testing.T) {
-			c := startContainer(t, service, "echo loading\nexec sleep 3600\n")
-			c.awaitLine("loading")
+			c := startContainer(t, service, "echo child of $PPID\nexec sleep 3600\n")
+			c.awaitLine(fmt.Sprint("child of ", c.firstPID()))
 			c.signal(syscall.SIGTERM)
-			if code := c.exitCode(); code < 0 {
-				t.Error("the container ignores SIGTERM")
+			if code := c.exitCode(); code != 128+int(syscall.SIGTERM) {
+				t.Errorf("the container ends with %d, want the code of a service that SIGTERM has ended", code)
 			}
 		})
 	}
