@@ -10,21 +10,17 @@ import (
 	"runtime/debug"
 )
 
-// Of returns set, the version from the build flags. If set is empty, it returns "devel" and the
-// commit of the build.
+// Of returns set, the version from the build flags. If set is empty, it returns the module version
+// that the go command has recorded: a tag, or a pseudo-version that ends with the commit. Without
+// either, it returns "devel".
 func Of(set string) string {
 	if set != "" {
 		return set
 	}
-	v := "devel"
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, s := range info.Settings {
-			if s.Key == "vcs.revision" && len(s.Value) >= 12 {
-				v += "-" + s.Value[:12]
-			}
-		}
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
+		return info.Main.Version
 	}
-	return v
+	return "devel"
 }
 
 // Line returns the text that a command prints as its version.
