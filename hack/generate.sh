@@ -11,7 +11,8 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 CONTROLLER_GEN=${CONTROLLER_GEN:-$(hack/tool.sh controller-gen)}
-export CONTROLLER_GEN GOWORK=off
+export CONTROLLER_GEN
+source hack/go-env.sh
 
 shopt -s nullglob
 for generator in hack/generate-*.sh; do

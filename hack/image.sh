@@ -19,6 +19,7 @@
 
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+source hack/go-env.sh
 
 commit() { git log -1 "$@" 2>/dev/null || true; }
 REVISION=${REVISION:-$(commit --format=%H)}
@@ -34,10 +35,9 @@ licences=$(env -u GOARCH hack/tool.sh licences)
 root() {
   mkdir -p "$1/etc/ssl/certs" "$1/licenses"
   "${tool}" certificates >"$1/etc/ssl/certs/ca-certificates.crt"
-  GOFLAGS= GOWORK=off GOOS=linux CGO_ENABLED=0 go build -mod=readonly -trimpath -buildvcs=false \
-    -ldflags "-s -w -X main.version=${VERSION}" -o "$1/cinder-operator" ./cmd/cinder-operator
+  GOOS=linux go build -mod=readonly -ldflags "-s -w -X main.version=${VERSION}" -o "$1/cinder-operator" ./cmd/cinder-operator
   cp LICENSE "$1/licenses/"
-  GOFLAGS= GOWORK=off GOOS=linux "${licences}" ./cmd/cinder-operator >"$1/licenses/THIRD-PARTY-LICENSES"
+  GOOS=linux "${licences}" ./cmd/cinder-operator >"$1/licenses/THIRD-PARTY-LICENSES"
 }
 
 if [[ ${1:-} == root ]]; then

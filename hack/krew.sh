@@ -16,6 +16,7 @@ set -euo pipefail
 version=${1:?usage: krew.sh VERSION URL}
 url=${2:?usage: krew.sh VERSION URL}
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+source "${root}/hack/go-env.sh"
 out=${OUTPUT:-${root}/_output/krew}
 PLATFORMS=${PLATFORMS:-linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64}
 
@@ -53,8 +54,8 @@ for platform in ${PLATFORMS}; do
   os=${platform%/*} arch=${platform#*/} binary=kubectl-cinder
   [[ ${os} != windows ]] || binary+=.exe
   archive="kubectl-cinder-${version}-${os}-${arch}.tar.gz"
-  (cd "${root}" && CGO_ENABLED=0 GOOS=${os} GOARCH=${arch} \
-    go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=${version}" -o "${work}/${binary}" ./cmd/kubectl-cinder)
+  (cd "${root}" && GOOS=${os} GOARCH=${arch} \
+    go build -ldflags "-s -w -X main.version=${version}" -o "${work}/${binary}" ./cmd/kubectl-cinder)
   (cd "${root}" && GOOS=${os} GOARCH=${arch} "${licences}" ./cmd/kubectl-cinder >"${work}/THIRD-PARTY-LICENSES")
   # The same commit gives the same archive.
   tar --create --directory "${work}" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=755 \

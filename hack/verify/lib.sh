@@ -11,7 +11,7 @@ echo "checking $(basename "$0" .sh)"
 
 # A caller's GOFLAGS (-mod=mod above all) would let a check repair what it is
 # there to find; a caller's workspace would resolve other versions.
-export GOFLAGS="-buildvcs=false -trimpath" GOWORK=off
+source hack/go-env.sh
 
 # Without git's list of files there is nothing to find fault with, and every
 # check would pass.

@@ -17,6 +17,6 @@ database=$(cd hack/tools/vulnerabilities && go mod download golang.org/x/vulndb 
 # needed, those of the debugger are not.
 programs=_output/vulnerabilities
 mkdir -p "${programs}"
-CGO_ENABLED=0 go build -ldflags=-w -o "${programs}/" ./cmd/...
+go build -ldflags=-w -o "${programs}/" ./cmd/...
 "${tool}" -db "${database}/data/osv" -exceptions hack/verify/vulnerabilities.txt "${programs}"/* ||
   fail "raise the modules above with: go get MODULE@VERSION && go mod tidy"

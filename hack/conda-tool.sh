@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# conda-tool.sh NAME: prints the path of a development tool that Go cannot build.
+# micromamba installs it from conda-forge into the user's cache folder, once per version.
+# The exit code is 77 if the tool is not there yet and micromamba is missing.
+
+set -euo pipefail
+
+declare -rA versions=([mypy]=2.3.0 [ruff]=0.16.9 [shellcheck]=0.11.0 [tilt]=0.36.3)
+
+name=${1:?usage: conda-tool.sh NAME}
+if [[ -z ${versions[${name}]:-} ]]; then
+  echo "conda-tool.sh: unknown tool ${name}; known: ${!versions[*]}" >&2
+  exit 2
+fi
+version=${versions[${name}]}
+folder="${XDG_CACHE_HOME:-${HOME}/.cache}/cinder-operator/tools/${name}-${version}"
+
+# A conda environment cannot be renamed, so a file marks it as complete.
+if [[ ! -e ${folder}/complete ]]; then
+  if ! command -v micromamba >/dev/null; then
+    echo "conda-tool.sh: cannot install ${name} ${version}, because micromamba is not on the PATH" >&2
+    exit 77
+  fi
+  mkdir -p "$(dirname "${folder}")"
+  exec 9>"${folder}.lock"
+  flock 9
+  if [[ ! -e ${folder}/complete ]]; then
+    echo "installing ${name} ${version} (once per version)" >&2
+    rm -rf "${folder}"
+    micromamba create --quiet --yes --prefix "${folder}" --override-channels --channel conda-forge "${name}=${version}" >&2
+    touch "${folder}/complete"
+  fi
+fi
+
+echo "${folder}/bin/${name}"
