@@ -103,7 +103,7 @@ var cinderRestarts = []restart{
 		c.Spec.ExtraConfig["cors"] = map[string]string{"allowed_origin": "https://horizon.example.org"}
 	}, nil},
 	{"spec.extraConfig: scheduler_*", "s", "", func(c *v1alpha1.Cinder) { c.Spec.ExtraConfig["DEFAULT"]["scheduler_max_attempts"] = "5" }, nil},
-	{"spec.keyManager", "avb", "the backup service copies the keys of encrypted volumes; from now on it logs in to Keystone as well", func(c *v1alpha1.Cinder) {
+	{"spec.keyManager", "avb", "the backup service copies the keys of encrypted volumes; it then logs in to Keystone as well", func(c *v1alpha1.Cinder) {
 		c.Spec.KeyManager = &v1alpha1.KeyManagerSpec{Type: "Barbican", Barbican: &v1alpha1.BarbicanSpec{Endpoint: "https://barbican.example.org"}}
 	}, nil},
 }
