@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# release.sh: prints the folder with the newest release of hack/releases.txt:
+# release.sh [NAME]: prints the folder with a release of hack/releases.txt, by default the newest:
 #   cinder-operator   the binary
 #   source            the sources, with the charts
 #
@@ -11,8 +11,15 @@
 
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# The release gets the build settings of this tree, so that Go reuses the compiled packages.
+# shellcheck source=hack/go-env.sh
+source hack/go-env.sh
 
-read -r version commit < <(grep -v '^#' hack/releases.txt | tail -n 1)
+read -r version commit < <(awk -v name="${1-}" '!/^#/ && NF && (name == "" || $1 == name) { line = $0 } END { print line }' hack/releases.txt)
+if [[ -z "${commit}" ]]; then
+  echo "release.sh: hack/releases.txt has no release ${1-}; add a line with its name and its commit" >&2
+  exit 1
+fi
 folder="${XDG_CACHE_HOME:-${HOME}/.cache}/cinder-operator/releases/${version}-${commit:0:12}-$(go env GOVERSION)"
 
 if [[ ! -d "${folder}" ]]; then
@@ -31,9 +38,8 @@ if [[ ! -d "${folder}" ]]; then
     trap 'rm -rf "${temporary}"' EXIT
     mkdir "${temporary}/source"
     git archive "${commit}" | tar -x -C "${temporary}/source"
-    # The flags are those of hack/image.sh, so that the packages are compiled once for both.
-    (cd "${temporary}/source" && GOFLAGS= GOWORK=off CGO_ENABLED=0 \
-      go build -mod=readonly -trimpath -buildvcs=false -ldflags "-s -w -X main.version=${version}" -o ../cinder-operator ./cmd/cinder-operator) >&2
+    (cd "${temporary}/source" &&
+      go build -mod=readonly -ldflags "-s -w -X main.version=${version}" -o ../cinder-operator ./cmd/cinder-operator) >&2
     mv "${temporary}" "${folder}"
   fi
 fi
