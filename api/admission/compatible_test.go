@@ -13,10 +13,10 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// These manifests were written for other operators with this API. The suite test/e2e/admission
-// sends them to an API server.
+// These manifests were written for other operators with this API. The tests of test/corpus
+// send them to an API server.
 func TestCompatibleManifests_AreAcceptedWithoutWarnings(t *testing.T) {
-	files, err := filepath.Glob(filepath.Join(corpus, "compatible", "*.yaml"))
+	files, err := filepath.Glob(filepath.Join("..", "..", "test", "corpus", "compatible", "*.yaml"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("there are no manifests: %v", err)
 	}

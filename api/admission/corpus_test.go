@@ -4,12 +4,11 @@
 package admission
 
 import (
-	"bufio"
-	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,11 +16,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/corpus"
 )
 
-// The API server is tested with the same manifests: one for each rule of the schemas, with its
-// field and message.
-const corpus = "../../test/corpus"
+// schemaCorpora have one manifest for each rule of the schemas, with its field and message.
+// TargetCluster has no webhooks.
+const schemaCorpora = "invalid-cinder*-schema"
 
 // unrepresentable lists violations that a decoded object cannot have, because missing fields become
 // empty ones.
@@ -29,104 +29,63 @@ var unrepresentable = []string{
 	"spec: Required value",
 	"spec.database.host: should be at least 1 chars long", // the same as a missing host
 	"spec.networkPolicy.ingress[0].namespaceSelector: Required value",
-	"status.",
 }
 
-// validateManifest returns the violations of a manifest. If update is set, it is validated as an
-// update of the manifest.
-func validateManifest(t *testing.T, kind string, manifest, update []byte) (field.ErrorList, error) {
+// validateRequest returns the violations of a request.
+func validateRequest(t *testing.T, r corpus.Request) (field.ErrorList, error) {
 	t.Helper()
-	switch kind {
+	switch r.Kind() {
 	case "cinder":
-		obj, old, err := decode(manifest, update, &v1alpha1.Cinder{}, &v1alpha1.Cinder{})
+		obj, old, err := decode(r, &v1alpha1.Cinder{}, &v1alpha1.Cinder{})
 		if err != nil {
 			return nil, err
 		}
 		_, errs := ValidateCinder(obj, old, CinderFacts{})
 		return errs, nil
 	case "cinderbackend":
-		obj, old, err := decode(manifest, update, &v1alpha1.CinderBackend{}, &v1alpha1.CinderBackend{})
+		obj, old, err := decode(r, &v1alpha1.CinderBackend{}, &v1alpha1.CinderBackend{})
 		if err != nil {
 			return nil, err
 		}
 		_, errs := ValidateCinderBackend(obj, old, CinderBackendFacts{})
 		return errs, nil
 	case "cinderbackupbackend":
-		obj, old, err := decode(manifest, update, &v1alpha1.CinderBackupBackend{}, &v1alpha1.CinderBackupBackend{})
+		obj, old, err := decode(r, &v1alpha1.CinderBackupBackend{}, &v1alpha1.CinderBackupBackend{})
 		if err != nil {
 			return nil, err
 		}
 		_, errs := ValidateCinderBackupBackend(obj, old, CinderBackupBackendFacts{})
 		return errs, nil
 	}
-	t.Fatalf("no kind %q", kind)
+	t.Fatalf("no kind %q", r.Kind())
 	return nil, nil
 }
 
-func decode[T any](manifest, update []byte, obj, old *T) (*T, *T, error) {
-	if update == nil {
-		return obj, nil, decodeAsServer(manifest, obj)
+func decode[T any](r corpus.Request, obj, old *T) (*T, *T, error) {
+	if r.Verb == corpus.Create {
+		return obj, nil, decodeAsServer(r.Manifest, obj)
 	}
-	if err := decodeAsServer(manifest, old); err != nil {
+	if err := decodeAsServer(*r.Before, old); err != nil {
 		return nil, nil, err
 	}
-	return obj, old, decodeAsServer(update, obj)
+	return obj, old, decodeAsServer(r.Manifest, obj)
 }
 
 // decodeAsServer decodes a manifest through JSON, like a request. So no value is converted to a
 // string.
-func decodeAsServer(manifest []byte, into any) error {
-	content, err := yaml.YAMLToJSON(manifest)
+func decodeAsServer(manifest corpus.Manifest, into any) error {
+	content, err := json.Marshal(manifest.Object)
 	if err != nil {
 		return err
 	}
 	return json.Unmarshal(content, into)
 }
 
-type corpusCase struct {
-	kind, name       string
-	manifest, update []byte
-	expect           []string
-}
-
-func corpusCases(t *testing.T, validity string) []corpusCase {
-	t.Helper()
-	var cases []corpusCase
-	for _, kind := range []string{"cinder", "cinderbackend", "cinderbackupbackend"} {
-		files, err := filepath.Glob(filepath.Join(corpus, validity+"-"+kind+"-schema", "[0-9]*.yaml"))
-		if err != nil || len(files) == 0 {
-			t.Fatalf("there are no %s manifests of a %s: %v", validity, kind, err)
-		}
-		for _, file := range files {
-			if strings.HasSuffix(file, ".update.yaml") || strings.HasSuffix(file, ".status.yaml") {
-				continue
-			}
-			stem := strings.TrimSuffix(file, ".yaml")
-			c := corpusCase{kind: kind, name: filepath.Base(stem)}
-			c.manifest, c.expect = readManifest(t, file)
-			if _, err := os.Stat(stem + ".update.yaml"); err == nil {
-				var more []string
-				c.update, more = readManifest(t, stem+".update.yaml")
-				c.expect = append(c.expect, more...)
-			}
-			cases = append(cases, c)
-		}
-	}
-	return cases
-}
-
-func readManifest(t *testing.T, file string) (content []byte, expect []string) {
-	t.Helper()
-	content, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for lines := bufio.NewScanner(bytes.NewReader(content)); lines.Scan(); {
-		if expected, ok := strings.CutPrefix(lines.Text(), "# expect: "); ok {
-			expect = append(expect, expected)
-		}
-	}
-	return content, expect
+// ofTheSpec returns one request for each case, except the cases of the status.
+func ofTheSpec(requests []corpus.Request) []corpus.Request {
+	return slices.DeleteFunc(requests, func(r corpus.Request) bool {
+		return r.Verb == corpus.UpdateStatus || r.Verb == corpus.Update && !r.Transition
+	})
 }
 
 // The schema writes the key of a map like a field.
@@ -135,9 +94,9 @@ var mapKey = regexp.MustCompile(`\[([^\]0-9][^\]]*)\]`)
 func schemaPath(path string) string { return mapKey.ReplaceAllString(path, ".$1") }
 
 func TestCorpus_WebhooksRepeatTheRulesOfTheSchemas(t *testing.T) {
-	for _, c := range corpusCases(t, "invalid") {
-		t.Run(c.kind+"/"+c.name, func(t *testing.T) {
-			errs, err := validateManifest(t, c.kind, c.manifest, c.update)
+	for _, r := range ofTheSpec(corpus.Rejections(t, schemaCorpora)) {
+		t.Run(r.Name(), func(t *testing.T) {
+			errs, err := validateRequest(t, r)
 			if err != nil {
 				// An object that cannot be decoded is not validated. The API server refuses it as
 				// well.
@@ -146,23 +105,14 @@ func TestCorpus_WebhooksRepeatTheRulesOfTheSchemas(t *testing.T) {
 				}
 				return
 			}
-			for _, expected := range c.expect {
-				if has(errs, expected) || excepted(expected) {
+			for _, expected := range r.Expect {
+				if has(errs, expected) || slices.Contains(unrepresentable, expected) {
 					continue
 				}
 				t.Errorf("no violation is %q; they are:\n%s", expected, list(errs))
 			}
 		})
 	}
-}
-
-func excepted(expected string) bool {
-	for _, e := range unrepresentable {
-		if expected == e || (strings.HasSuffix(e, ".") && strings.HasPrefix(expected, e)) {
-			return true
-		}
-	}
-	return false
 }
 
 func has(errs field.ErrorList, expected string) bool {
@@ -183,20 +133,20 @@ func list(errs field.ErrorList) string {
 	return b.String()
 }
 
-// beyondSchemas lists the manifests that the schemas accept and only admission refuses.
+// beyondSchemas lists the corrected manifests that the schemas accept and only admission refuses.
 var beyondSchemas = map[string]string{
-	"cinder/129-extra-config-value-type": "spec.extraConfig[no_such_section][key]: no such option in the cinder 2026.1 option catalog",
-	"cinderbackend/06-cinder-too-long":   "metadata.name: name and cinderRef.name must together be at most 47 characters",
+	"invalid-cinder-schema/129-extra-config-value-type.yaml": "spec.extraConfig[no_such_section][key]: no such option in the cinder 2026.1 option catalog",
+	"invalid-cinderbackend-schema/06-cinder-too-long.yaml":   "metadata.name: name and cinderRef.name must together be at most 47 characters",
 }
 
 func TestCorpus_OnlyWebhooksRejectWhatSchemasAccept(t *testing.T) {
-	for _, c := range corpusCases(t, "valid") {
-		t.Run(c.kind+"/"+c.name, func(t *testing.T) {
-			errs, err := validateManifest(t, c.kind, c.manifest, c.update)
+	for _, r := range ofTheSpec(corpus.Corrections(t, schemaCorpora)) {
+		t.Run(r.Name(), func(t *testing.T) {
+			errs, err := validateRequest(t, r)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if expected, ok := beyondSchemas[c.kind+"/"+c.name]; ok {
+			if expected, ok := beyondSchemas[r.File]; ok {
 				if len(errs) != 1 || !has(errs, expected) {
 					t.Errorf("the one violation is not %q:\n%s", expected, list(errs))
 				}

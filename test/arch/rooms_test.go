@@ -63,7 +63,8 @@ var rooms = []room{
 	}},
 	{folder: "clusters/internal/transport"},
 	{folder: "clusters/internal/retry"},
-	{folder: "test/e2e/servertest", helper: true},
+	{folder: "test/e2e/servertest", may: []string{"test/e2e/soak"}, helper: true},
+	{folder: "test/e2e/soak", helper: true},
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: join(clients, multicluster)},
@@ -88,11 +89,14 @@ var rooms = []room{
 	// Embeds the generated manifests for whoever installs them.
 	{folder: "config"},
 
-	{folder: "hack/tilt"},
+	{folder: "hack/verify"},
+	{folder: "hack/compat"},
 
 	{folder: "test/arch"},
+	{folder: "test/demo"},
 	{folder: "test/image"},
-	{folder: "test/e2e", may: everyRoomBelowCmd, helper: true},
+	{folder: "test/corpus", may: api, helper: true},
+	{folder: "test/e2e", may: join(everyRoomBelowCmd, []string{"test/e2e/soak"}), helper: true},
 	{folder: "test/fuzz", may: join(api, []string{"internal/render"})},
 	{folder: "test/bench", may: join(everyRoomBelowCmd, []string{"test/e2e"})},
 }

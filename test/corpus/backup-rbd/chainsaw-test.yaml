@@ -8,8 +8,6 @@ apiVersion: chainsaw.kyverno.io/v1alpha1
 kind: Test
 metadata:
   name: backup-rbd
-  labels:
-    webhooks: operator
 spec:
   description: The gate, the projection, the egress and the rotation of an RBD backup target beside an RBD volume backend.
   namespace: backup-rbd

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec: Required value
+# valid: {spec: {openStackRelease: "2026.1", image: {repository: registry.example.org/openstack/cinder, tag: "2026.1"}, database: {host: mariadb.example.org, database: cinder, secretRef: {name: cinder-db}}, cache: {servers: ["memcached.example.org:11211"]}, messaging: {secretRef: {name: cinder-bus}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

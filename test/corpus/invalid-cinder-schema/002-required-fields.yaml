@@ -6,6 +6,7 @@
 # expect: spec.database: Required value
 # expect: spec.cache: Required value
 # expect: spec.messaging: Required value
+# valid: {spec: {openStackRelease: "2026.1", image: {repository: registry.example.org/openstack/cinder, tag: "2026.1"}, database: {host: mariadb.example.org, database: cinder, secretRef: {name: cinder-db}}, cache: {servers: ["memcached.example.org:11211"]}, messaging: {secretRef: {name: cinder-bus}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

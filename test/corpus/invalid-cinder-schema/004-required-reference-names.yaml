@@ -6,6 +6,7 @@
 # expect: spec.messaging.tls.caBundleSecretRef.name: Required value
 # expect: spec.serviceUser.secretRef.name: Required value
 # expect: spec.gateway.parentRef.name: Required value
+# valid: {spec: {database: {secretRef: {name: cinder-db}}, messaging: {secretRef: {name: cinder-bus}, tls: {caBundleSecretRef: {name: bus-ca, key: ca.pem}}}, serviceUser: {secretRef: {name: cinder-user}}, gateway: {parentRef: {name: public, namespace: gateways, sectionName: https}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

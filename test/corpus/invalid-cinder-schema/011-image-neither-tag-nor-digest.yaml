@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.image: at least one of image.tag or image.digest must be set
+# valid: {spec: {image: {digest: "sha256:0000000000000000000000000000000000000000000000000000000000000000"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

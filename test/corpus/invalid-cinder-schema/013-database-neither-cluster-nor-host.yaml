@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database: exactly one of clusterRef or host must be set
+# valid: {spec: {database: {clusterRef: {name: mariadb}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database.credentialsMode: Unsupported value: "Rotating": supported values: "Static", "Dynamic"
+# valid: {spec: {database: {credentialsMode: Static}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

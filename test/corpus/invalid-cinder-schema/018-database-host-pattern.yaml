@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database.host: should match '^[a-zA-Z0-9._:-]+$'
+# valid: {spec: {database: {host: "2001:db8::1"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database.database: may not be more than 64 bytes
+# valid: {spec: {database: {database: cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

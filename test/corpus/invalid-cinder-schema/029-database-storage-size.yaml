@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database.storageSize: should match '^[0-9]+(Mi|Gi|Ti)$'
+# valid: {spec: {database: {storageSize: "1Ti"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database.tls.mode: Unsupported value: "always": supported values: "disabled", "prefer", "require", "verify-ca", "verify-full"
+# valid: {spec: {database: {tls: {mode: verify-ca}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -4,6 +4,7 @@
 # expect: spec.cache: clusterRef.name must not contain a newline
 # protects: the options that only the operator may set, from a line of the author's own
 # says: [keystone_authtoken] memcached_servers: the value carries a control character
+# valid: {spec: {keystoneEndpoint: null, serviceUser: null, cache: {clusterRef: {name: nr-memcached}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -4,6 +4,7 @@
 # expect: spec.cache.servers[0]: should match '^[^\n\r]+$'
 # protects: the options that only the operator may set, from a line of the author's own
 # says: [keystone_authtoken] memcached_servers: the value carries a control character
+# valid: {spec: {keystoneEndpoint: null, serviceUser: null, cache: {servers: ["memcached-0:11211", "memcached-1:11211"]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

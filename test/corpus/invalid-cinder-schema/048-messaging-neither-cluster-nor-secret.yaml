@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.messaging: exactly one of clusterRef or secretRef must be set
+# valid: {spec: {messaging: {clusterRef: {name: rabbitmq}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.messaging.tls.caBundleSecretRef.name: should be at least 1 chars long
+# valid: {spec: {messaging: {tls: {caBundleSecretRef: {name: a}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

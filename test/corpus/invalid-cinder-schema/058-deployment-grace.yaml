@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.deployment.terminationGracePeriodSeconds: should be greater than or equal to 10
+# valid: {spec: {api: {deployment: {terminationGracePeriodSeconds: 10}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

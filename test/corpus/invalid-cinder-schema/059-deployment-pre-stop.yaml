@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.deployment.preStopSleepSeconds: should be greater than or equal to 0
+# valid: {spec: {api: {deployment: {preStopSleepSeconds: 0}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

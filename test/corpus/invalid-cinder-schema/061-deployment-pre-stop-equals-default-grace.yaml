@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.scheduler.deployment: preStopSleepSeconds must be strictly less than terminationGracePeriodSeconds
+# valid: {spec: {scheduler: {deployment: {preStopSleepSeconds: 29}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.deployment.verticalAutoscaling.updateMode: Unsupported value: "InPlace": supported values: "Off", "Initial", "Recreate", "InPlaceOrRecreate", "Auto"
+# valid: {spec: {api: {deployment: {verticalAutoscaling: {updateMode: InPlaceOrRecreate}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

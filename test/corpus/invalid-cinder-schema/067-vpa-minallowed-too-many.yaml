@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.deployment.verticalAutoscaling.minAllowed: must have at most 2 items
+# valid: {spec: {api: {deployment: {verticalAutoscaling: {minAllowed: {ephemeral-storage: null}}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

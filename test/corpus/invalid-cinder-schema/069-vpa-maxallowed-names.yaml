@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.deployment.verticalAutoscaling.maxAllowed: maxAllowed may only name cpu and memory
+# valid: {spec: {api: {deployment: {verticalAutoscaling: {maxAllowed: {ephemeral-storage: null, cpu: "100m"}}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.deployment.verticalAutoscaling: spec.api.deployment.verticalAutoscaling cannot be set while spec.autoscaling scales the same Deployment
+# valid: {spec: {api: null, scheduler: {deployment: {verticalAutoscaling: {updateMode: Auto}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.volume.deployment: preStopSleepSeconds must be strictly less than terminationGracePeriodSeconds
+# valid: {spec: {volume: {deployment: {preStopSleepSeconds: 0}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.volume.deployment.strategy: volume/backup deployments must use the Recreate strategy
+# valid: {spec: {volume: {deployment: {strategy: {rollingUpdate: null}, topologySpreadConstraints: [], priorityClassName: storage}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

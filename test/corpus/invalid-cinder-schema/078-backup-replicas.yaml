@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.backup.deployment.replicas: volume/backup deployments run exactly one replica (the NFS drivers refuse active/active)
+# valid: {spec: {backup: {deployment: {replicas: 1}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.backup.deployment.strategy: volume/backup deployments must use the Recreate strategy
+# valid: {spec: {backup: {deployment: {strategy: {type: Recreate}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.jobs.priorityClassName: Invalid value: "integer"
+# valid: {spec: {jobs: {priorityClassName: "", nodeSelector: {}, tolerations: [], affinity: {}, resources: {limits: {memory: "1Gi"}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.api.uwsgi: httpKeepAliveTimeout may only be set when httpKeepAlive is true
+# valid: {spec: {api: {uwsgi: {httpKeepAliveTimeout: null}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.autoscaling: at least one of targetCPUUtilization or targetMemoryUtilization must be set
+# valid: {spec: {autoscaling: {targetMemoryUtilization: 80}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.autoscaling: minReplicas must not exceed maxReplicas
+# valid: {spec: {autoscaling: {minReplicas: 5}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keystoneEndpoint: keystoneEndpoint and serviceUser must be set together
+# valid: {spec: {keystoneEndpoint: "https://keystone.example.org/v3"}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keystoneEndpoint: should match '^https?://'
+# valid: {spec: {keystoneEndpoint: "http://keystone.example.org:5000"}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keystonePublicEndpoint: should match '^https?://'
+# valid: {spec: {keystonePublicEndpoint: "https://keystone.example.org"}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.glanceEndpoint: should match '^https?://'
+# valid: {spec: {glanceEndpoint: "http://glance.example.org:9292"}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

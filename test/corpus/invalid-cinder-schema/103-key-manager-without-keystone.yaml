@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keyManager: keyManager requires keystoneEndpoint (castellan authenticates against Keystone)
+# valid: {spec: {keystoneEndpoint: "https://keystone.example.org/v3", serviceUser: {secretRef: {name: cinder-user}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keyManager: barbican must be set exactly when type is Barbican
+# valid: {spec: {keyManager: {barbican: {endpoint: "https://barbican.example.org"}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

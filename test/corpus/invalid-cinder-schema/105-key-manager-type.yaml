@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keyManager.type: Unsupported value: "Vault": supported values: "Barbican"
+# valid: {spec: {keyManager: {type: Barbican}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.keyManager.barbican.endpoint: should match '^https?://'
+# valid: {spec: {keyManager: {barbican: {endpoint: "http://barbican.example.org:9311"}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

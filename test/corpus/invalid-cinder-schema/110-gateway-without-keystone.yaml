@@ -4,6 +4,7 @@
 # expect: spec.gateway: gateway requires keystoneEndpoint: without it the API runs with auth_strategy = noauth and would be published without authentication
 # protects: the volumes of every project, from an API that asks nobody who he is
 # says: runs without authentication
+# valid: {spec: {gateway: {hostname: volume.example.org}, keystoneEndpoint: "https://keystone.example.org/v3", serviceUser: {secretRef: {name: cinder-user}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

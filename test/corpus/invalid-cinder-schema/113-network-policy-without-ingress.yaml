@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.networkPolicy: at least one ingress source must be specified
+# valid: {spec: {networkPolicy: {ingress: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: openstack}}, podSelector: {matchExpressions: [{key: app, operator: In, values: [nova]}]}}]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.logging.format: Unsupported value: "xml": supported values: "text", "json"
+# valid: {spec: {logging: {format: json}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

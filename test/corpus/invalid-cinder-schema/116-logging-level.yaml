@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.logging.level: Unsupported value: "TRACE": supported values: "DEBUG", "INFO", "WARNING", "ERROR", "CRITICAL"
+# valid: {spec: {logging: {level: CRITICAL}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.logging.perLoggerLevels.cinder: Unsupported value: "info"
+# valid: {spec: {logging: {perLoggerLevels: {oslo.messaging: WARNING, cinder: DEBUG}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

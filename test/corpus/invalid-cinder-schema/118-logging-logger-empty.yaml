@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.logging.perLoggerLevels: perLoggerLevels must not contain an empty logger name
+# valid: {spec: {logging: {perLoggerLevels: {"": null, c: INFO}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.logging.perLoggerLevels: must have at most 64 items
+# valid: {spec: {logging: {perLoggerLevels: {cinder.m64: null}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.policyOverrides: at least one of rules or configMapRef must be set
+# valid: {spec: {policyOverrides: {rules: {"volume:create": "role:member"}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

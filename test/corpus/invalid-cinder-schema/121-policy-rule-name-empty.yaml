@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.policyOverrides.rules: policy rule names must not be empty
+# valid: {spec: {policyOverrides: {rules: {"": null, v: "role:member"}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

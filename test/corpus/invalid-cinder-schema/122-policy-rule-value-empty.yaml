@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.policyOverrides.rules: policy rule values must not be empty
+# valid: {spec: {policyOverrides: {rules: {"volume:create": "!"}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.policyOverrides.rules: must have at most 256 items
+# valid: {spec: {policyOverrides: {rules: {"volume:r256": null}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

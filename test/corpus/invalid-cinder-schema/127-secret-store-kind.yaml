@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.secretStoreRef.kind: Unsupported value: "Vault": supported values: "ClusterSecretStore", "SecretStore"
+# valid: {spec: {secretStoreRef: {kind: SecretStore}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.extraConfig.DEFAULT.debug: Invalid value: "boolean"
+# valid: {spec: {extraConfig: {DEFAULT: {debug: "true"}, no_such_section: {key: ""}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

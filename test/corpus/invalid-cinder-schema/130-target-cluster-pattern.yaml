@@ -3,6 +3,7 @@
 
 # expect: spec.targetClusterRef.name: should match '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'
 # expect as an update: spec.targetClusterRef: targetClusterRef is immutable
+# valid: {spec: {targetClusterRef: {name: cinder-db.v1}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -3,6 +3,7 @@
 
 # expect: spec.targetClusterRef.name: should be at least 1 chars long
 # expect as an update: spec.targetClusterRef: targetClusterRef is immutable
+# valid: {spec: {targetClusterRef: {name: a}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -3,6 +3,7 @@
 
 # expect: status.volumeServices[0].backend: Required value
 # expect: status.volumeServices[0].host: Required value
+# valid: {status: {volumeServices: [{backend: nfs-a, host: "cinder@nfs-a"}]}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

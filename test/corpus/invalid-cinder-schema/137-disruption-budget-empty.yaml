@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.podDisruptionBudget: exactly one of minAvailable or maxUnavailable must be set
+# valid: {spec: {podDisruptionBudget: {minAvailable: 1}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

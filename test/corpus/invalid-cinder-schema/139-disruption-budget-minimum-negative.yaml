@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.podDisruptionBudget.minAvailable: must be a number that is not negative, or a percentage from 0% to 100%
+# valid: {spec: {podDisruptionBudget: {minAvailable: 0}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: status.schema.database: Required value
+# valid: {status: {schema: {database: "mariadb.example.org:3306/cinder"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.image.repository: must not contain a tag; set image.tag instead
+# valid: {spec: {image: {repository: "registry.example.org:5000/openstack/cinder"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

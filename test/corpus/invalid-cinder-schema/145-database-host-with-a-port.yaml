@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.database.host: must not contain a port; set database.port instead
+# valid: {spec: {database: {host: mariadb.example.org, port: 3306}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -9,6 +9,7 @@
 # expect: spec.rbd.monitors: Required value
 # expect: spec.rbd.networks: Required value
 # expect: spec.rbd.keySecretRef: Required value
+# valid: {spec: {rbd: null, cinderRef: {name: cinder}, nfs: {server: nfs.example.org, path: "/volumes"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -3,6 +3,7 @@
 
 # expect: spec.cinderRef.name: should be at least 1 chars long
 # expect as an update: spec.cinderRef: cinderRef is immutable
+# valid: {spec: {cinderRef: {name: c}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

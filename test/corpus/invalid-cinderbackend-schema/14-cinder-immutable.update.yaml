@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.cinderRef: cinderRef is immutable
+# valid: {spec: {cinderRef: {name: cinder}, nfs: {path: "/other"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

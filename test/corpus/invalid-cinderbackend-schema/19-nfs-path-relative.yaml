@@ -4,6 +4,7 @@
 # expect: spec.nfs.path: should match '^/[!-~]*$'
 # protects: the node, from a mount of something else
 # says: spec.nfs.path is not absolute
+# valid: {spec: {nfs: {path: "/"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -4,6 +4,7 @@
 # expect: spec.nfs.path: should match '^/[!-~]*$'
 # protects: the other exports, from a second one in the line
 # says: spec.nfs: server or path carries white space or starts with "#"
+# valid: {spec: {nfs: {path: "/my-volumes"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -4,6 +4,7 @@
 # expect: spec.nfs.path: should match '^/[!-~]*$'
 # protects: the other exports, from a line of the author's own
 # says: spec.nfs: server or path carries a control character
+# valid: {spec: {nfs: {path: "/volumes/a"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -4,6 +4,7 @@
 # expect: spec.nfs.mountOptions: should match '^[^\n\r]*$'
 # protects: the Cinder and its other backends, from options of another section
 # says: nfs_mount_options: the value carries a control character
+# valid: {spec: {nfs: {mountOptions: "nfsvers=4.2"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.rbd.clusterName: may not be more than 63 bytes
+# valid: {spec: {rbd: {clusterName: ccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

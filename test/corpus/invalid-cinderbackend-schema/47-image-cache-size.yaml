@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.imageVolumeCache.maxSizeGB: should be greater than or equal to 1
+# valid: {spec: {imageVolumeCache: {maxSizeGB: 1}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

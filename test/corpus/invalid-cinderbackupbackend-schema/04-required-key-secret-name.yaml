@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.rbd.keySecretRef.name: Required value
+# valid: {spec: {rbd: {keySecretRef: {name: ceph-client-cinder}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

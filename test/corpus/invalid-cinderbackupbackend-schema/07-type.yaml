@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.type: Unsupported value: "LVM": supported values: "NFS", "RBD"
+# valid: {spec: {type: NFS}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.type: type is immutable
+# valid: {spec: {rbd: null, type: NFS, nfs: {server: nfs.example.org, path: "/volumes"}, extraOptions: {num_shell_tries: "5"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

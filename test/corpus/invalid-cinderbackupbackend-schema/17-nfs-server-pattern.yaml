@@ -4,6 +4,7 @@
 # expect: spec.nfs.server: should match '^[A-Za-z0-9.-]+$'
 # protects: the node, from a mount of something else
 # says: spec.nfs.server is neither a host name nor an IPv4 address
+# valid: {spec: {nfs: {server: "192.0.2.1"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.nfs.path: should match '^/[!-~]*$'
+# valid: {spec: {nfs: {path: "/v~lumes"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

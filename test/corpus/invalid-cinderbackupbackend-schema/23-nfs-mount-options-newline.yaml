@@ -4,6 +4,7 @@
 # expect: spec.nfs.mountOptions: should match '^[^\n\r]*$'
 # protects: the Cinder, from options of the author's own
 # says: [DEFAULT] backup_mount_options: the value carries a control character
+# valid: {spec: {nfs: {mountOptions: "nfsvers=4.2"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.rbd.monitors[0]: should match '^[A-Za-z0-9.-]+(:[0-9]{1,5})?$'
+# valid: {spec: {rbd: {monitors: ["192.0.2.1:3300", "ceph-mon-a:6789"]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.rbd.monitors[0]: should be at least 1 chars long
+# valid: {spec: {rbd: {monitors: [m]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,6 +21,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/corpus"
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
@@ -29,7 +31,7 @@ import (
 func TestSecurityRules_HoldWithoutTheWebhooks(t *testing.T) {
 	withoutWebhooks(t)
 	lab.StartOperator(t)
-	stored := map[client.Object]manifest{}
+	stored := map[client.Object]corpus.Manifest{}
 	for i, m := range protectingManifests(t) {
 		obj := typed(t, m)
 		// A Cinder can have many backends, but only one backup backend.
@@ -45,18 +47,18 @@ func TestSecurityRules_HoldWithoutTheWebhooks(t *testing.T) {
 		if err := lab.Hub.Client.Create(t.Context(), obj); err == nil {
 			stored[obj] = m
 		} else if !apierrors.IsInvalid(err) { // the schema contains some of the rules too
-			t.Fatalf("create %s: %v", m.file, err)
+			t.Fatalf("create %s: %v", m.File, err)
 		}
 	}
 	if len(stored) < 60 {
 		t.Errorf("the API server stored only %d manifests", len(stored))
 	}
 	for obj, m := range stored {
-		harness.Eventually(t, harness.ReadyTimeout, m.file, func(ctx context.Context) error {
+		harness.Eventually(t, harness.ReadyTimeout, m.File, func(ctx context.Context) error {
 			if err := lab.Hub.Client.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 				return err
 			}
-			return isProcessed(obj, m.heading["says"][0])
+			return isProcessed(obj, m.Head["says"][0])
 		})
 	}
 
@@ -77,27 +79,19 @@ func TestSecurityRules_HoldWithoutTheWebhooks(t *testing.T) {
 }
 
 // protectingManifests returns the manifests that violate a rule which protects other users.
-func protectingManifests(t *testing.T) []manifest {
+func protectingManifests(t *testing.T) []corpus.Manifest {
 	t.Helper()
-	var out []manifest
-	for _, c := range loadCorpora(t, corpora) {
-		for _, r := range c.rejections {
-			if strings.HasSuffix(c.folder, "-cr") && r.verb == "create" && len(r.sent.heading["says"]) > 0 {
-				out = append(out, r.sent)
-			}
-		}
-	}
-	return out
+	return slices.DeleteFunc(corpus.Load(t, "invalid-*-cr/[0-9]*.yaml"), func(m corpus.Manifest) bool { return len(m.Head["says"]) == 0 })
 }
 
-func typed(t *testing.T, m manifest) client.Object {
+func typed(t *testing.T, m corpus.Manifest) client.Object {
 	t.Helper()
-	obj, err := harness.Scheme.New(m.object.GroupVersionKind())
+	obj, err := harness.Scheme.New(m.Object.GroupVersionKind())
 	if err == nil {
-		err = runtime.DefaultUnstructuredConverter.FromUnstructured(m.object.Object, obj)
+		err = runtime.DefaultUnstructuredConverter.FromUnstructured(m.Object.Object, obj)
 	}
 	if err != nil {
-		t.Fatalf("%s: %v", m.file, err)
+		t.Fatalf("%s: %v", m.File, err)
 	}
 	return obj.(client.Object)
 }
@@ -115,7 +109,7 @@ func prepare(t *testing.T, obj client.Object) {
 		lab.Hub.Ensure(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: data})
 	}
 	if _, isCinder := obj.(*v1alpha1.Cinder); !isCinder {
-		cinder := load(t, "../../corpus/invalid-cinder-cr/base.yaml").object
+		cinder := corpus.Load(t, "invalid-cinder-cr/base.yaml")[0].Object
 		cinder.SetNamespace(namespace)
 		lab.Hub.Ensure(t, cinder)
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"c5c3.io/cinder-operator/test/corpus"
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
@@ -33,7 +34,7 @@ func (l chartLab) testLimits(t *testing.T) {
 		}
 		return nil
 	})
-	l.Chainsaw(t, "policies=needed", []string{"invalid-cinder-limits", "invalid-cinderbackend-limits", "invalid-cinderbackupbackend-limits"})
+	corpus.Send(t, l.Hub.Client, l.Namespace(t, "limits"), corpus.Rejections(t, "invalid-*-limits"))
 	l.install(t)
 }
 

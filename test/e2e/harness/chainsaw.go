@@ -9,28 +9,23 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/yaml"
 )
 
-// Chainsaw runs Chainsaw tests on the hub: those in the given folders of test/corpus that match the
-// label selector. The test fails unless every step of these tests has passed.
-func (l *Lab) Chainsaw(t testing.TB, selector string, folders []string, more ...string) {
+// Chainsaw runs the Chainsaw test in a folder of test/corpus on the hub. The test fails unless every
+// step has passed.
+func (l *Lab) Chainsaw(t testing.TB, folder string, more ...string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
 	defer cancel()
 	reports := t.TempDir()
 	args := append([]string{
-		"test", "--config", ".chainsaw.yaml", "--no-color", "--quiet", "--selector", selector,
+		"test", "--config", ".chainsaw.yaml", "--no-color", "--quiet", "--test-dir", folder,
 		"--report-format", "JSON", "--report-path", reports, "--report-name", "report",
 	}, more...)
-	for _, folder := range folders {
-		args = append(args, "--test-dir", folder)
-	}
 	cmd := exec.CommandContext(ctx, Tool(t, "chainsaw"), args...)
 	cmd.Dir = l.Root("test", "corpus")
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+l.Hub.Kubeconfig)
@@ -39,13 +34,12 @@ func (l *Lab) Chainsaw(t testing.TB, selector string, folders []string, more ...
 	if err != nil {
 		t.Fatalf("chainsaw: %v\n%s", err, tail(out))
 	}
-	passed, want := passedSteps(t, filepath.Join(reports, "report.json")), l.selectedSteps(t, selector, folders)
-	for name := range want {
+	passed := passedSteps(t, filepath.Join(reports, "report.json"))
+	for _, name := range steps(t, filepath.Join(cmd.Dir, folder, "chainsaw-test.yaml")) {
 		if !passed[name] {
 			t.Errorf("chainsaw did not run %s", name)
 		}
 	}
-	t.Logf("chainsaw ran %d steps", len(want))
 }
 
 // passedSteps returns the passed steps of a report, as "TEST: STEP".
@@ -75,39 +69,23 @@ func passedSteps(t testing.TB, file string) map[string]bool {
 	return out
 }
 
-// selectedSteps returns the steps of all tests that match the selector, as "TEST: STEP".
-func (l *Lab) selectedSteps(t testing.TB, selector string, folders []string) map[string]bool {
+// steps returns the steps of a Chainsaw test, as "TEST: STEP".
+func steps(t testing.TB, file string) []string {
 	t.Helper()
-	picked, err := labels.Parse(selector)
+	raw, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	out := map[string]bool{}
-	for _, folder := range folders {
-		raw, err := os.ReadFile(l.Root("test", "corpus", folder, "chainsaw-test.yaml"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, document := range strings.Split(string(raw), "\n---\n") {
-			var test struct {
-				Metadata struct {
-					Name   string
-					Labels map[string]string
-				}
-				Spec struct{ Steps []struct{ Name string } }
-			}
-			if err := yaml.Unmarshal([]byte(document), &test); err != nil {
-				t.Fatal(err)
-			}
-			if picked.Matches(labels.Set(test.Metadata.Labels)) {
-				for _, s := range test.Spec.Steps {
-					out[test.Metadata.Name+": "+s.Name] = true
-				}
-			}
-		}
+	var test struct {
+		Metadata struct{ Name string }
+		Spec     struct{ Steps []struct{ Name string } }
 	}
-	if len(out) == 0 {
-		t.Fatalf("no test of %v is picked by %q", folders, selector)
+	if err := yaml.Unmarshal(raw, &test); err != nil || len(test.Spec.Steps) == 0 {
+		t.Fatalf("%s has no steps: %v", file, err)
+	}
+	var out []string
+	for _, s := range test.Spec.Steps {
+		out = append(out, test.Metadata.Name+": "+s.Name)
 	}
 	return out
 }

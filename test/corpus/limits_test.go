@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package corpus
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/e2e/harness"
+)
+
+const (
+	limits       = "cinder-operator-limits"
+	foreignImage = "mirror.example.com/openstack/cinder"
+)
+
+func TestLimits_Corpora(t *testing.T) {
+	limit(t, nil)
+	Send(t, hub.Client, newNamespace(t, withPolicies), Rejections(t, "invalid-*-limits"))
+}
+
+func TestLimits_OfOneNamespace(t *testing.T) {
+	own, other := newNamespace(t, withPolicies), newNamespace(t, withPolicies)
+	params := limit(t, func(data map[string]string) {
+		data[own+".images"] = "mirror.example.com\n"
+		data[other+".images"] = ""
+		data[own+".nfsExports"] = "nfs.example.org:/a,b"
+		delete(data, "egress")
+	})
+	cinder := harness.Cinder(own, "cinder", "")
+	cinder.Spec.Image.Repository = foreignImage
+	permits(t, cinder)
+	cinder.Spec.Image.Repository = "registry.example.org/openstack/cinder"
+	refuses(t, cinder, "Permitted: [mirror.example.com].")
+	cinder.Namespace = other
+	refuses(t, cinder, "Permitted: []. To change the limits of this namespace, ask the storage team.")
+
+	// The comma is a part of the path. It does not separate two paths.
+	backend := harness.Backend(harness.Cinder(own, "cinder", ""), "nfs")
+	backend.Spec.NFS.Server, backend.Spec.NFS.Path = "nfs.example.org", "/a/c"
+	refuses(t, backend, "Permitted: [nfs.example.org:/a,b].")
+	backend.Spec.NFS.Path = "/a,b/c"
+	permits(t, backend)
+
+	harness.Change(t, hub, params, func(c *corev1.ConfigMap) { c.Data[other+".images"] = "*" })
+	cinder.Spec.Image.Repository = foreignImage
+	permits(t, cinder)
+}
+
+// A Cinder that is older than the limits can still be changed and deleted.
+func TestLimits_OfAnOlderCinder(t *testing.T) {
+	namespace := newNamespace(t, withPolicies)
+	limit(t, func(data map[string]string) { clear(data) })
+	cinder := harness.Cinder(namespace, "cinder", "")
+	cinder.Spec.Image.Repository = foreignImage
+	cinder.Finalizers = []string{"example.org/one", "example.org/two"}
+	hub.Create(t, cinder)
+	limit(t, nil)
+
+	harness.Change(t, hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.Region = "region-2" })
+	foreign := func() error {
+		changed := cinder.DeepCopy()
+		changed.Spec.Image.Tag = "2026.1-other"
+		return hub.Client.Update(t.Context(), changed)
+	}
+	if err := foreign(); !isRefusal(err, foreignImage) {
+		t.Errorf("another foreign image is accepted: %v", err)
+	}
+	hub.Delete(t, cinder)
+	hub.Get(t, client.ObjectKeyFromObject(cinder), cinder)
+	// The operator also starts pods while it deletes a Cinder, so the limits still apply.
+	if err := foreign(); !isRefusal(err, foreignImage) {
+		t.Errorf("another foreign image is accepted while the Cinder is being deleted: %v", err)
+	}
+	harness.Change(t, hub, cinder, func(c *v1alpha1.Cinder) { c.Finalizers = c.Finalizers[:1] })
+
+	// Without the ConfigMap, the policies reject new Cinders, but no deletions.
+	hub.Delete(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: limits}})
+	refuses(t, harness.Cinder(namespace, "other", ""), "no params found")
+	harness.Change(t, hub, cinder, func(c *v1alpha1.Cinder) { c.Finalizers = nil })
+	if err := hub.Client.Get(t.Context(), client.ObjectKeyFromObject(cinder), cinder); !apierrors.IsNotFound(err) {
+		t.Errorf("the Cinder is not gone: %v", err)
+	}
+}
+
+// limit writes the limits of the sample with an optional change, and waits until they apply.
+func limit(t *testing.T, change func(map[string]string)) *corev1.ConfigMap {
+	t.Helper()
+	params := &corev1.ConfigMap{}
+	if err := read(config("samples", "limits.yaml"), params); err != nil {
+		t.Fatal(err)
+	}
+	if change != nil {
+		change(params.Data)
+	}
+	// This limit shows that the API server has read this version of the ConfigMap.
+	probe := newNamespace(t, withPolicies)
+	params.Data[probe+".images"] = probe
+	hub.Delete(t, params)
+	hub.Create(t, params)
+	refuses(t, harness.Cinder(probe, "probe", ""), "Permitted: ["+probe+"]")
+	return params
+}
+
+// permits waits until the API server would create the object. The API server reads policies and
+// limits from a cache, so changes take effect with a delay.
+func permits(t *testing.T, obj client.Object) {
+	t.Helper()
+	harness.Eventually(t, time.Minute, "the object is permitted", func(ctx context.Context) error {
+		return hub.Client.Create(ctx, obj.DeepCopyObject().(client.Object), client.DryRunAll)
+	})
+}
+
+// refuses waits until the API server rejects the object with a message that contains the text.
+func refuses(t *testing.T, obj client.Object, text string) {
+	t.Helper()
+	harness.Eventually(t, time.Minute, "the object is rejected", func(ctx context.Context) error {
+		err := hub.Client.Create(ctx, obj.DeepCopyObject().(client.Object), client.DryRunAll)
+		if !isRefusal(err, text) {
+			return errors.Join(fmt.Errorf("the response does not contain %q", text), err)
+		}
+		return nil
+	})
+}
+
+func isRefusal(err error, text string) bool {
+	return err != nil && strings.Contains(err.Error(), text)
+}
