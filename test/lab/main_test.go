@@ -10,6 +10,8 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -52,6 +54,18 @@ func runTests(m *testing.M) int {
 	}
 	defer os.RemoveAll(dir)
 	shared = bed{dir: filepath.Join(dir, "shared")}
+	// The build may need the real proxy of this machine.
+	if _, err := shared.run("build"); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
+	// The shared lab starts behind a proxy that refuses every request. Its webhooks must work anyway.
+	proxy := httptest.NewServer(http.NotFoundHandler())
+	defer proxy.Close()
+	shared.env = []string{"NO_PROXY=", "no_proxy="}
+	for _, name := range []string{"HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "http_proxy", "https_proxy", "all_proxy"} {
+		shared.env = append(shared.env, name+"="+proxy.URL)
+	}
 	out, err := shared.up("--targets", "2", "--nodes-per-cluster", "2", "--owner-pid", strconv.Itoa(os.Getpid()))
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "%v\n%s", err, out)
@@ -73,6 +87,8 @@ func runTests(m *testing.M) int {
 // bed is one lab.
 type bed struct {
 	dir string
+	// env is added to the environment of the commands that run in their own process.
+	env []string
 }
 
 // newBed returns a lab in its own folder. It stops when the test ends.
@@ -123,7 +139,7 @@ func (b bed) up(args ...string) (string, error) {
 // command returns a command of the lab that runs in its own process.
 func (b bed) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, os.Args[0], append([]string{"--dir", b.dir}, args...)...)
-	cmd.Env = append(os.Environ(), actAsLab+"=1")
+	cmd.Env = append(append(os.Environ(), b.env...), actAsLab+"=1")
 	return cmd
 }
 

@@ -111,7 +111,7 @@ func newKubectl(o *options) *cobra.Command {
 			}
 			// No deadline: it may follow a watch. An interrupt reaches it from the terminal.
 			kubectl := exec.Command(filepath.Join(status.Assets, "kubectl"), args...)
-			kubectl.Env = append(withoutEnv("KUBECONFIG"), "KUBECONFIG="+kubeconfig)
+			kubectl.Env = append(os.Environ(), "KUBECONFIG="+kubeconfig, noProxyForLab())
 			kubectl.Stdin, kubectl.Stdout, kubectl.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
 			return kubectl.Run()
 		},
@@ -133,6 +133,7 @@ func newExec(o *options) *cobra.Command {
 				if pid, ok := c.PIDs[args[0]]; ok && strings.HasPrefix(args[0], "node-") {
 					ns := fmt.Sprintf("/proc/%d/ns/", pid)
 					enter := exec.Command("nsenter", append([]string{"--mount=" + ns + "mnt", "--net=" + ns + "net", "--pid=" + ns + "pid_for_children", "--"}, args[1:]...)...)
+					enter.Env = withoutProxy()
 					enter.Stdin, enter.Stdout, enter.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
 					return enter.Run()
 				}
@@ -140,14 +141,4 @@ func newExec(o *options) *cobra.Command {
 			return fmt.Errorf("there is no real node %q; `lab status` lists the nodes", args[0])
 		},
 	}
-}
-
-func withoutEnv(name string) []string {
-	var env []string
-	for _, kv := range os.Environ() {
-		if !strings.HasPrefix(kv, name+"=") {
-			env = append(env, kv)
-		}
-	}
-	return env
 }

@@ -213,6 +213,7 @@ func (u *upOptions) spawn(ctx context.Context, dir layout.Dir, binaries build.Bi
 		"--extra-node", strings.Join(u.extraNodes, ","),
 		"--owner-pid", strconv.Itoa(u.ownerPID),
 		"--temporary="+strconv.FormatBool(u.temporary))
+	cmd.Env = withoutProxy() // every process of the lab inherits this environment
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = log, log, []*os.File{reportEnd}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := cmd.Start(); err != nil {

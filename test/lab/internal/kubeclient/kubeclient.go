@@ -23,6 +23,7 @@ func Config(path string) (*rest.Config, error) {
 		return nil, fmt.Errorf("read kubeconfig %s: %w", path, err)
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return persistent{next} })
+	config.Proxy = http.ProxyURL(nil) // a proxy cannot reach the API servers of real nodes
 	config.QPS, config.Burst = 200, 400
 	config.UserAgent = "cinder-lab"
 	return config, nil
