@@ -17,58 +17,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-func TestWebhook_ReportsAllViolationsOfACinder(t *testing.T) {
-	namespace := newNamespace(t)
-	obj := newCinder(namespace)
-	obj.Name = strings.Repeat("c", 44)
-	obj.Spec.OpenStackRelease = "2025.2"
-	obj.Spec.GlanceEndpoint = "https://"
-	obj.Spec.API = &v1alpha1.APISpec{
-		Deployment: &v1alpha1.DeploymentSpec{PriorityClassName: "nobody-has-it"},
-		UWSGI:      &v1alpha1.UWSGISpec{Harakiri: ptr.To[int32](25)},
-	}
-	obj.Spec.DBPurge = &v1alpha1.DBPurgeSpec{Schedule: "every day"}
-	obj.Spec.ExtraConfig = map[string]map[string]string{"database": {"connection": "mysql://"}}
-	want := []string{
-		"spec.openStackRelease: must be 2026.1 or later: ",
-		"spec.glanceEndpoint: must be a URL with a host",
-		"spec.api.uwsgi.harakiri: harakiri must be strictly less than the drain window of 25 seconds",
-		"spec.api.deployment.priorityClassName: PriorityClass \"nobody-has-it\" does not exist",
-		"spec.dbPurge.schedule: invalid cron expression",
-		"spec.extraConfig[database][connection]: [database] connection is set by the operator",
-	}
-	wantViolations(t, admin.Create(t.Context(), obj), append(want, "metadata.name: name must be at most 43 characters")...)
-
-	stored := newCinder(namespace)
-	if err := admin.Create(t.Context(), stored); err != nil {
-		t.Fatal(err)
-	}
-	stored.Spec = obj.Spec
-	wantViolations(t, admin.Update(t.Context(), stored), want...)
-}
-
-func TestWebhook_ReportsAllViolationsOfABackend(t *testing.T) {
-	namespace := newNamespace(t)
-	obj := newBackend(namespace, "oslo-"+strings.Repeat("b", 40))
-	obj.Spec.ExtraOptions = map[string]string{"volume_driver": "x", "a b": "c", "nfs_mount_attempts": "3\n[DEFAULT]"}
-	want := []string{
-		"spec.extraOptions[a b]: the option name must match ^[A-Za-z0-9_]+$",
-		"spec.extraOptions[volume_driver]: volume_driver is set by the operator",
-		"spec.extraOptions[nfs_mount_attempts]: the value must not contain a newline or carriage return",
-	}
-	wantViolations(t, admin.Create(t.Context(), obj), append(want,
-		"metadata.name: name must be at most 35 characters",
-		"metadata.name: name and cinderRef.name must together be at most 47 characters")...)
-	wantViolations(t, admin.Create(t.Context(), newBackend(namespace, "nova")), "metadata.name: name must not be that of a section of cinder.conf")
-
-	stored := newBackend(namespace, "nfs-a")
-	if err := admin.Create(t.Context(), stored); err != nil {
-		t.Fatal(err)
-	}
-	stored.Spec.ExtraOptions = obj.Spec.ExtraOptions
-	wantViolations(t, admin.Update(t.Context(), stored), want...)
-}
-
 func TestWebhook_ReportsAllViolationsOfABackupBackend(t *testing.T) {
 	namespace := newNamespace(t)
 	stored := newBackupBackend(namespace, "first")

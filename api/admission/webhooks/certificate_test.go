@@ -53,26 +53,6 @@ func healed(t *testing.T, before []byte) {
 	}
 }
 
-func TestCertificate_DeletedSecretIsCreatedAgain(t *testing.T) {
-	secret := certificateSecret(t)
-	if err := admin.Delete(t.Context(), secret); err != nil {
-		t.Fatal(err)
-	}
-	healed(t, secret.Data[corev1.TLSCertKey])
-}
-
-func TestCertificate_EmptySecretIsFilledAgain(t *testing.T) {
-	secret := waitForRotation(t)
-	before := secret.Data[corev1.TLSCertKey]
-	for key := range secret.Data {
-		secret.Data[key] = nil
-	}
-	if err := admin.Update(t.Context(), secret); err != nil {
-		t.Fatal(err)
-	}
-	healed(t, before)
-}
-
 // ended returns an expired certificate of the Secret's authority.
 func ended(t *testing.T, secret *corev1.Secret) (cert, key []byte) {
 	t.Helper()

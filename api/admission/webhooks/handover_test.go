@@ -108,7 +108,7 @@ func (w *witness) ask(ctx context.Context) error {
 // until calls the webhooks until the condition is met. It fails the test if a request is refused.
 func (w *witness) until(t *testing.T, what string, there func(ctx context.Context) (bool, error)) {
 	t.Helper()
-	err := wait.PollUntilContextTimeout(t.Context(), time.Millisecond, limit, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), lateBy/20, limit, true, func(ctx context.Context) (bool, error) {
 		if err := w.ask(ctx); err != nil {
 			return false, err
 		}
@@ -147,6 +147,7 @@ func TestHandover_RefusesNoRequestWhileTheSecretIsDeleted(t *testing.T) {
 			cert := secret.Data[corev1.TLSCertKey]
 			return len(cert) > 0 && !bytes.Equal(cert, before), nil
 		})
+		healed(t, before)
 	}
 	w.until(t, "the last authority is the only one", handedOver)
 }
