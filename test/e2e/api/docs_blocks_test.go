@@ -29,8 +29,8 @@ import (
 //	<!-- needs: COMMANDS -->    shell commands that run before the block
 //
 // The tests create the manifests in ```yaml blocks with a dry run, if they have a kind of the
-// operator. A block that starts with "spec:" is a part of a manifest. One of the kinds must have
-// its fields.
+// operator. A block that starts with "spec:" is a part of a manifest. One of the samples must be
+// accepted with these fields in place of its own.
 
 // languages are the permitted languages of a block. The tests run only console blocks.
 var languages = []string{"console", "yaml", "promql", "text"}

@@ -10,9 +10,11 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -28,7 +30,7 @@ func TestDocs_EveryManifestIsAccepted(t *testing.T) {
 			switch {
 			case strings.HasPrefix(text, "spec:"):
 				checked++
-				if err := isPart(text); err != nil {
+				if err := isPart(t, text); err != nil {
 					t.Errorf("%s: %v", b, err)
 				}
 			case strings.Contains(text, v1alpha1.GroupVersion.String()):
@@ -46,15 +48,30 @@ func TestDocs_EveryManifestIsAccepted(t *testing.T) {
 	}
 }
 
-// isPart returns an error if none of the kinds has all the fields.
-func isPart(text string) error {
+// isPart returns an error unless a sample is accepted after its fields were replaced by those of
+// the text.
+func isPart(t *testing.T, text string) error {
+	t.Helper()
+	var part struct {
+		Spec map[string]any `json:"spec"`
+	}
+	if err := yaml.UnmarshalStrict([]byte(text), &part); err != nil {
+		return err
+	}
 	var all []error
-	for _, kind := range []client.Object{&v1alpha1.Cinder{}, &v1alpha1.CinderBackend{}, &v1alpha1.CinderBackupBackend{}} {
-		err := yaml.UnmarshalStrict([]byte(text), kind)
+	for _, file := range []string{"cinder-with-keystone.yaml", "cinderbackend.yaml", "cinderbackupbackend.yaml"} {
+		obj := &unstructured.Unstructured{}
+		sample(t, file, obj)
+		for field, value := range part.Spec {
+			if err := unstructured.SetNestedField(obj.Object, value, "spec", field); err != nil {
+				return err
+			}
+		}
+		err := dryRun(t, obj)
 		if err == nil {
 			return nil
 		}
-		all = append(all, fmt.Errorf("not a part of a %T: %w", kind, err))
+		all = append(all, fmt.Errorf("not a part of %s: %w", file, err))
 	}
 	return errors.Join(all...)
 }
@@ -66,8 +83,24 @@ func isAccepted(t *testing.T, manifest string) error {
 	if err := yaml.Unmarshal([]byte(manifest), obj); err != nil {
 		return err
 	}
+	return dryRun(t, obj)
+}
+
+// dryRun returns an error if the hub's API server would not create the object. The lab has no
+// webhooks, so dryRun applies their rules for a Cinder itself.
+func dryRun(t *testing.T, obj *unstructured.Unstructured) error {
+	t.Helper()
 	// The name of the manifest may exist already.
 	obj.SetName("of-a-page")
 	obj.SetNamespace("default")
-	return lab.Hub.Client.Create(t.Context(), obj, client.DryRunAll, client.FieldValidation("Strict"))
+	if err := lab.Hub.Client.Create(t.Context(), obj, client.DryRunAll, client.FieldValidation("Strict")); err != nil || obj.GetKind() != "Cinder" {
+		return err
+	}
+	cinder := &v1alpha1.Cinder{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, cinder); err != nil {
+		return err
+	}
+	admission.DefaultCinder(cinder)
+	_, errs := admission.ValidateCinder(cinder, nil, admission.CinderFacts{})
+	return errs.ToAggregate()
 }
