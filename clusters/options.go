@@ -43,4 +43,8 @@ type Options struct {
 	OnDeregistered func(cluster string)
 	// Metrics registers the metrics of target clusters. Default: the metrics are not exported.
 	Metrics prometheus.Registerer
+	// Forgotten applies if OnDeregistered is nil.
+	//
+	// Deprecated: Use OnDeregistered.
+	Forgotten func(cluster string)
 }

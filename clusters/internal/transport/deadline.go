@@ -43,6 +43,10 @@ type Timing struct {
 	// RetryMin and RetryMax are the minimum and maximum time from the start of a failed attempt to
 	// connect to the start of the next one. Default 500ms and 10s.
 	RetryMin, RetryMax time.Duration
+	// Patience applies if UnresponsiveAfter is zero.
+	//
+	// Deprecated: Use UnresponsiveAfter.
+	Patience time.Duration
 }
 
 // WithDefaults returns t with the default for each zero value.
@@ -54,7 +58,7 @@ func (t Timing) WithDefaults() Timing {
 		ProbeFailures:     cmp.Or(t.ProbeFailures, 5),
 		DiscoverEvery:     cmp.Or(t.DiscoverEvery, 6),
 		CallTimeout:       cmp.Or(t.CallTimeout, 10*time.Second),
-		UnresponsiveAfter: cmp.Or(t.UnresponsiveAfter, 2*time.Second),
+		UnresponsiveAfter: cmp.Or(t.UnresponsiveAfter, t.Patience, 2*time.Second),
 		WatchTimeout:      cmp.Or(t.WatchTimeout, time.Minute),
 		SyncTimeout:       cmp.Or(t.SyncTimeout, time.Minute),
 		RetryMin:          cmp.Or(t.RetryMin, 500*time.Millisecond),
