@@ -17,10 +17,25 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// released returns the folder with the newest release. hack/release.sh builds it.
-func released(t *testing.T) string {
+// releases returns the names in hack/releases.txt, the newest last.
+func releases(t *testing.T) (names []string) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), lab.Root("hack", "release.sh"))
+	list, err := os.ReadFile(lab.Root("hack", "releases.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(list)) {
+		if fields := strings.Fields(line); len(fields) > 0 && !strings.HasPrefix(line, "#") {
+			names = append(names, fields[0])
+		}
+	}
+	return names
+}
+
+// released returns the folder with a release. hack/release.sh builds it.
+func released(t *testing.T, name string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), lab.Root("hack", "release.sh"), name)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
@@ -32,29 +47,39 @@ func released(t *testing.T) string {
 	return strings.TrimSpace(string(out))
 }
 
-// announcesRestarts reports whether the changelog announces restarts since the newest release.
-func announcesRestarts(t *testing.T) bool {
+// announcesRestarts reports whether a section of the changelog above that of the release announces restarts.
+func announcesRestarts(t *testing.T, release string) bool {
 	t.Helper()
 	changelog, err := os.ReadFile(lab.Root("CHANGELOG.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, unreleased, found := strings.Cut(string(changelog), "\n## [Unreleased]\n")
-	unreleased, _, _ = strings.Cut(unreleased, "\n## [")
-	_, section, listed := strings.Cut(unreleased, "\n### Restarts\n")
-	section, _, _ = strings.Cut(section, "\n### ")
-	if !found || !listed {
-		t.Fatal(`CHANGELOG.md has no section "Restarts" under "Unreleased"`)
+	heading := "## [" + strings.TrimPrefix(release, "v") + "]"
+	newer, _, found := strings.Cut(string(changelog), "\n"+heading)
+	if !found || !strings.Contains(newer, "\n## [Unreleased]\n") {
+		t.Fatalf(`CHANGELOG.md needs the heading "## [Unreleased]", and below it %q`, heading)
 	}
-	return strings.TrimSpace(section) != "- none"
+	restarts := false
+	for _, version := range strings.Split(newer, "\n## [")[1:] {
+		_, section, listed := strings.Cut(version, "\n### Restarts\n")
+		if !listed {
+			name, _, _ := strings.Cut(version, "]")
+			t.Fatalf(`CHANGELOG.md has no section "Restarts" under %q`, name)
+		}
+		section, _, _ = strings.Cut(section, "\n### ")
+		restarts = restarts || strings.TrimSpace(section) != "- none"
+	}
+	return restarts
 }
 
 // A pod restarts when its template or a configuration file changes. The golden files contain both.
 func TestChangelog_AnnouncesRestarts(t *testing.T) {
-	if announcesRestarts(t) {
+	names := releases(t)
+	newest := names[len(names)-1]
+	if announcesRestarts(t, newest) {
 		return
 	}
-	before, now := filepath.Join(released(t), "source"), lab.Root()
+	before, now := filepath.Join(released(t, newest), "source"), lab.Root()
 	compared := 0
 	err := fs.WalkDir(os.DirFS(before), "internal/render", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !strings.Contains(path, "/testdata/") {

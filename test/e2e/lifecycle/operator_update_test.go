@@ -43,11 +43,28 @@ type operatorUpdate struct {
 	cinders map[*harness.Cluster]*v1alpha1.Cinder
 	// all contains the Cinders and their backends.
 	all []client.Object
+	// restarts is true if the changelog announces restarts since the release.
+	restarts bool
 }
 
+// The update starts from the newest release. With CINDER_SOAK, it starts from each release.
 func TestOperator_UpdatesFromTheRelease(t *testing.T) {
-	release := released(t)
-	u := &operatorUpdate{T: t, lab: harness.Start(t, harness.Options{Targets: 1, Bare: true}), cinders: map[*harness.Cluster]*v1alpha1.Cinder{}}
+	names := releases(t)
+	if !harness.Soak() {
+		names = names[len(names)-1:]
+	}
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) { updateFrom(t, name) })
+	}
+}
+
+// updateFrom installs a release, updates it to this tree, and rolls it back.
+func updateFrom(t *testing.T, name string) {
+	release := released(t, name)
+	u := &operatorUpdate{
+		T: t, restarts: announcesRestarts(t, name),
+		lab: harness.Start(t, harness.Options{Targets: 1, Bare: true}), cinders: map[*harness.Cluster]*v1alpha1.Cinder{},
+	}
 	u.edge = u.lab.Targets[target]
 	u.installRelease(filepath.Join(release, "source", "charts"))
 	u.lab.Namespace(t, updateNamespace, u.lab.Hub, u.edge)
@@ -178,14 +195,14 @@ func (u *operatorUpdate) waitForReconciliation() {
 // changelog announces restarts, it returns only the UIDs of the children.
 func (u *operatorUpdate) state() map[string]string {
 	u.Helper()
-	out, restarts := map[string]string{}, announcesRestarts(u.T)
+	out := map[string]string{}
 	for cluster := range u.cinders {
 		for _, list := range append(harness.ChildLists(), &corev1.PodList{}) {
 			if err := cluster.Client.List(u.Context(), list, client.InNamespace(updateNamespace)); err != nil {
 				u.Fatal(err)
 			}
 			err := meta.EachListItem(list, func(o runtime.Object) error {
-				if key, value := stableState(o, restarts); value != "" {
+				if key, value := stableState(o, u.restarts); value != "" {
 					out[key+" on "+cluster.Name] = value
 				}
 				return nil
@@ -195,7 +212,7 @@ func (u *operatorUpdate) state() map[string]string {
 			}
 		}
 	}
-	if restarts {
+	if u.restarts {
 		return out
 	}
 	for _, obj := range u.all {
