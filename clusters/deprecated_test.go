@@ -102,9 +102,9 @@ func TestDeprecated_BoundCallsEndsAStalledCall(t *testing.T) {
 	}
 }
 
-//nolint:staticcheck // sets the deprecated fields
 func TestDeprecated_FieldsApplyUnlessTheirSuccessorsAreSet(t *testing.T) {
-	timing, limits := Timing{Patience: time.Hour}, Limits{Answers: 1, Cached: 1 << 20}
+	timing, limits := Timing{}, Limits{}
+	timing.Patience, limits.Answers, limits.Cached = time.Hour, 1, 1<<20 //nolint:staticcheck // sets the deprecated fields
 	if tm, l := timing.WithDefaults(), limits.WithDefaults(); tm.UnresponsiveAfter != time.Hour || l.Responses != 1 || l.Objects != 256 {
 		t.Errorf("with the deprecated fields: %+v, %+v", tm, l)
 	}

@@ -13,7 +13,8 @@ import (
 )
 
 func TestDeprecated_OptionsApply(t *testing.T) {
-	kind := clusters.ChildKind{Object: &corev1.Secret{}, KeepResourceVersionKey: true} //nolint:staticcheck // sets the deprecated field
+	kind := clusters.ChildKind{Object: &corev1.Secret{}}
+	kind.KeepResourceVersionKey = true //nolint:staticcheck // sets the deprecated field
 	p := New(Options{Scheme: clientgoscheme.Scheme, HubUID: "hub", Kinds: []clusters.ChildKind{kind}, MaxKeys: 7})
 	if p.applied.max != 7 || !p.byResourceVersion["Secret"] {
 		t.Errorf("the Projector remembers %d objects, and compares %v by resourceVersion", p.applied.max, p.byResourceVersion)

@@ -95,7 +95,7 @@ func applyExceptions(breaks, exceptions []string) error {
 		}
 	}
 	if len(breaks) > 0 {
-		errs = append(errs, fmt.Errorf("These changes can break users of a release:\n  %s\n"+
+		errs = append(errs, fmt.Errorf("these changes can break users of a release:\n  %s\n"+
 			"Restore what the release offered, and mark it as deprecated if it has a successor.\n"+
 			"If a change breaks nothing, copy its line to %s and append \" # \" and the reason",
 			strings.Join(breaks, "\n  "), exceptionsFile))
