@@ -18,41 +18,25 @@
 #   upgrade RELEASE   give every sample Cinder another OpenStack release, and the image tag of that name
 #   down              delete the clusters
 #
+# Tilt installs the operator itself, with these commands in place of image and hub:
+#
+#   crds              apply the CRDs and the namespaces of the hub
+#   compile           build the operator
+#   tilt-image NAME   put it into an image with a shell, and load that into the hub
+#
 #   KIND_TARGETS=N       number of targets: edge-1, edge-2, ... (default 2)
 #   KIND_PREFIX=NAME     the clusters are called NAME-hub, NAME-edge-1, ... (default cinder)
 #   CINDER_IMAGE=IMAGE   repository of the Cinder image of the samples
 
-set -euo pipefail
+# shellcheck source=hack/tilt/steps.sh
+source "$(dirname "${BASH_SOURCE[0]}")/tilt/steps.sh"
 
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 prefix=${KIND_PREFIX:-cinder}
 count=${KIND_TARGETS:-2}
-image=cinder-operator:development
-system=c5c3-system
-registrations=c5c3-clusters
-account=cinder-operator
+image='cinder-operator:development'
 
-die() {
-  echo "kind.sh: $*" >&2
-  exit 1
-}
-
-# on CLUSTER ARGS...: kubectl on one of the clusters.
-on() {
-  local cluster=$1
-  shift
-  kubectl --context "kind-${prefix}-${cluster}" "$@"
-}
-
-helm_on() {
-  local cluster=$1
-  shift
-  "$("${root}/hack/tool.sh" helm)" --kube-context "kind-${prefix}-${cluster}" "$@"
-}
-
-namespace() {
-  on "$1" create namespace "$2" --dry-run=client -o yaml | on "$1" apply --server-side -f - >/dev/null
-}
+admin_kubeconfig() { kind get kubeconfig --name "${prefix}-$1"; }
+internal_kubeconfig() { kind get kubeconfig --internal --name "${prefix}-$1"; }
 
 targets() {
   local number
@@ -60,11 +44,18 @@ targets() {
 }
 
 clusters() {
-  local there name
+  local there name created=
   there=$(kind get clusters)
   for name in hub $(targets); do
-    grep -qxF "${prefix}-${name}" <<<"${there}" || kind create cluster --name "${prefix}-${name}" --wait 2m
+    if ! grep -qxF "${prefix}-${name}" <<<"${there}"; then
+      kind create cluster --name "${prefix}-${name}" --wait 2m
+      created=yes
+    fi
   done
+  # kind makes each new cluster the current context, and Tilt needs the hub.
+  if [[ -n "${created}" ]] || ! kubectl config get-contexts "kind-${prefix}-hub" >/dev/null 2>&1; then
+    kind export kubeconfig --name "${prefix}-hub"
+  fi
 }
 
 image() {
@@ -72,74 +63,22 @@ image() {
   kind load docker-image "${image}" --name "${prefix}-hub"
 }
 
+tilt-image() {
+  mkdir "${scratch}/image"
+  cp "${root}"/hack/tilt/{Dockerfile,start,restart} "${root}/_output/tilt/cinder-operator" "${scratch}/image"
+  docker build --tag "$1" "${scratch}/image"
+  kind load docker-image "$1" --name "${prefix}-hub"
+  # Each build has a new tag, and only the hub needs the image.
+  docker rmi "$1"
+}
+
 hub() {
-  # Helm installs CRDs once and never replaces them.
-  on hub apply --server-side --force-conflicts -f "${root}/charts/cinder-operator/crds" >/dev/null
-  namespace hub openstack
-  helm_on hub upgrade --install cinder-operator "${root}/charts/cinder-operator" --namespace "${system}" --create-namespace \
+  crds
+  install_chart hub cinder-operator \
     --set image.repository="${image%:*}",image.tag="${image#*:}",image.pullPolicy=IfNotPresent --wait --timeout 5m
   # The tag stays the same, so a new image needs a restart.
   on hub rollout restart deployment/cinder-operator --namespace "${system}"
   on hub rollout status deployment/cinder-operator --namespace "${system}" --timeout 5m
-}
-
-# register TARGET: writes the registration with the token of the target's
-# account. Pods of the hub reach a target by the address that kind calls internal.
-register() {
-  local target=$1 token='' tries
-  for ((tries = 0; tries < 60; tries++)); do
-    token=$(on "${target}" get secret "${account}-token" --namespace "${system}" -o go-template='{{with .data.token}}{{. | base64decode}}{{end}}')
-    [[ -z "${token}" ]] || break
-    sleep 0.5
-  done
-  [[ -n "${token}" ]] || die "the Secret ${system}/${account}-token on ${target} has no token after 30 s: does the cluster's controller manager run?"
-  local internal server authority
-  internal=$(kind get kubeconfig --internal --name "${prefix}-${target}")
-  server=$(kubectl config view --kubeconfig <(cat <<<"${internal}") --raw -o jsonpath='{.clusters[0].cluster.server}')
-  authority=$(kubectl config view --kubeconfig <(cat <<<"${internal}") --raw -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')
-  # The token travels through pipes only: other processes can read arguments.
-  kubectl create secret generic "${target}" --namespace "${registrations}" --dry-run=client -o yaml \
-    --from-literal=namespaces=openstack --from-file=kubeconfig=/dev/stdin <<END |
-apiVersion: v1
-kind: Config
-current-context: ${target}
-clusters:
-- name: ${target}
-  cluster: {server: "${server}", certificate-authority-data: "${authority}"}
-users:
-- name: ${account}
-  user: {token: "${token}"}
-contexts:
-- name: ${target}
-  context: {cluster: ${target}, user: ${account}}
-END
-    kubectl label --local -f - sigs.k8s.io/multicluster-runtime-kubeconfig=true -o yaml |
-    on hub apply --server-side --force-conflicts -f - >/dev/null
-}
-
-target() {
-  helm_on "$1" upgrade --install target-cluster-access "${root}/charts/target-cluster-access" --namespace "${system}" --create-namespace
-  register "$1"
-}
-
-samples() {
-  # The services that the sample Cinder names, for a development cluster.
-  on "$1" apply --server-side -f "${root}/config/samples/demo/prerequisites.yaml" -f "${root}/config/samples/development/services.yaml"
-  sed "s/edge-1/$1/g; s|registry.example.org/openstack/cinder|${CINDER_IMAGE:-registry.example.org/openstack/cinder}|" \
-    "${root}/config/samples/demo/edge-1.yaml" | on hub apply --server-side -f -
-}
-
-rotate() {
-  on "$1" delete secret "${account}-token" --namespace "${system}" --ignore-not-found
-  target "$1"
-}
-
-upgrade() {
-  local cinder
-  for cinder in $(on hub get cinders --namespace openstack -o name); do
-    on hub patch "${cinder}" --namespace openstack --type merge \
-      --patch "{\"spec\":{\"openStackRelease\":\"$1\",\"image\":{\"tag\":\"$1\"}}}"
-  done
 }
 
 up() {
@@ -159,16 +98,16 @@ down() {
   for name in hub $(targets); do kind delete cluster --name "${prefix}-${name}"; done
 }
 
-if [[ ! "${1:-}" =~ ^(up|clusters|image|hub|target|samples|stop|start|rotate|upgrade|down)$ ]]; then
-  sed -n '5,/^$/s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2
-  exit 2
-fi
+[[ "${1:-}" =~ ^(up|clusters|image|hub|target|samples|stop|start|rotate|upgrade|down|crds|compile|tilt-image)$ ]] || usage
 for command in kind kubectl docker; do
-  command -v "${command}" >/dev/null || die "${command} is not on the PATH: install it first"
+  command -v "${command}" >/dev/null ||
+    die "${command} is not on the PATH: install it, or use the lab, which needs no container engine: tilt up -- --clusters lab"
 done
 argument=${2:-}
 case "$1" in
-  up | clusters | image | hub | down) "$1" ;;
-  target | samples | rotate | upgrade) "$1" "${argument:?kind.sh $1: name a $([[ $1 == upgrade ]] && echo release || echo target)}" ;;
+  up | clusters | image | hub | down | crds | compile) "$1" ;;
+  target | samples | rotate) "$1" "${argument:?kind.sh $1: name a target}" ;;
+  upgrade) upgrade "${argument:?kind.sh $1: name a release}" ;;
+  tilt-image) tilt-image "${argument:?kind.sh $1: name an image}" ;;
   stop | start) docker "$1" "${prefix}-${argument:?kind.sh $1: name a target}-control-plane" ;;
 esac

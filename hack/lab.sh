@@ -51,8 +51,7 @@ present() {
   [[ -e "${ROOT}/$1" ]] || die "$1 is missing: without it there is no $2"
 }
 
-# apply CLUSTER FOLDER-OR-FILE: server-side, as the schema of a Cinder is larger
-# than the annotation that a client-side apply keeps a copy in.
+# apply CLUSTER FOLDER-OR-FILE: also takes over fields that somebody changed by hand.
 apply() {
   on "$1" apply --server-side --force-conflicts -f "${ROOT}/$2" >/dev/null
 }

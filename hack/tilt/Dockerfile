@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # The operator for Tilt: a shell, and a binary that can be replaced while the container runs.
+# 'hack/kind.sh tilt-image' builds it.
 FROM busybox:1.37
-COPY hack/tilt/start hack/tilt/restart /operator/
-COPY _output/tilt/cinder-operator /operator/new/cinder-operator
+COPY start restart /operator/
+COPY cinder-operator /operator/new/cinder-operator
 RUN chown -R 65532:65532 /operator
 USER 65532:65532
 ENTRYPOINT ["/operator/start"]

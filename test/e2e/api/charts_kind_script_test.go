@@ -4,25 +4,32 @@
 package api
 
 import (
-	"bytes"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-// make kind-up and Tilt run hack/kind.sh. This test replaces only kind and the container engine;
-// see testdata/bin.
+// make kind-up runs hack/kind.sh. This test replaces only kind and the container engine. The package
+// test/e2e/tilt tests the commands rotate and upgrade, which are the same on the lab.
 func (l chartLab) testKindScript(t *testing.T) {
-	kind := l.kindScript(t)
+	folder := t.TempDir()
+	kind := func(args ...string) {
+		t.Helper()
+		script := exec.CommandContext(t.Context(), l.Root("hack", "kind.sh"), args...)
+		script.Env = slices.Concat(os.Environ(), l.KindStandIn(t, folder), []string{"KIND_TARGETS=1"})
+		if out, err := script.CombinedOutput(); err != nil {
+			t.Fatalf("kind.sh %q: %v\n%s", args, err, out)
+		}
+	}
 	for _, step := range []string{"clusters", "image", "hub"} {
 		kind(step)
 	}
@@ -45,59 +52,10 @@ func (l chartLab) testKindScript(t *testing.T) {
 	kind("up") // repeats the first three steps
 	l.WaitReady(t, harness.ReadyTimeout, cinder)
 
-	key := client.ObjectKeyFromObject(registration)
-	l.Hub.Get(t, key, registration)
-	before := registration.Data["kubeconfig"]
-	kind("rotate", edge)
-	l.Hub.Get(t, key, registration)
-	if bytes.Equal(before, registration.Data["kubeconfig"]) {
-		t.Error("the registration has the old token after a rotation")
-	}
-
-	kind("upgrade", "2026.2")
-	l.Hub.Get(t, client.ObjectKeyFromObject(cinder), cinder)
-	if cinder.Spec.OpenStackRelease != "2026.2" || cinder.Spec.Image.Tag != "2026.2" {
-		t.Errorf("release %s and tag %s, want 2026.2 for both", cinder.Spec.OpenStackRelease, cinder.Spec.Image.Tag)
-	}
 	kind("stop", edge)
 	kind("start", edge)
-}
-
-// kindScript returns a function that runs hack/kind.sh with the clusters of the lab.
-func (l chartLab) kindScript(t *testing.T) func(args ...string) {
-	t.Helper()
-	folder := t.TempDir()
-	for name, cluster := range map[string]*harness.Cluster{"cinder-hub": l.Hub, "cinder-" + edge: l.Targets[edge]} {
-		config, err := clientcmd.LoadFromFile(cluster.Kubeconfig)
-		if err != nil {
-			t.Fatal(err)
-		}
-		// kind uses the name kind-NAME for the context, the cluster and the user of a cluster.
-		context := config.Contexts[config.CurrentContext]
-		renamed := "kind-" + name
-		config.Clusters[renamed], config.AuthInfos[renamed] = config.Clusters[context.Cluster], config.AuthInfos[context.AuthInfo]
-		delete(config.Clusters, context.Cluster)
-		delete(config.AuthInfos, context.AuthInfo)
-		delete(config.Contexts, config.CurrentContext)
-		context.Cluster, context.AuthInfo = renamed, renamed
-		config.Contexts[renamed], config.CurrentContext = context, renamed
-		if err := clientcmd.WriteToFile(*config, filepath.Join(folder, name)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	standIns, err := filepath.Abs("testdata/bin")
-	if err != nil {
-		t.Fatal(err)
-	}
-	environment := append(os.Environ(),
-		"PATH="+standIns+":"+os.Getenv("KUBEBUILDER_ASSETS")+":"+os.Getenv("PATH"),
-		"KUBECONFIG="+filepath.Join(folder, "config"), "CLUSTERS="+folder, "KIND_TARGETS=1")
-	return func(args ...string) {
-		t.Helper()
-		script := exec.CommandContext(t.Context(), l.Root("hack", "kind.sh"), args...)
-		script.Env = environment
-		if out, err := script.CombinedOutput(); err != nil {
-			t.Fatalf("kind.sh %q: %v\n%s", args, err, out)
-		}
+	kind("down")
+	if left, _ := filepath.Glob(filepath.Join(folder, "*.cluster")); len(left) > 0 {
+		t.Errorf("kind.sh down left the clusters %q", left)
 	}
 }
