@@ -7,5 +7,6 @@ description: The account that a target cluster gives to the cinder-operator of a
 type: application
 version: 0.1.0
 appVersion: v0.1.0
-kubeVersion: ">=1.31.0-0"
+# With -0, the range includes the versions of vendors, such as v1.30.3-eks-1.
+kubeVersion: ">=1.30.0-0"
 keywords: [openstack, cinder, storage, multi-cluster]
