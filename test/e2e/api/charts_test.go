@@ -30,7 +30,9 @@ type chartLab struct{ *harness.Lab }
 
 func TestCharts(t *testing.T) {
 	l := chartLab{harness.Start(t, harness.Options{Targets: 1, Bare: true})}
+	t.Run("Kustomizations", l.testKustomizations) // needs clusters on which nothing is installed
 	t.Run("RenderValidManifests", l.testSchemas)
+	t.Run("AcceptKubernetesVersions", l.testKubernetesVersions)
 	t.Run("InstallUpgradeUninstall", l.testInstallUpgradeUninstall)
 	t.Run("KindScript", l.testKindScript)
 	t.Run("LimitNamespaces", l.testLimits)

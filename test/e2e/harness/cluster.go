@@ -150,8 +150,7 @@ func (c *Cluster) ensureNamespace(ctx context.Context, name string) error {
 	return nil
 }
 
-// applyFolder applies the manifests of a folder in the order of their file names. It skips
-// kustomization.yaml.
+// applyFolder applies the manifests of a folder in the order of their file names.
 func (c *Cluster) applyFolder(ctx context.Context, dir string) error {
 	files, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
 	if err != nil {
@@ -161,9 +160,6 @@ func (c *Cluster) applyFolder(ctx context.Context, dir string) error {
 		return fmt.Errorf("no manifests in %s", dir)
 	}
 	for _, file := range files {
-		if filepath.Base(file) == "kustomization.yaml" {
-			continue
-		}
 		if err := c.applyFile(ctx, file); err != nil {
 			return err
 		}

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package api
+
+import (
+	"path/filepath"
+	"testing"
+
+	"c5c3.io/cinder-operator/test/e2e/harness"
+)
+
+// The kustomizations install an operator that serves a Cinder on a target. kubectl applies them
+// client-side, which limits the size of the CRDs.
+func (l chartLab) testKustomizations(t *testing.T) {
+	target := l.Targets[edge]
+	for c, folder := range map[*harness.Cluster]string{l.Hub: "config", target: "config/target-access"} {
+		l.kubectl(t, c, "apply", "-k", folder)
+		t.Cleanup(func() { l.kubectl(t, c, "delete", "--ignore-not-found", "-k", folder) })
+	}
+	l.expectEveryManifestApplied(t, l.Hub, "crd", "manager", "rbac", "webhook")
+	l.expectEveryManifestApplied(t, target, "target-access")
+
+	if err := l.Hub.MakeAccount(); err != nil {
+		t.Fatal(err)
+	}
+	l.Run(t, "account", edge, "--namespace", harness.SystemNamespace, "--service-account", "cinder-operator-target", "--out", target.AccountKubeconfig())
+	l.start(t)
+	l.Register(t, edge, target)
+	cinder := harness.Cinder(l.Namespace(t, "kustomize", target), "cinder", edge)
+	backend, backup := l.Deploy(t, cinder)
+	l.waitReady(t, cinder, backend, backup)
+}
+
+// expectEveryManifestApplied checks that the cluster has the objects of these folders of config. It
+// also fails if a folder has a kustomization.yaml, because kubectl -f cannot read such a folder.
+func (l chartLab) expectEveryManifestApplied(t *testing.T, c *harness.Cluster, folders ...string) {
+	t.Helper()
+	args := []string{"get", "--output", "name"}
+	for _, folder := range folders {
+		args = append(args, "-f", filepath.Join("config", folder))
+	}
+	l.kubectl(t, c, args...)
+}
+
+func (l chartLab) kubectl(t *testing.T, c *harness.Cluster, args ...string) {
+	t.Helper()
+	l.Run(t, append([]string{"kubectl", c.Name, "--"}, args...)...)
+}
