@@ -61,6 +61,7 @@ for name; do
     2026.1) cinder 2026.1 28 forky ;;
     2026.2) cinder 2026.2 29 sid ;;
     node) lab containerd runc containernetworking-plugins nftables iproute2 mariadb-server rabbitmq-server ;;
+    client) lab python3-openstackclient memcached dnsmasq-base ;;
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
     mariadb-operator) program ./cmd/controller ;;
     rabbitmq-operator) program . ;;

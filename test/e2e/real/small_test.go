@@ -24,7 +24,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-// This is the case of `make test`. It needs only the hub, one node and two images.
+// This is the case of `make test-real`. It needs only the hub, one node and two images.
 func TestSmallCinder_RestoresABackup(t *testing.T) {
 	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
 	if len(images) == 0 {
@@ -33,10 +33,10 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	t.Cleanup(func() { expectNothingLeft(t) })
 	lab := harness.Start(t, harness.Options{Images: images})
 	t.Cleanup(func() { showLogs(t, lab) })
+	expectLabIgnoresProxy(t, lab)
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
 	f.cinder.Spec.Database.Host = databaseIP
 	runServices(t, lab.Hub, f.cinder)
-	const cinderUser = 42424
 	for _, dir := range []string{f.export("cinder-nfs"), f.export("cinder-backups")} {
 		if err := errors.Join(os.MkdirAll(dir, 0o755), os.Chown(dir, cinderUser, cinderUser)); err != nil {
 			t.Fatal(err)
@@ -71,7 +71,10 @@ func blockStorage(t *testing.T, c *harness.Cluster, cinder *v1alpha1.Cinder) *go
 	return api
 }
 
-// The addresses of the Services. This test runs no DNS server.
+// cinderUser is the user and the group of Cinder's processes.
+const cinderUser = 42424
+
+// The addresses of the Services. The lab runs no DNS server.
 const (
 	databaseIP = "198.19.0.50"
 	brokerIP   = "198.19.0.51"
@@ -84,15 +87,22 @@ func runServices(t *testing.T, on *harness.Cluster, cinder *v1alpha1.Cinder) {
 	for name, data := range map[string]map[string]string{
 		cinder.Spec.Database.SecretRef.Name:  {"username": "cinder", "password": password},
 		cinder.Spec.Messaging.SecretRef.Name: {"transport_url": "rabbit://cinder:secret@" + brokerIP + ":5672/openstack"},
-		"services": {
-			"init.sql": "CREATE DATABASE IF NOT EXISTS cinder;\n" +
-				"CREATE OR REPLACE USER cinder@'%' IDENTIFIED BY '" + password + "';\n" +
-				"GRANT ALL ON cinder.* TO cinder@'%';\n",
-			"rabbitmq.conf": "loopback_users = none\ndefault_user = cinder\ndefault_pass = secret\ndefault_vhost = openstack\n",
-		},
 	} {
-		on.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace}, StringData: data})
+		on.Create(t, &corev1.Secret{ObjectMeta: named(name), StringData: data})
 	}
+	runServers(t, on, password, "default_pass = secret\ndefault_vhost = openstack\n")
+}
+
+// runServers runs MariaDB and RabbitMQ in the namespace default, each with a user cinder, and waits
+// until they serve. brokerSettings are lines for rabbitmq.conf.
+func runServers(t *testing.T, on *harness.Cluster, databasePassword, brokerSettings string) {
+	t.Helper()
+	on.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "services", Namespace: metav1.NamespaceDefault}, StringData: map[string]string{
+		"init.sql": "CREATE DATABASE IF NOT EXISTS cinder;\n" +
+			"CREATE OR REPLACE USER cinder@'%' IDENTIFIED BY '" + databasePassword + "';\n" +
+			"GRANT ALL ON cinder.* TO cinder@'%';\n",
+		"rabbitmq.conf": "loopback_users = none\ndefault_user = cinder\n" + brokerSettings,
+	}})
 	pods := []*corev1.Pod{
 		runService(t, on, "mariadb", databaseIP, 3306, "install -d -o mysql /run/mysqld && "+
 			"mariadb-install-db --user=mysql --datadir=/data/mysql && "+
@@ -118,7 +128,7 @@ func runServices(t *testing.T, on *harness.Cluster, cinder *v1alpha1.Cinder) {
 // runService creates a pod that runs command in the image of the node, and a Service for it.
 func runService(t *testing.T, on *harness.Cluster, name, ip string, port int32, command string) *corev1.Pod {
 	t.Helper()
-	object := metav1.ObjectMeta{Name: name, Namespace: namespace, Labels: map[string]string{"app": name}}
+	object := metav1.ObjectMeta{Name: name, Namespace: metav1.NamespaceDefault, Labels: map[string]string{"app": name}}
 	on.Create(t, &corev1.Service{ObjectMeta: object, Spec: corev1.ServiceSpec{
 		ClusterIP: ip, Selector: object.Labels, Ports: []corev1.ServicePort{{Port: port}},
 	}})
