@@ -9,8 +9,6 @@
 # docs/how-to/develop-with-tilt.md explains both.
 
 version_settings(constraint=">=0.36.3", check_updates=False)
-# Tilt itself never talks to a container engine here.
-docker_prune_settings(disable=True)
 
 def read_settings():
     """The defaults of the sample, then tilt-settings.yaml, then the command line."""

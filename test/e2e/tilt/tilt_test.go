@@ -31,7 +31,7 @@ import (
 	"c5c3.io/cinder-operator/test/e2e/harness"
 )
 
-// production is the kubeconfig of a user whose current context Tilt does not trust. The first
+// production is the kubeconfig of a user whose current context Tilt does not trust. The
 // argument is the address of its server.
 const production = `{apiVersion: v1, kind: Config, current-context: production,
   contexts: [{name: production, context: {cluster: production}}], clusters: [{name: production, cluster: {server: %q}}]}`
