@@ -128,6 +128,8 @@ linters:
         - name: waitgroup-by-value
         - name: atomic
         - name: datarace
+        - name: file-length-limit # a file holds one concern
+          arguments: [{max: 800}]
 
     gocritic:
       disable-all: true
@@ -169,6 +171,14 @@ linters:
             - pkg: k8s.io/client-go/dynamic/fake
               desc: test against the lab or envtest
             - pkg: k8s.io/client-go/metadata/fake
+              desc: test against the lab or envtest
+            - pkg: k8s.io/client-go/discovery/fake
+              desc: test against the lab or envtest
+            - pkg: k8s.io/client-go/rest/fake
+              desc: test against the lab or envtest
+            - pkg: k8s.io/client-go/testing
+              desc: the base of every other fake client; test against the lab or envtest
+            - pkg: k8s.io/apiextensions-apiserver/pkg/client/clientset/clientset/fake
               desc: test against the lab or envtest
             - pkg: github.com/pkg/errors
               desc: use errors and fmt.Errorf with %w

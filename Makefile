@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Needs Go, make, git, gcc and python3, nothing else. Development tools and the lab's
-# Kubernetes components are built from pinned Go modules, once per version,
+# Needs Go, make, git and python3, and gcc for the race detector. Development tools and
+# the lab's Kubernetes components are built from pinned Go modules, once per version,
 # into the user's cache folder; everything else lands in _output.
 
 SHELL := /usr/bin/env bash
@@ -18,26 +18,7 @@ LAB := $(BIN)/lab
 LAB_DIR ?= $(OUTPUT)/lab
 TARGETS ?= 2
 
-# How long the suite of one package may take, how many packages are tested at once, and what is
-# tested, in this order: the longest ones first, so that none of them is left to run alone.
-#   make suite PACKAGES=./clusters/... TESTFLAGS='-run TestConnect -v'
-TEST_TIMEOUT ?= 30m
-SOAK_TIMEOUT ?= 6h
-TEST_PARALLEL ?= 2
-PACKAGES ?= ./test/e2e/clusters ./test/e2e/lifecycle ./controllers/cinder ./test/e2e/api ./clusters ./test/e2e/faults ./test/e2e/admission ./...
-TESTFLAGS ?=
-# verify has vetted everything, and nobody debugs these binaries: linking them
-# takes half as long without the debugger's tables.
-GOTEST := go test -race -vet=off -ldflags=-w
-
-# A program under the race detector rests a whole second before it exits, so that
-# goroutines beside the one that ends it may still be caught. The suites end some
-# hundred of them.
-export GORACE ?= atexit_sleep_ms=50
-
-# Without its folder in what it compiles, a clone finds in the build cache what
-# another one compiled.
-export GOFLAGS += -trimpath
+$(foreach name,GOFLAGS GOWORK CGO_ENABLED,$(eval export $(name) := $(shell source hack/go-env.sh && echo "$$$(name)")))
 
 # What the built programs call themselves; without it they name their commit.
 VERSION ?=
@@ -59,7 +40,7 @@ clean: lab-down ## Take the lab down and remove _output (the caches outside the 
 .PHONY: build
 build: ## Build the operator and everything else in cmd into _output/bin.
 	@mkdir -p $(BIN)
-	go build $(if $(VERSION),-ldflags '-X main.version=$(VERSION)') -o $(BIN)/ ./cmd/...
+	go build -buildvcs=auto $(if $(VERSION),-ldflags '-X main.version=$(VERSION)') -o $(BIN)/ ./cmd/...
 
 .PHONY: generate
 generate: ## Write everything that is generated: deep copies, CRDs, roles, webhooks.
@@ -89,24 +70,20 @@ krew: ## Pack the kubectl plugin for krew into _output/krew (VERSION=v1.2.3, and
 
 ##@ Checks
 
-VERIFY := gofmt scripts headers words file-length no-fake-client imports generate charts dashboards krew licences vulnerabilities tidy vet lint
+VERIFY := scripts headers words checks generate compatibility charts dashboards krew licences vulnerabilities tidy lint
 .PHONY: verify $(VERIFY:%=verify-%)
 verify: $(VERIFY:%=verify-%) ## Every check that needs no cluster; each part also runs alone, see below.
 
-verify-gofmt: ## Go files are formatted.
-	@hack/verify/gofmt.sh
-verify-scripts: ## Shell scripts parse and are executable.
+verify-scripts: ## New shell scripts pass shellcheck, new Python files ruff and mypy.
 	@hack/verify/scripts.sh
 verify-headers: ## Source files open with the licence lines.
 	@hack/verify/headers.sh
 verify-words: ## No line matches hack/verify/forbidden-words.txt.
 	@hack/verify/words.sh
-verify-file-length: ## No hand-written Go file is over 800 lines.
-	@hack/verify/file-length.sh
-verify-no-fake-client: ## No fake API client is imported.
-	@hack/verify/no-fake-client.sh
-verify-imports: ## Packages import along the room table, and the checks themselves work (test/arch).
-	@go test -count=1 ./test/arch/...
+verify-checks: ## The three checks above refuse invalid files.
+	@$(GOTEST) -count=1 ./hack/verify
+verify-compatibility: ## What the releases of hack/releases.txt offered is still there.
+	@hack/verify/compatibility.sh
 verify-generate: ## Generated files are up to date (made anew in a copy and compared).
 	@hack/verify/generate.sh
 verify-charts: ## helm lint finds nothing in the charts, and their unit tests pass.
@@ -121,70 +98,98 @@ verify-vulnerabilities: ## govulncheck finds nothing in the programs that are sh
 	@hack/verify/vulnerabilities.sh
 verify-tidy: ## go.mod and go.sum of every module are tidy.
 	@hack/verify/tidy.sh
-verify-vet: ## go vet passes.
-	@hack/verify/vet.sh
-verify-lint: ## golangci-lint with kube-api-linter passes.
+verify-lint: ## golangci-lint passes, with gofmt, go vet and kube-api-linter.
 	@hack/verify/lint.sh
 
-.PHONY: lint
-lint: verify-lint ## The same as verify-lint.
+# Other names of these targets.
+.PHONY: lint verify-gofmt verify-vet verify-file-length verify-no-fake-client verify-imports
+lint verify-gofmt verify-vet verify-file-length verify-no-fake-client: verify-lint
+verify-imports:
+	@$(GOTEST) -count=1 ./test/arch
 
 .PHONY: tools
 tools: ## Build the development tools now rather than at first use.
-	@hack/tool.sh controller-gen
-	@hack/tool.sh golangci-lint
-	@hack/tool.sh chainsaw
-	@hack/tool.sh prometheus
-	@hack/tool.sh promtool
-	@hack/tool.sh helm
-	@hack/tool.sh helm-docs
-	@hack/tool.sh helm-unittest
-	@hack/tool.sh kubeconform
-	@hack/tool.sh krew
-	@hack/tool.sh validate-krew-manifest
-	@hack/tool.sh licences
-	@hack/tool.sh vulnerabilities
+	@for name in $(E2E_TOOLS) controller-gen crd-ref-docs dashboards golangci-lint helm-docs helm-unittest krew validate-krew-manifest vulnerabilities; do \
+	  hack/tool.sh "$${name}"; done
 
 ##@ Tests
 
-.PHONY: test
-test: ## verify, then every suite of every module under the race detector.
-	@$(MAKE) -j2 verify real-images
-	@$(MAKE) -j2 suite test-lab
-	@$(MAKE) test-real
+# RACE=1 runs all packages with the race detector, except those that start no goroutine.
+RACE ?=
+# How long the tests of one package may take, how many packages are tested at once, and more flags:
+#   make suite PACKAGES=./clusters/... TESTFLAGS='-run TestConnect -v'
+TEST_TIMEOUT ?= 30m
+SOAK_TIMEOUT ?= 6h
+TEST_PARALLEL ?= 3
+TESTFLAGS ?=
+
+# Each package is in one tier. A package that is not named here is in that of make test.
+# The longest packages are first, so that none of them is left to run alone.
+E2E_PACKAGES := ./test/e2e/clusters ./test/e2e/lifecycle ./test/e2e/faults ./test/e2e/api ./test/e2e/admission \
+  ./internal/plugin ./test/e2e/tilt ./internal/plugin/cli ./test/e2e/... ./test/image ./config/prometheus
+TEST_PACKAGES = $(call without,./controllers/cinder ./clusters ./...,$(E2E_PACKAGES) ./hack/verify)
+WITHOUT_GOROUTINES := ./api/catalog ./api/v1alpha1 ./config/... ./hack/... ./internal/render/... \
+  ./test/arch ./test/corpus/... ./test/demo ./test/fuzz ./test/image
+PACKAGES ?= $(call without,$(TEST_PACKAGES) $(E2E_PACKAGES),./test/e2e/real)
+
+# $(call without,A,B): the packages of A that are not in B.
+without = $(filter-out $(shell go list -e $2),$(shell go list -e $1))
+
+# make verify runs go vet, and nobody debugs these binaries: linking them takes half as
+# long without the debugger's tables.
+GOTEST := go test -vet=off -ldflags=-w
+RACE_ENV := $(if $(RACE),CGO_ENABLED=1)
+RACE_FLAG := $(if $(RACE),-race)
+# A program under the race detector waits a second before it exits. The suites end
+# hundreds of programs.
+export GORACE ?= atexit_sleep_ms=50
 
 # What the end-to-end suites run, built once for all of them.
-E2E_OPERATOR := $(BIN)/race/cinder-operator
+E2E_TOOLS := helm chainsaw kubeconform prometheus promtool image licences
+E2E_OPERATOR := $(BIN)/e2e/cinder-operator
 E2E_ENV = CINDER_E2E_LAB="$(LAB)" CINDER_E2E_OPERATOR="$(E2E_OPERATOR)"
 
-.PHONY: e2e-operator
+# $(call run-tests,PACKAGES,FLAGS)
+run-tests = KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(WITHOUT_GOROUTINES)" \
+  hack/test.sh "$1" -p $(TEST_PARALLEL) -timeout $(TEST_TIMEOUT) $2 $(TESTFLAGS)
+
+.PHONY: test
+test: lab-assets ## Pure tests, the controllers and the corpora on real API servers, and the demo. For every change.
+	@$(call run-tests,$(TEST_PACKAGES))
+
+.PHONY: test-e2e
+test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, the lab itself, and a small real Cinder.
+	@$(MAKE) -j2 real-images e2e-tools
+	@$(MAKE) -j2 e2e-suites test-lab
+	@$(MAKE) test-real
+
+.PHONY: e2e-tools e2e-operator e2e-suites
+e2e-tools:
+	@for name in $(E2E_TOOLS); do hack/tool.sh "$${name}" >/dev/null; done
+	@command -v tilt >/dev/null || hack/conda-tool.sh tilt >/dev/null || { [[ $$? == 77 ]] && echo "the tests with Tilt are left out"; }
 e2e-operator:
-	@echo "building the operator with the race detector (minutes with an empty build cache)"
-	@go build -race -ldflags=-w -o $(E2E_OPERATOR) ./cmd/cinder-operator
+	@$(RACE_ENV) go build $(RACE_FLAG) -ldflags=-w -o $(E2E_OPERATOR) ./cmd/cinder-operator
+e2e-suites: lab-assets e2e-operator
+	@$(call run-tests,$(call without,$(E2E_PACKAGES),./test/e2e/real),-count=1)
 
 .PHONY: suite
-suite: lab-assets e2e-operator ## The operator's unit, integration and end-to-end suites (PACKAGES, TESTFLAGS).
-	@export KUBEBUILDER_ASSETS="$$($(LAB) assets)" CHAINSAW="$$(hack/tool.sh chainsaw)" \
-	    HELM="$$(hack/tool.sh helm)" KUBECONFORM="$$(hack/tool.sh kubeconform)" \
-	    PROMETHEUS="$$(hack/tool.sh prometheus)" PROMTOOL="$$(hack/tool.sh promtool)" $(E2E_ENV); \
-	  $(GOTEST) -p $(TEST_PARALLEL) -timeout $(TEST_TIMEOUT) $(TESTFLAGS) $(PACKAGES)
+suite: lab-assets e2e-operator ## The tests of some packages of any tier (PACKAGES, TESTFLAGS).
+	@$(call run-tests,$(PACKAGES))
 
-# The tests that soak runs with more cases than suite. Parts of their names are enough.
-SOAK_KILLS := KilledAtAnyWrite
-SOAK_ISOLATION := BesideBlackHoles|HoldsAtMostOneWorker|LeavesWorkersToOthers|SilentAPIsDelay|UnreadRegistrations
+# With CINDER_SOAK, these tests try more cases, and compare durations and memory.
+# Parts of their names are enough.
+SOAK_TESTS := KilledAt|UpdatesFromTheRelease
 
-# The 50 lifecycles must take less than 8 minutes, so they run without the race
-# detector. suite runs the same test with it.
 .PHONY: soak
-soak: lab-assets e2e-operator build ## 50 lifecycles with kills at random writes (below 8 minutes), then kills at every write, and the isolation tests with a larger fleet: 40 minutes on two quiet cores.
+soak: lab-assets e2e-operator ## Kills at random writes and at every write, larger fleets, durations and memory. For a quiet machine.
 	@export KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV); \
-	  CINDER_E2E_OPERATOR="$(BIN)/cinder-operator" go test -count=1 -v -timeout $(SOAK_TIMEOUT) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults; \
-	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) -run '$(SOAK_KILLS)|$(SOAK_ISOLATION)' $(TESTFLAGS) ./test/e2e/faults ./test/e2e/clusters
+	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters; \
+	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) -run '$(SOAK_TESTS)' $(TESTFLAGS) ./test/e2e/faults ./test/e2e/lifecycle
 
 # How long each fuzz target runs.
 FUZZTIME ?= 60s
 .PHONY: fuzz
-fuzz: lab-assets ## Every fuzz target for FUZZTIME each (their corpora are part of suite); FUZZ picks targets by a part of the name.
+fuzz: lab-assets ## Every fuzz target for FUZZTIME each (their corpora are part of test); FUZZ picks targets by a part of the name.
 	@export KUBEBUILDER_ASSETS="$$($(LAB) assets)" FUZZTIME="$(FUZZTIME)"; hack/fuzz.sh $(FUZZ)
 
 # Ratios of two programs in one run, because absolute times depend on the machine.
@@ -220,10 +225,10 @@ real-operator: lab
 	@hack/tool.sh helm >/dev/null
 	@echo "building the image of the operator and the kubectl plugin"
 	@VERSION=real OUTPUT=$(OUTPUT)/real hack/image.sh >/dev/null
-	@CGO_ENABLED=0 go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
+	@go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
 
 # No -race: it takes minutes to build, and would not check the operator, which runs from its image.
-FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 CGO_ENABLED=0 go test -vet=off -ldflags=-w ./test/e2e/real -v -count=1 -timeout 90m
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 90m
 
 .PHONY: e2e-real
 e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, a drain, upgrades (as root on Debian).
@@ -233,13 +238,18 @@ e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: ba
 e2e-real-faults: real-assets ## The same Cinder while its cluster, its operator, its servers or its storage fail.
 	@$(FLEET_TEST) -run TestFaults $(TESTFLAGS)
 
+.PHONY: e2e-quick-start
+e2e-quick-start: lab-assets e2e-operator ## The commands of docs/quick-start.md on real nodes, up to a volume (as root on Debian).
+	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; \
+	  $(REAL_ENV) CINDER_E2E_QUICK_START="$${images}" $(GOTEST) -v -count=1 -timeout 60m -run TestQuickStart $(TESTFLAGS) ./test/e2e/real
+
 .PHONY: real-up
 real-up: real-assets ## Bring up the environment of e2e-real in LAB_DIR; lab-down ends it.
 	@LAB_DIR="$(abspath $(LAB_DIR))" test/e2e/real/up.sh
 
 .PHONY: test-lab
 test-lab: lab-assets ## The lab's own suites.
-	@cd test/lab && $(GOTEST) -timeout $(TEST_TIMEOUT) $(TESTFLAGS) ./...
+	@cd test/lab && $(RACE_ENV) $(GOTEST) $(RACE_FLAG) -timeout $(TEST_TIMEOUT) $(TESTFLAGS) ./...
 
 # Needs more than the tests do: see hack/dashboard-pictures.sh.
 .PHONY: dashboard-pictures
@@ -253,8 +263,7 @@ dashboard-pictures: ## Draw the dashboards for the documentation, with the data 
 .PHONY: lab
 lab: ## Build the lab's command line, _output/bin/lab.
 	@mkdir -p $(BIN)
-	@# The lab has the build flags and the dependency versions of the operator's image, so Go reuses compiled packages.
-	@cd test/lab && CGO_ENABLED=0 go build -ldflags "-w -X 'c5c3.io/cinder-operator/test/lab/internal/build.compiledIn=$${PWD}'" -o $(LAB) .
+	@cd test/lab && go build -ldflags "-w -X 'c5c3.io/cinder-operator/test/lab/internal/build.compiledIn=$${PWD}'" -o $(LAB) .
 
 .PHONY: lab-assets
 lab-assets: lab ## Build the Kubernetes components that the lab runs (once per version).

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 // saToken is a token of a service account that has all permissions on the target.
@@ -178,11 +179,7 @@ func TestRevokedToken_IsReportedAndANewOneWorksAtOnce(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, "", withToken(second.token)))
 	began := time.Now()
 	f.connected("edge")
-	took := time.Since(began)
-	t.Logf("healed in %s", took.Round(time.Millisecond))
-	if took > 10*time.Second {
-		t.Errorf("a new token served after %s", took)
-	}
+	soak.AtMost(t, "connecting with the new token", time.Since(began), 10*time.Second)
 }
 
 func TestRefusedCredential_IsRetriedAfterThePause(t *testing.T) {
@@ -348,7 +345,11 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 	use()
 	f.waitForProbes(last)
 	before := footprint(t, f)
-	for i := 1; i <= 200; i++ {
+	rotations := 20
+	if soak.Enabled() {
+		rotations = 200
+	}
+	for i := 1; i <= rotations; i++ {
 		f.register("edge", rotation(i))
 		eventually(t, 20*time.Second, func(context.Context) error {
 			now, err := f.resolve("edge", "default")
@@ -370,12 +371,13 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 	// after 45 s.
 	eventually(t, 90*time.Second, func(context.Context) error {
 		after = footprint(t, f)
-		if after.goroutines > before.goroutines+5 || after.sockets > before.sockets || after.heap > before.heap+1<<20 {
+		heapGrew := soak.Enabled() && after.heap > before.heap+1<<20
+		if after.goroutines > before.goroutines+5 || after.sockets > before.sockets || heapGrew {
 			return fmt.Errorf("%+v, before %+v", after, before)
 		}
 		return nil
 	})
-	t.Logf("before %+v, after 200 rotations %+v", before, after)
+	t.Logf("before %+v, after %d rotations %+v", before, rotations, after)
 }
 
 type resources struct {

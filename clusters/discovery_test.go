@@ -14,6 +14,7 @@ import (
 	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/retry"
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 func TestDiscovery_NeedsTheAggregatedAPI(t *testing.T) {
@@ -52,9 +53,17 @@ func TestDiscovery_DoesNotWaitAsLongAsTheClusterAsks(t *testing.T) {
 	if err := hubAdmin.Delete(context.Background(), registration); err != nil {
 		t.Fatal(err)
 	}
+	soak.AtMost(t, "the deregistration", awaitDeregistration(t, forgotten), 2*time.Second)
+}
+
+// awaitDeregistration waits for a call of OnDeregistered, and returns how long that took.
+func awaitDeregistration(t *testing.T, forgotten <-chan string) time.Duration {
+	t.Helper()
 	began := time.Now()
-	<-forgotten
-	if took := time.Since(began); took > 2*time.Second {
-		t.Errorf("the deregistration ended after %s", took)
+	select {
+	case <-forgotten:
+	case <-time.After(time.Minute):
+		t.Fatal("the deregistration does not end")
 	}
+	return time.Since(began)
 }

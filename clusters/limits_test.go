@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 // configMapEvent returns a watch event with a child of about the given size.
@@ -401,18 +402,12 @@ func TestThrottledWatches_DoNotDelayTheEnd(t *testing.T) {
 			if err := hubAdmin.Delete(t.Context(), registration); err != nil {
 				t.Fatal(err)
 			}
-			began := time.Now()
-			<-forgotten
-			if took := time.Since(began); took > 3*time.Second {
-				t.Errorf("the deregistration ended after %s", took)
-			}
+			soak.AtMost(t, "the deregistration", awaitDeregistration(t, forgotten), 3*time.Second)
 			f.register("edge", s.kubeconfig(t))
 			paused()
-			began = time.Now()
+			began := time.Now()
 			f.stop()
-			if took := time.Since(began); took > 3*time.Second {
-				t.Errorf("the registry ended after %s", took)
-			}
+			soak.AtMost(t, "stopping the registry", time.Since(began), 3*time.Second)
 		})
 	}
 }

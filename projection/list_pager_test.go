@@ -116,13 +116,13 @@ func TestLiveRead_StopsAtAnEndlessList(t *testing.T) {
 			}
 
 			slow := projection.New(projection.Options{Scheme: scheme, HubUID: hubA, ReadTimeout: 300 * time.Millisecond})
-			began = time.Now()
-			err = read(f, slow, f.targetWithEndlessLists(&endlessLists{pause: 50 * time.Millisecond}))
+			slowPages := &endlessLists{pause: 50 * time.Millisecond}
+			err = read(f, slow, f.targetWithEndlessLists(slowPages))
 			if !errors.Is(err, projection.ErrListTooLong) || !strings.Contains(err.Error(), "stopped after 300ms") || strings.Contains(err.Error(), "continue=") {
 				t.Errorf("slow pages: %v", err)
 			}
-			if took := time.Since(began); took > 2*time.Second {
-				t.Errorf("the read stopped after %s", took)
+			if n := slowPages.pages.Load(); n > 40 {
+				t.Errorf("%d slow pages were read", n)
 			}
 
 			longTokens := &endlessLists{token: strings.Repeat("x", 16<<10)}

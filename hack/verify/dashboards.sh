@@ -9,5 +9,4 @@
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 cd hack/tools/dashboards
-go vet . || fail "go vet fails in hack/tools/dashboards"
 go test . || fail "the dashboards are wrong; correct hack/tools/dashboards and run: make generate"

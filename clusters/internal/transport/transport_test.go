@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/e2e/soak"
 
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 )
@@ -164,9 +165,7 @@ func TestDeadlines(t *testing.T) {
 			if !errors.Is(err, ErrDeadline) || !errors.As(err, &tagged) {
 				t.Errorf("got %v", err)
 			}
-			if took := time.Since(began); took > 2*time.Second {
-				t.Errorf("it took %s", took)
-			}
+			soak.AtMost(t, "the call", time.Since(began), 2*time.Second)
 		})
 	}
 	t.Run("an established watch outlives the limit, and ends with the connection", func(t *testing.T) {

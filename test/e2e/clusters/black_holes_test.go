@@ -36,15 +36,16 @@ func TestBlackHole_DoesNotDelayAnotherTarget(t *testing.T) {
 
 func TestHealthyClusters_AreServedBesideBlackHoles(t *testing.T) {
 	// The fewer workers there are, the sooner black holes could block all of them.
-	perKind, workerCounts := 3, []int{1}
+	// Only "make soak" compares the time with that of a fleet without black holes.
+	perKind, workerCounts, fleets := 3, []int{1}, []bool{true}
 	if harness.Soak() {
-		perKind, workerCounts = 12, []int{1, 4}
+		perKind, workerCounts, fleets = 12, []int{1, 4}, []bool{false, true}
 	}
 	edge := lab.Targets["edge-1"]
 	for _, workers := range workerCounts {
 		t.Run(fmt.Sprintf("%d workers", workers), func(t *testing.T) {
 			took := map[bool]time.Duration{}
-			for _, holes := range []bool{false, true} {
+			for _, holes := range fleets {
 				name := map[bool]string{false: "all healthy", true: "half of them black holes"}[holes]
 				t.Run(name, func(t *testing.T) {
 					ns := lab.Namespace(t, fmt.Sprintf("isolation-%d-%t", workers, holes), edge)
@@ -75,7 +76,7 @@ func TestHealthyClusters_AreServedBesideBlackHoles(t *testing.T) {
 					}
 				})
 			}
-			if t.Failed() {
+			if t.Failed() || !harness.Soak() {
 				return
 			}
 			t.Logf("%d workers, %d healthy clusters: all Ready after %s, beside as many holes after %s: ratio %.2f", workers, perKind,

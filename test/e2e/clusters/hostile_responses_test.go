@@ -5,6 +5,7 @@ package clusters
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -18,6 +19,7 @@ import (
 )
 
 const (
+	// attackDuration is how long "make soak" measures the operator's memory during each attack.
 	attackDuration = 6 * time.Second
 	// driftInterval is the shortest time between two changes on the healthy cluster.
 	driftInterval = 500 * time.Millisecond
@@ -65,7 +67,14 @@ func TestHostileResponses_NeitherExhaustMemoryNorDelayOtherClusters(t *testing.T
 			lab.Deploy(t, tenant)
 			slowest, most := time.Duration(0), 0.0
 			attacked := func() bool { return by.sent.Load() > 0 || kind == redirects } // a redirect has no content
-			for began := time.Now(); time.Since(began) < attackDuration || !attacked() && time.Since(began) < time.Minute; {
+			harness.Eventually(t, time.Minute, "the operator sends a request that the attack applies to", func(context.Context) error {
+				if !attacked() {
+					return errors.New("it sent none")
+				}
+				return nil
+			})
+			expectRepair(t, home, fine, repairTimeout)
+			for began := time.Now(); harness.Soak() && time.Since(began) < attackDuration; {
 				deleted := time.Now()
 				expectRepair(t, home, fine, repairTimeout)
 				slowest, most = max(slowest, time.Since(deleted)), max(most, heapInUse(t, op))
@@ -77,11 +86,8 @@ func TestHostileResponses_NeitherExhaustMemoryNorDelayOtherClusters(t *testing.T
 			if most > maxHeap {
 				t.Errorf("the operator's heap grew to %.0f MiB, want at most %d", most, maxHeap)
 			}
-			if peak-before > maxGrowth {
+			if harness.Soak() && peak-before > maxGrowth {
 				t.Errorf("the operator's memory grew by %d MiB, want at most %d", peak-before, maxGrowth)
-			}
-			if !attacked() {
-				t.Error("the operator sent no request that the attack applies to")
 			}
 			if redirected.Load() {
 				t.Error("the operator followed a redirect")
@@ -94,6 +100,9 @@ func TestHostileResponses_NeitherExhaustMemoryNorDelayOtherClusters(t *testing.T
 			}
 			t.Logf("the heap has %.0f MiB afterwards", allocated())
 		})
+	}
+	if !harness.Soak() {
+		return
 	}
 	// The garbage collector may run late.
 	harness.Eventually(t, 2*time.Minute, "the memory of the attacks is free again", func(context.Context) error {

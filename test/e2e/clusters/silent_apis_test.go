@@ -25,22 +25,26 @@ import (
 )
 
 // Two tenants share the operator and a target cluster. The Cinder APIs of one tenant accept
-// connections but send no response. There are enough of them to hold each worker several times. The
-// test measures twice beside the same Cinders, so that only their responses differ.
+// connections but send no response. There are enough of them to hold each worker. In "make soak",
+// the test also measures twice beside the same Cinders, so that only their responses differ.
 func TestHealthCheck_SilentAPIsDelayNoOtherTenant(t *testing.T) {
-	workers, crowd, samples, atMost := 2, 12, 7, 1.5
+	const samples, atMost = 15, 1.2
+	workers, crowd := 2, 3
 	if harness.Soak() {
-		workers, crowd, samples, atMost = 10, 60, 15, 1.2
+		workers, crowd = 10, 60
 	}
 	edge := lab.Targets["edge-1"]
 	crowded, other := lab.Namespace(t, "silent-apis", edge), lab.Namespace(t, "beside-silent-apis", edge)
 	op := lab.StartOperator(t, fmt.Sprintf("--max-concurrent-reconciles=%d", workers))
 	proxy := edge.Proxy(t)
 	var silent atomic.Bool
+	var waiting atomic.Int32 // health checks without a response
 	proxy.Override(func(_ http.ResponseWriter, r *http.Request) bool {
 		if !silent.Load() || !strings.HasPrefix(r.URL.Path, "/api/v1/namespaces/"+crowded+"/services/") || !strings.Contains(r.URL.Path, "/proxy/") {
 			return false
 		}
+		waiting.Add(1)
+		defer waiting.Add(-1)
 		<-r.Context().Done()
 		return true
 	})
@@ -55,13 +59,28 @@ func TestHealthCheck_SilentAPIsDelayNoOtherTenant(t *testing.T) {
 	}
 	deployCrowd(t, crowded, crowd)
 	waitForAPIs(t, crowded, crowd, metav1.ConditionTrue, v1alpha1.ReasonAPIHealthy)
-	sample("first") // fills the caches
 	var answering, besideSilent []time.Duration
-	for i := range samples {
-		answering = append(answering, sample(fmt.Sprintf("answering-%d", i)))
+	if harness.Soak() {
+		sample("first") // fills the caches
+		for i := range samples {
+			answering = append(answering, sample(fmt.Sprintf("answering-%d", i)))
+		}
 	}
 	silent.Store(true)
 	waitForAPIs(t, crowded, crowd, metav1.ConditionFalse, v1alpha1.ReasonHealthCheckTimeout)
+	harness.Eventually(t, harness.ReadyTimeout, "health checks wait while all workers are free", func(context.Context) error {
+		before := waiting.Load()
+		busy := op.Scrape(t).Sum("controller_runtime_active_workers", "controller", "cinder")
+		if checks := min(before, waiting.Load()); checks == 0 || busy > 0 {
+			return fmt.Errorf("%d health checks wait, and %.0f workers are busy", checks, busy)
+		}
+		return nil
+	})
+	sample("beside-silent")
+	if !harness.Soak() {
+		return
+	}
+
 	before := cinderPasses(t, op)
 	for i := range samples {
 		besideSilent = append(besideSilent, sample(fmt.Sprintf("silent-%d", i)))

@@ -17,6 +17,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 // The cluster stops to respond while workers wait for its responses. This is harder than a cluster
@@ -54,10 +55,14 @@ func TestSilentCluster_HoldsAtMostOneWorker(t *testing.T) {
 	// requests except one.
 	began, served := time.Now(), time.Duration(0)
 	most, held, last := int32(0), time.Duration(0), began
+	var sawOne, sawSeveral int
 	for time.Since(began) < 15*time.Second {
 		n, now := waiting.Load(), time.Now()
 		if most = max(most, n); n > 1 {
 			held += now.Sub(last)
+			sawSeveral++
+		} else if n == 1 {
+			sawOne++
 		}
 		last = now
 		if served == 0 {
@@ -75,9 +80,10 @@ func TestSilentCluster_HoldsAtMostOneWorker(t *testing.T) {
 	if most == 0 {
 		t.Error("no worker waited for the silent cluster, so the test has tested nothing")
 	}
-	if held > 4*time.Second {
-		t.Errorf("the silent cluster held more than one worker for %s", held)
+	if sawSeveral > sawOne {
+		t.Errorf("the silent cluster held several workers in %d samples, and a single one in only %d", sawSeveral, sawOne)
 	}
+	soak.AtMost(t, "freeing all workers but one", held, 4*time.Second)
 
 	hanging.Store(false)
 	proxy.Override(nil)

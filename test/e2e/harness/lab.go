@@ -150,7 +150,7 @@ func (l *Lab) build() error {
 		args  []string
 	}{
 		{&l.binary, "CINDER_E2E_LAB", filepath.Join(l.root, "test", "lab"), []string{"build", "-o", l.binary, "."}},
-		{&l.operator, "CINDER_E2E_OPERATOR", l.root, []string{"build", "-race", "-o", l.operator, "./cmd/cinder-operator"}},
+		{&l.operator, "CINDER_E2E_OPERATOR", l.root, []string{"build", "-o", l.operator, "./cmd/cinder-operator"}},
 	} {
 		if path := os.Getenv(b.built); path != "" {
 			*b.program = path

@@ -20,6 +20,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 // Seed returns the seed for random samples and logs it. The value comes from CINDER_SEED. The
@@ -38,8 +39,8 @@ func Seed(t testing.TB) uint64 {
 	return seed
 }
 
-// Soak reports whether tests must try all cases instead of a sample.
-func Soak() bool { return os.Getenv("CINDER_SOAK") != "" }
+// Soak reports whether tests must try all cases instead of a sample, and compare durations and memory.
+func Soak() bool { return soak.Enabled() }
 
 // AreReady returns an error for the first resource on the hub that is not Ready for its current
 // generation.

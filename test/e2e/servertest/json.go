@@ -12,6 +12,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 // Repeat joins the texts that of returns for the numbers below n.
@@ -52,9 +54,12 @@ func HostileJSON(n int) map[string]string {
 
 // CheckDecodedSize decodes a text of HostileJSON, and passes the result and its memory in bytes to
 // accept. Other goroutines may take or free memory meanwhile, so the test fails only if accept
-// refuses three measurements.
+// refuses three measurements. Only "make soak" measures memory.
 func CheckDecodedSize(t *testing.T, name, content string, accept func(decoded any, took int64) bool) {
 	t.Helper()
+	if !soak.Enabled() {
+		t.Skip(`this test measures memory; "make soak" runs it`)
+	}
 	inUse := func() int64 {
 		var m runtime.MemStats
 		runtime.GC()

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package demo
+
+import (
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestDemo_CindersBecomeReadyOnTheirTargets(t *testing.T) {
+	dependOnSources(t)
+	folder := t.TempDir()
+	cmd := exec.CommandContext(t.Context(), "../../hack/demo.sh")
+	cmd.Env = append(os.Environ(), "DEMO_ONCE=1", "LAB_DIR="+filepath.Join(folder, "lab"), "OPERATOR="+filepath.Join(folder, "cinder-operator"))
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("hack/demo.sh: %v\n%s", err, out)
+	}
+	for _, cinder := range []string{"cinder-edge-1", "cinder-edge-2"} {
+		if !strings.Contains(string(out), "cinder/"+cinder+" is Ready") {
+			t.Errorf("the demo does not show that %s is Ready:\n%s", cinder, out)
+		}
+	}
+}
+
+// dependOnSources lists the folders that the script reads. go test sees only what this process
+// opens, and would otherwise use its cached result after a change.
+func dependOnSources(t *testing.T) {
+	t.Helper()
+	for _, source := range []string{"go.mod", "api", "clusters", "cmd", "config", "controllers", "hack", "internal", "projection", "test/lab"} {
+		if err := filepath.WalkDir(filepath.Join("../..", source), func(_ string, _ fs.DirEntry, err error) error { return err }); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
