@@ -73,6 +73,14 @@ type Facts struct {
 	RejectedBackends map[string]bool
 	// FrozenBackup says the same about the backup target as FrozenBackends about volume backends.
 	FrozenBackup bool
+	// HeldBackends is the same map as FrozenBackends.
+	//
+	// Deprecated: Use FrozenBackends.
+	HeldBackends map[string]bool
+	// HeldBackup has the value of FrozenBackup.
+	//
+	// Deprecated: Use FrozenBackup.
+	HeldBackup bool
 	// InUse are the volume backends that are being deleted while Cinder has, or may have, volumes
 	// there, sorted by name. They stay attached.
 	InUse []v1alpha1.CinderBackend

@@ -42,6 +42,7 @@ func (r *Reconciler) reconcileBackends(ctx context.Context, p *Pass) (ctrl.Resul
 		return ctrl.Result{RequeueAfter: r.Intervals.SecretPolling}, nil
 	}
 	p.Facts.FrozenBackends, p.Facts.RejectedBackends = map[string]bool{}, map[string]bool{}
+	p.Facts.HeldBackends = p.Facts.FrozenBackends
 	if p.Facts.InUse, p.Facts.Detaching, err = p.splitDeletedBackends(ctx, deleted); err != nil {
 		return ctrl.Result{}, err
 	}

@@ -173,7 +173,7 @@ func (r *Reconciler) freezeBackup(ctx context.Context, p *Pass, unknown []*v1alp
 		if isRevision(secret, render.BackupBase(p.Cinder.Name, t.Name)) {
 			// The Deployment is not rendered in this pass, so the key is not needed.
 			p.Facts.Backup = render.NewBackupTarget(t, secret, "")
-			p.Facts.FrozenBackup = true
+			p.Facts.FrozenBackup, p.Facts.HeldBackup = true, true
 			return nil
 		}
 	}
