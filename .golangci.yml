@@ -172,14 +172,6 @@ linters:
               desc: test against the lab or envtest
             - pkg: k8s.io/client-go/metadata/fake
               desc: test against the lab or envtest
-            - pkg: k8s.io/client-go/discovery/fake
-              desc: test against the lab or envtest
-            - pkg: k8s.io/client-go/rest/fake
-              desc: test against the lab or envtest
-            - pkg: k8s.io/client-go/testing
-              desc: the base of every other fake client; test against the lab or envtest
-            - pkg: k8s.io/apiextensions-apiserver/pkg/client/clientset/clientset/fake
-              desc: test against the lab or envtest
             - pkg: github.com/pkg/errors
               desc: use errors and fmt.Errorf with %w
             - pkg: io/ioutil
@@ -286,9 +278,16 @@ linters:
         linters: [gosec]
         text: "G401|G501"
       # The programs read the files that their flags name.
-      - path: ^cmd/
+      - path: ^(cmd|hack/tools)/
         linters: [gosec]
         text: G304
+      # It runs "go list" for a developer, who can interrupt it.
+      - path: ^hack/tools/licences/main\.go$
+        linters: [noctx]
+      # Grafana's provisioning reads this format of dashboards.
+      - path: ^hack/tools/dashboards/
+        linters: [staticcheck]
+        text: DashboardBuilder is deprecated
 
 issues:
   # Everything at once: a capped report makes a second run.

@@ -5,9 +5,10 @@
 # tool.sh NAME: prints the path of a development tool, building it first where
 # this version of it was never built on this machine.
 #
-# The tools are in three modules, so that their requirements never meet the operator's:
+# The tools are in four modules, so that their requirements never meet the operator's:
 #   hack/tools/kubernetes      tools that use the operator's versions of the Kubernetes libraries
 #   hack/tools/golangci-lint   the linter, which needs exactly its own versions
+#   hack/tools/dashboards      Prometheus, which needs a newer Go, and the dashboards' generator
 #   hack/tools                 all others
 # The result lives outside the clone and is shared by all clones of a user:
 #   ${XDG_CACHE_HOME:-$HOME/.cache}/cinder-operator/tools/<name>-<digest>/<name>
@@ -30,7 +31,7 @@ case "${name}" in
   controller-gen) package=sigs.k8s.io/controller-tools/cmd/controller-gen ;;
   kubeconform) package=github.com/yannh/kubeconform/cmd/kubeconform ;;
   # Without the service discoveries, which are half of the code.
-  prometheus | promtool) package=github.com/prometheus/prometheus/cmd/${name} tags=remove_all_sd ;;
+  prometheus | promtool) folder=dashboards package=github.com/prometheus/prometheus/cmd/${name} tags=remove_all_sd ;;
   dashboards | golangci-lint | image | licences | vulnerabilities) folder=${name} package=. ;;
   *)
     echo "tool.sh: unknown tool ${name}; ${BASH_SOURCE[0]} lists the tools" >&2
@@ -43,7 +44,7 @@ cd "${root}/hack/tools/${folder}"
 # linter refuses code of a Go newer than the one it was built with.
 module=$(dirname "$(go env GOMOD)")
 shopt -s nullglob
-digest=$({ go env GOVERSION GOOS GOARCH && cat "${module}"/go.{mod,sum} ./*.go; } | sha256sum | cut -c1-12)
+digest=$({ go env GOVERSION GOOS GOARCH && cat "${module}"/go.{mod,sum} ./*.go; } | git hash-object --stdin | cut -c1-12)
 cache="${XDG_CACHE_HOME:-${HOME}/.cache}/cinder-operator/tools/${name}-${digest}"
 binary="${cache}/${name}"
 
@@ -52,7 +53,7 @@ if [[ ! -x "${binary}" ]]; then
   # Two makes at once build once: the second waits for the lock and then finds
   # the binary. The rename keeps a half-written file from ever being run.
   exec 9>"${cache}/.lock"
-  flock 9
+  if command -v flock >/dev/null; then flock 9; fi # macOS has none
   if [[ ! -x "${binary}" ]]; then
     echo "building ${name} (once per version)" >&2
     temporary="${binary}.$$"
@@ -61,7 +62,7 @@ if [[ ! -x "${binary}" ]]; then
     GOGC=400 nice -n "${TOOL_NICE:-5}" go build -mod=readonly -tags "${tags}" -ldflags '-s -w' -o "${temporary}" "${package}" >&2
     mv "${temporary}" "${binary}"
   fi
-  flock -u 9
+  exec 9>&-
 fi
 
 echo "${binary}"

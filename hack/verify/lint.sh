@@ -12,7 +12,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 linter=$(hack/tool.sh golangci-lint)
 failed=()
-for module in . test/lab hack/tools; do
+for module in . test/lab hack/tools hack/tools/dashboards; do
   (cd "${module}" && "${linter}" run --config "${ROOT}/.golangci.yml" "$@" ./...) || failed+=("${module}")
 done
 "${linter}" fmt --diff test/lab/kube hack/tools/golangci-lint || failed+=("the format of the files above")
