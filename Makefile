@@ -18,7 +18,9 @@ LAB := $(BIN)/lab
 LAB_DIR ?= $(OUTPUT)/lab
 TARGETS ?= 2
 
+CALLER_GOFLAGS := $(GOFLAGS)
 $(foreach name,GOFLAGS GOWORK CGO_ENABLED,$(eval export $(name) := $(shell source hack/go-env.sh && echo "$$$(name)")))
+GOFLAGS := $(strip $(GOFLAGS) $(filter-out $(GOFLAGS),$(CALLER_GOFLAGS)))
 
 # What the built programs call themselves; without it they name their commit.
 VERSION ?=
@@ -81,6 +83,7 @@ verify-headers: ## Source files open with the licence lines.
 verify-words: ## No line matches hack/verify/forbidden-words.txt.
 	@hack/verify/words.sh
 verify-checks: ## The three checks above refuse invalid files.
+	@for name in shellcheck ruff mypy; do hack/conda-tool.sh "$${name}" >/dev/null || [[ $$? == 77 ]]; done
 	@$(GOTEST) -count=1 ./hack/verify
 verify-compatibility: ## What the releases of hack/releases.txt offered is still there.
 	@hack/verify/compatibility.sh
@@ -114,14 +117,17 @@ tools: ## Build the development tools now rather than at first use.
 
 ##@ Tests
 
-# RACE=1 runs all packages with the race detector, except those that start no goroutine.
+# RACE=1 runs all packages with the race detector, except those whose product code starts no goroutine.
 RACE ?=
+# RACE_OPERATOR=1 builds the operator of the end-to-end tests with the race detector too.
+RACE_OPERATOR ?=
 # How long the tests of one package may take, how many packages are tested at once, and more flags:
 #   make suite PACKAGES=./clusters/... TESTFLAGS='-run TestConnect -v'
 TEST_TIMEOUT ?= 30m
 SOAK_TIMEOUT ?= 6h
 TEST_PARALLEL ?= 3
 TESTFLAGS ?=
+PACKAGES ?=
 
 # Each package is in one tier. A package that is not named here is in that of make test.
 # The longest packages are first, so that none of them is left to run alone.
@@ -129,8 +135,7 @@ E2E_PACKAGES := ./test/e2e/clusters ./test/e2e/lifecycle ./test/e2e/faults ./tes
   ./internal/plugin ./test/e2e/tilt ./internal/plugin/cli ./test/e2e/... ./test/image ./config/prometheus
 TEST_PACKAGES = $(call without,./controllers/cinder ./clusters ./...,$(E2E_PACKAGES) ./hack/verify)
 WITHOUT_GOROUTINES := ./api/catalog ./api/v1alpha1 ./config/... ./hack/... ./internal/render/... \
-  ./test/arch ./test/corpus/... ./test/demo ./test/fuzz ./test/image
-PACKAGES ?= $(call without,$(TEST_PACKAGES) $(E2E_PACKAGES),./test/e2e/real)
+  ./test/arch ./test/demo ./test/e2e/... ./test/fuzz ./test/image
 
 # $(call without,A,B): the packages of A that are not in B.
 without = $(filter-out $(shell go list -e $2),$(shell go list -e $1))
@@ -138,8 +143,6 @@ without = $(filter-out $(shell go list -e $2),$(shell go list -e $1))
 # make verify runs go vet, and nobody debugs these binaries: linking them takes half as
 # long without the debugger's tables.
 GOTEST := go test -vet=off -ldflags=-w
-RACE_ENV := $(if $(RACE),CGO_ENABLED=1)
-RACE_FLAG := $(if $(RACE),-race)
 # A program under the race detector waits a second before it exits. The suites end
 # hundreds of programs.
 export GORACE ?= atexit_sleep_ms=50
@@ -149,13 +152,13 @@ E2E_TOOLS := helm chainsaw kubeconform prometheus promtool image licences
 E2E_OPERATOR := $(BIN)/e2e/cinder-operator
 E2E_ENV = CINDER_E2E_LAB="$(LAB)" CINDER_E2E_OPERATOR="$(E2E_OPERATOR)"
 
-# $(call run-tests,PACKAGES,FLAGS)
-run-tests = KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(WITHOUT_GOROUTINES)" \
+# $(call run-tests,PACKAGES,FLAGS). With GOGC, all Go programs need more memory and less time.
+run-tests = GOGC=400 KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(WITHOUT_GOROUTINES)" \
   hack/test.sh "$1" -p $(TEST_PARALLEL) -timeout $(TEST_TIMEOUT) $2 $(TESTFLAGS)
 
 .PHONY: test
-test: lab-assets ## Pure tests, the controllers and the corpora on real API servers, and the demo. For every change.
-	@$(call run-tests,$(TEST_PACKAGES))
+test: lab-assets $(if $(PACKAGES),e2e-operator) ## Pure tests, the controllers and the corpora on real API servers, and the demo. For every change.
+	@$(call run-tests,$(or $(PACKAGES),$(TEST_PACKAGES)))
 
 .PHONY: test-e2e
 test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, the lab itself, and a small real Cinder.
@@ -168,22 +171,25 @@ e2e-tools:
 	@for name in $(E2E_TOOLS); do hack/tool.sh "$${name}" >/dev/null; done
 	@command -v tilt >/dev/null || hack/conda-tool.sh tilt >/dev/null || { [[ $$? == 77 ]] && echo "the tests with Tilt are left out"; }
 e2e-operator:
-	@$(RACE_ENV) go build $(RACE_FLAG) -ldflags=-w -o $(E2E_OPERATOR) ./cmd/cinder-operator
+	@$(if $(RACE_OPERATOR),CGO_ENABLED=1 go build -race,go build) -ldflags=-w -o $(E2E_OPERATOR) ./cmd/cinder-operator
 e2e-suites: lab-assets e2e-operator
 	@$(call run-tests,$(call without,$(E2E_PACKAGES),./test/e2e/real),-count=1)
 
 .PHONY: suite
 suite: lab-assets e2e-operator ## The tests of some packages of any tier (PACKAGES, TESTFLAGS).
-	@$(call run-tests,$(PACKAGES))
+	@$(call run-tests,$(or $(PACKAGES),./...))
 
 # With CINDER_SOAK, these tests try more cases, and compare durations and memory.
 # Parts of their names are enough.
-SOAK_TESTS := KilledAt|UpdatesFromTheRelease
+SOAK_TESTS := KilledAtAnyWrite|UpdatesFromTheRelease
 
+# The 50 lifecycles with kills at random writes would take too long with the race detector.
 .PHONY: soak
-soak: lab-assets e2e-operator ## Kills at random writes and at every write, larger fleets, durations and memory. For a quiet machine.
+soak: RACE_OPERATOR := 1
+soak: lab-assets e2e-operator build ## Kills at random writes and at every write, larger fleets, durations and memory. For a quiet machine.
 	@export KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV); \
-	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters; \
+	  CINDER_E2E_OPERATOR="$(BIN)/cinder-operator" $(GOTEST) -count=1 -v -timeout $(SOAK_TIMEOUT) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults; \
+	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters ./test/image; \
 	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) -run '$(SOAK_TESTS)' $(TESTFLAGS) ./test/e2e/faults ./test/e2e/lifecycle
 
 # How long each fuzz target runs.
@@ -249,7 +255,7 @@ real-up: real-assets ## Bring up the environment of e2e-real in LAB_DIR; lab-dow
 
 .PHONY: test-lab
 test-lab: lab-assets ## The lab's own suites.
-	@cd test/lab && $(RACE_ENV) $(GOTEST) $(RACE_FLAG) -timeout $(TEST_TIMEOUT) $(TESTFLAGS) ./...
+	@cd test/lab && $(if $(RACE),CGO_ENABLED=1 $(GOTEST) -race,$(GOTEST)) -timeout $(TEST_TIMEOUT) $(TESTFLAGS) ./...
 
 # Needs more than the tests do: see hack/dashboard-pictures.sh.
 .PHONY: dashboard-pictures

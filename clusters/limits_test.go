@@ -72,7 +72,11 @@ func watchConfigMaps(next func(i int) string) func(w http.ResponseWriter, r *htt
 }
 
 func TestLimits_AllowALargeFleet(t *testing.T) {
-	const children = 5000
+	// Outside "make soak", both the fleet and the limit are a tenth of their size.
+	children, objects := 500, Limits{}.WithDefaults().Objects/10
+	if soak.Enabled() {
+		children, objects = 5000, 0
+	}
 	s := newStage(t, targetConfig, watchConfigMaps(func(i int) string {
 		switch {
 		case i < children:
@@ -83,6 +87,7 @@ func TestLimits_AllowALargeFleet(t *testing.T) {
 		return ""
 	}))
 	f := newFleet(t, func(o *Options) {
+		o.Limits.Objects = objects
 		o.Timing = Timing{SyncTimeout: 5 * time.Minute, ProbeInterval: time.Second} // other timeouts keep their defaults, because the race detector is slow
 	})
 	f.register("edge", s.kubeconfig(t))

@@ -23,10 +23,10 @@ for package in $(go list -e "${packages[@]}"); do
   if grep -qxF "${package}" <<<"${exempt}"; then plain+=("${package}"); else race+=("${package}"); fi
 done
 
-# The tests with the race detector often wait, so the others run beside them.
+# The tests often wait, so both groups run side by side.
 status=0 beside=
 if ((${#plain[@]} > 0)); then
-  "${go_test[@]}" -p 1 "${plain[@]}" &
+  "${go_test[@]}" "${plain[@]}" &
   beside=$!
 fi
 if ((${#race[@]} > 0)); then

@@ -39,6 +39,7 @@ func TestChecks_RefuseInvalidFiles(t *testing.T) {
 		{"words refuses a registry's host", "words", "a.md", "image: ghcr" + ".io/a/b\n", true},
 		{"words refuses a tracker's number", "words", "a.md", "see issue" + " #12\n", true},
 		{"words refuses a folder of somebody's machine", "words", "a.md", "in /root" + "/a\n", true},
+		{"words refuses a fake API client", "words", "a.go", "import \"k8s.io/client-go/scale/fake\"\n", true},
 		{"words passes the samples' registry", "words", "a.md", "image: registry.example.org/a/b\n", false},
 
 		{"scripts refuses one that does not parse", "scripts", "a.sh", "if true; then\n", true},

@@ -21,6 +21,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"c5c3.io/cinder-operator/test/e2e/soak"
 )
 
 const (
@@ -32,12 +34,19 @@ const (
 )
 
 func TestImage(t *testing.T) {
-	output := build(t, repository, "022")
+	folder := copyOfTree(t)
+	output := build(t, folder, "077")
 	path := only(t, output, "*.tar")
 	image := open(t, path)
 
 	t.Run("is the same from another folder and another user", func(t *testing.T) {
-		again, err := os.ReadFile(only(t, build(t, copyOfTree(t), "077"), "*.tar"))
+		if bytes.Contains(image.files[binary].content, []byte(folder)) {
+			t.Error("the binary contains the path of its sources")
+		}
+		if !soak.Enabled() {
+			return // only "make soak" builds the image twice
+		}
+		again, err := os.ReadFile(only(t, build(t, repository, "022"), "*.tar"))
 		if err != nil {
 			t.Fatal(err)
 		}

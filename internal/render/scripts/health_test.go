@@ -97,9 +97,19 @@ func (p *pod) mkdir(name string) {
 	}
 }
 
+// python returns the path of the interpreter. The python3 on the PATH may be a wrapper, such as that
+// of pyenv, which takes longer than the script.
+var python = sync.OnceValue(func() string {
+	path, err := exec.Command("python3", "-c", "import sys; print(sys.executable, end='')").Output()
+	if err != nil {
+		return "python3"
+	}
+	return string(path)
+})
+
 // health returns the command that runs the script.
 func (p *pod) health(arguments ...string) *exec.Cmd {
-	command := append([]string{"python3", p.script}, arguments...)
+	command := append([]string{python(), p.script}, arguments...)
 	if os.Getuid() == 0 {
 		// Without these two capabilities, file permissions also apply to root.
 		command = append([]string{"setpriv", "--bounding-set", "-dac_override,-dac_read_search"}, command...)
