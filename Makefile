@@ -152,8 +152,8 @@ E2E_TOOLS := helm chainsaw kubeconform prometheus promtool image licences
 E2E_OPERATOR := $(BIN)/e2e/cinder-operator
 E2E_ENV = CINDER_E2E_LAB="$(LAB)" CINDER_E2E_OPERATOR="$(E2E_OPERATOR)"
 
-# $(call run-tests,PACKAGES,FLAGS). With GOGC, all Go programs need more memory and less time.
-run-tests = GOGC=400 KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(WITHOUT_GOROUTINES)" \
+# $(call run-tests,PACKAGES,FLAGS)
+run-tests = KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(WITHOUT_GOROUTINES)" \
   hack/test.sh "$1" -p $(TEST_PARALLEL) -timeout $(TEST_TIMEOUT) $2 $(TESTFLAGS)
 
 .PHONY: test
