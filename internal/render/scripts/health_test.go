@@ -368,7 +368,8 @@ func TestHealth_AServiceThatLosesItsStorageBeforeItsDriverStartsWaitsAnew(t *tes
 	p.mkdir(p.export)
 	p.start("BROKEN_DRIVER=1", "CINDER_HEALTH_INTERVAL=2")
 	p.eventually("storage driver: it has not started yet")
-	if err := os.Remove(filepath.Join(p.dir, p.export)); err != nil {
+	// The folder may contain the file of a running probe, so it cannot be removed.
+	if err := os.Rename(filepath.Join(p.dir, p.export), filepath.Join(p.dir, "lost")); err != nil {
 		t.Fatal(err)
 	}
 	p.ends()
