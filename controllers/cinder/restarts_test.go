@@ -70,7 +70,7 @@ var cinderRestarts = []restart{
 	{"spec.jobs", "", "", func(c *v1alpha1.Cinder) {
 		c.Spec.Jobs = &v1alpha1.JobSpec{NodeSelector: map[string]string{"disk": "fast"}}
 	}, nil},
-	{"spec.keystoneEndpoint", "av", "", func(c *v1alpha1.Cinder) { c.Spec.KeystoneEndpoint = "https://other.example.org/v3" }, nil},
+	{"spec.keystoneEndpoint", "av", "if you set or remove it, all services restart", func(c *v1alpha1.Cinder) { c.Spec.KeystoneEndpoint = "https://other.example.org/v3" }, nil},
 	{"spec.keystonePublicEndpoint", "a", "", func(c *v1alpha1.Cinder) { c.Spec.KeystonePublicEndpoint = "https://public.example.org/v3" }, nil},
 	{"spec.serviceUser", "av", "", func(c *v1alpha1.Cinder) { c.Spec.ServiceUser.Username = "other" }, nil},
 	{"spec.region", "av", "", func(c *v1alpha1.Cinder) { c.Spec.Region = "north" }, nil},

@@ -18,6 +18,8 @@ source "$(dirname "${BASH_SOURCE[0]}")/steps.sh"
 
 # Not the lab of 'make demo' and 'make run': the chart's webhooks would refuse their samples.
 export LAB_DIR=${LAB_DIR:-${root}/_output/tilt/lab}
+# The lab's API servers publish no endpoints, from which the operator would learn their address.
+export API_SERVER_CIDRS=127.0.0.1/32
 lab="${root}/_output/bin/lab"
 operator_kubeconfig="${LAB_DIR}/operator-hub.kubeconfig"
 
@@ -58,6 +60,9 @@ ready() {
 case "${1:-}/$#" in
   compile/1 | clusters/3 | hub/2 | target/2 | rotate/2 | upgrade/2 | operator/*) "$@" ;;
   samples/2)
+    # Simulated pods mount nothing. Without this object, the operator blames the missing driver for each pod that is not ready yet.
+    echo '{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: nfs.csi.k8s.io}, spec: {attachRequired: false, volumeLifecycleModes: [Ephemeral]}}' |
+      on "$2" apply --server-side -f -
     samples "$2"
     ready "$2"
     ;;

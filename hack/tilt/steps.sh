@@ -101,6 +101,7 @@ metadata:
   labels: {sigs.k8s.io/multicluster-runtime-kubeconfig: "true"}
 data:
   namespaces: $(printf openstack | base64)
+  ${API_SERVER_CIDRS:+apiServerCIDRs: $(printf %s "${API_SERVER_CIDRS}" | base64)}
   kubeconfig: $(<"${scratch}/registration")
 END
 }
