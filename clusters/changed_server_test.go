@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // A registration changes its server and its token together, while the operator still connects with

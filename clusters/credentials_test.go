@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"c5c3.io/cinder-operator/clusters/internal/remote"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 
 	appsv1 "k8s.io/api/apps/v1"
 
@@ -36,7 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 // saToken is a token of a service account that has all permissions on the target.

@@ -21,7 +21,7 @@ import (
 
 	"c5c3.io/cinder-operator/clusters/internal/transport"
 	"c5c3.io/cinder-operator/clusters/target"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 func TestDeprecated_RegistryServesACluster(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/retry"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 func TestDiscovery_NeedsTheAggregatedAPI(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // holding returns a fleet whose hub does not respond to the requests selected by hold, until

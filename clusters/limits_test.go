@@ -19,7 +19,7 @@ import (
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/retry"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 // configMapEvent returns a watch event with a child of about the given size.

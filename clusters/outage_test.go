@@ -12,7 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {

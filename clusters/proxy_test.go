@@ -18,7 +18,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // relay is a TCP proxy between a registry and an API server. Tests use it to simulate faults.

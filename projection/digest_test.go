@@ -15,7 +15,7 @@ import (
 
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/e2e/leaks"
+	"c5c3.io/cinder-operator/test/testutil/leaks"
 )
 
 func (f *fixture) digest(s *projection.Scope, text string) string {

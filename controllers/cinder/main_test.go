@@ -36,8 +36,8 @@ import (
 	"c5c3.io/cinder-operator/controllers/targetcluster"
 	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
-	"c5c3.io/cinder-operator/test/e2e/goroutines"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/goroutines"
 )
 
 const (

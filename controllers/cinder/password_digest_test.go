@@ -12,7 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"c5c3.io/cinder-operator/test/e2e/leaks"
+	"c5c3.io/cinder-operator/test/testutil/leaks"
 )
 
 // The attacker can read workloads but no Secrets, and tries passwords from a list.

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 
 func pdbConditions(o client.Object) *[]metav1.Condition {

@@ -22,7 +22,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/test/e2e/goroutines"
+	"c5c3.io/cinder-operator/test/testutil/goroutines"
 )
 
 const (

@@ -24,7 +24,7 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 
 const crdDirectory = "../../config/crd"

@@ -28,7 +28,7 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/targetcluster"
 	"c5c3.io/cinder-operator/internal/hubcache"
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 
 const (

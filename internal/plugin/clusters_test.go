@@ -21,7 +21,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // accessFiles are the manifests that "clusters register" applies, without the namespace. In the

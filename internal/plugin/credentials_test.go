@@ -17,7 +17,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // No operator runs, so the test creates the children. No option has the name of a credential.

@@ -21,7 +21,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 var lab *harness.Lab

@@ -13,7 +13,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/pause"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 func TestPauseAndResume_AnnotateTheCinder(t *testing.T) {

@@ -25,7 +25,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // markers has a fake credential for each place in which the operator or Cinder stores one. Some

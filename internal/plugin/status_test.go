@@ -13,7 +13,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // TestStatus shows three Cinders: a healthy one, one with a missing Secret, and one whose cluster

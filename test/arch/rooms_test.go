@@ -63,8 +63,6 @@ var rooms = []room{
 	}},
 	{folder: "clusters/internal/transport"},
 	{folder: "clusters/internal/retry"},
-	{folder: "test/e2e/servertest", may: []string{"test/e2e/soak"}, helper: true},
-	{folder: "test/e2e/soak", helper: true},
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: join(clients, multicluster)},
@@ -97,9 +95,10 @@ var rooms = []room{
 	{folder: "test/demo"},
 	{folder: "test/image"},
 	{folder: "test/corpus", may: api, helper: true},
-	{folder: "test/e2e", may: join(everyRoomBelowCmd, []string{"test/e2e/soak"}), helper: true},
+	{folder: "test/testutil", may: join(api, []string{"projection", "internal/render", "internal/secrettext"}), helper: true},
+	{folder: "test/e2e", may: everyRoomBelowCmd},
 	{folder: "test/fuzz", may: join(api, []string{"internal/render"})},
-	{folder: "test/bench", may: join(everyRoomBelowCmd, []string{"test/e2e"})},
+	{folder: "test/bench", may: join(everyRoomBelowCmd, []string{"test/testutil"})},
 }
 
 // everyRoomBelowCmd is what a suite may import. It starts the commands as

@@ -12,7 +12,7 @@ import (
 	"os"
 	"testing"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // The environment variables that "make bench" sets.

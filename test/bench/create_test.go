@@ -22,7 +22,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // BenchmarkCreate measures the time from the first create of a Cinder to the last child of all, for

@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // A ConfigMap that does not know the lists for pods permits none of their fields. What a Cinder

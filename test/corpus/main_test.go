@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	"c5c3.io/cinder-operator/api/admission/webhooks"
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // hub is the API server of this package. A label of each namespace says whether the webhooks or the

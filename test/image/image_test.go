@@ -22,7 +22,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 const (

@@ -35,7 +35,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission/certificates"
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 
 const (

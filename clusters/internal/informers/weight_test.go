@@ -13,7 +13,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 
 	"c5c3.io/cinder-operator/clusters/target"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // recordingConnection counts the calls of an informer.

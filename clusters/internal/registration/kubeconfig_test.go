@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 const secretValue = "hunter2"

@@ -13,7 +13,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 func TestHubTransport_EndsCallsToAnUnresponsiveHub(t *testing.T) {

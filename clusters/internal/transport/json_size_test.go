@@ -19,7 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 func estimate(t *testing.T, content string) int64 {

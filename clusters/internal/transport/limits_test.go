@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 

@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // The clients follow redirects, like those of client-go and controller-runtime.

@@ -15,8 +15,8 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/e2e/servertest"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 )

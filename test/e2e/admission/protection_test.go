@@ -22,7 +22,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
 	"c5c3.io/cinder-operator/test/corpus"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // Some rules of the webhooks protect other users than the author of an object. Without the

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // The kustomizations install an operator that serves a Cinder on a target. kubectl applies them

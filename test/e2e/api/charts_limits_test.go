@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/test/corpus"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // The policies of the chart reject the same requests as those of config/policies, with the same

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // Prometheus uses the ServiceMonitor of the chart: it verifies the certificate of the operator and

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // Vendors add a suffix to the version of Kubernetes. Helm reads some of these as pre-releases.

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 const (

@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/harness"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/harness"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 // The cluster stops to respond while workers wait for its responses. This is harder than a cluster

@@ -9,7 +9,7 @@ import (
 	"os"
 	"testing"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 var lab *harness.Lab

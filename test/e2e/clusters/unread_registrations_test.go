@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // The hub responds to every request except those that read the registrations.

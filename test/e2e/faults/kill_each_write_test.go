@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // The tests in this file kill the operator, or the API server of the target, once in each phase of

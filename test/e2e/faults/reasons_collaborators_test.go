@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 const (

@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/harness"
-	"c5c3.io/cinder-operator/test/e2e/leaks"
+	"c5c3.io/cinder-operator/test/testutil/harness"
+	"c5c3.io/cinder-operator/test/testutil/leaks"
 )
 
 // credential returns a new password that no other text contains.

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // Helm and Flux decide with kstatus, for which an object without a status is healthy.

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // purge starts a purge of the database by hand, as an administrator does.

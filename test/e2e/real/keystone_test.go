@@ -30,8 +30,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/test/e2e/harness"
-	"c5c3.io/cinder-operator/test/e2e/servertest"
+	"c5c3.io/cinder-operator/test/testutil/harness"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // frontHost is the address of this machine in the network of the nodes.

@@ -10,7 +10,7 @@ import (
 	"os/exec"
 	"testing"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // expectLabIgnoresProxy runs commands of the lab behind a proxy that refuses every request. Only a

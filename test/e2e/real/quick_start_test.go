@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // standIns are the only changes to the commands of the page. The lab has no registry, and its nodes

@@ -17,7 +17,7 @@ import (
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 // resource is a volume, a snapshot or a backup in the Cinder API.

@@ -20,7 +20,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 
-	"c5c3.io/cinder-operator/test/e2e/harness"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 // Repeat joins the texts that of returns for the numbers below n.

@@ -14,7 +14,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"c5c3.io/cinder-operator/test/e2e/leaks"
+	"c5c3.io/cinder-operator/test/testutil/leaks"
 )
 
 const (

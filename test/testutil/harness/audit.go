@@ -15,7 +15,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"c5c3.io/cinder-operator/test/e2e/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 
 // Request is one line of an API server's audit log.

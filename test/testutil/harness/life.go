@@ -20,7 +20,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/e2e/soak"
+	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
 // Seed returns the seed for random samples and logs it. The value comes from CINDER_SEED. The
