@@ -219,6 +219,19 @@ type CinderStatus struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// causes classify conditions that are not True, where a program needs more than
+	// the reason.
+	// +optional
+	// +listType=map
+	// +listMapKey=condition
+	Causes []ConditionCause `json:"causes,omitempty"`
+
+	// warnings are the current problems for which the operator has recorded a
+	// Warning event. The operator does not repeat these events.
+	// +optional
+	// +listType=atomic
+	Warnings []WarningStatus `json:"warnings,omitempty"`
+
 	// observedGeneration is the generation of the spec that this status describes.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -308,6 +321,11 @@ type VolumeServiceStatus struct {
 	// deletion waits for, and what to do.
 	// +optional
 	Detaching string `json:"detaching,omitempty"`
+
+	// detachingCause classifies the text in detaching. It is DatabaseUnreachable or
+	// empty.
+	// +optional
+	DetachingCause Cause `json:"detachingCause,omitempty"`
 }
 
 // TargetClusterStatusRef identifies a cluster.

@@ -5442,6 +5442,30 @@ spec:
               observedGeneration: -1
             description: status is what the Cinder is.
             properties:
+              causes:
+                description: |-
+                  causes classify conditions that are not True, where a program needs more than
+                  the reason.
+                items:
+                  description: ConditionCause is the cause of a condition that is
+                    not True.
+                  properties:
+                    cause:
+                      description: |-
+                        cause is NamespaceMissing, NamespaceTerminating, AnotherCluster,
+                        SecretMissing, ChildMissing or DatabaseUnreachable.
+                      type: string
+                    condition:
+                      description: condition is the type of the condition.
+                      type: string
+                  required:
+                  - cause
+                  - condition
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - condition
+                x-kubernetes-list-type: map
               conditions:
                 description: |-
                   conditions are the states of the parts. Ready is True when all others are,
@@ -5587,6 +5611,11 @@ spec:
                         detaching is set while the CinderBackend is being deleted. It says what the
                         deletion waits for, and what to do.
                       type: string
+                    detachingCause:
+                      description: |-
+                        detachingCause classifies the text in detaching. It is DatabaseUnreachable or
+                        empty.
+                      type: string
                     host:
                       description: |-
                         host is the service's name in Cinder's service registry, as
@@ -5600,6 +5629,31 @@ spec:
                 x-kubernetes-list-map-keys:
                 - backend
                 x-kubernetes-list-type: map
+              warnings:
+                description: |-
+                  warnings are the current problems for which the operator has recorded a
+                  Warning event. The operator does not repeat these events.
+                items:
+                  description: WarningStatus is a current problem for which the operator
+                    has recorded an event.
+                  properties:
+                    hash:
+                      description: hash identifies the problem. When it changes, the
+                        operator records a new event.
+                      type: string
+                    reason:
+                      description: reason is the reason of the event.
+                      type: string
+                    subject:
+                      description: |-
+                        subject distinguishes warnings with the same reason, for example by the name
+                        of a backend.
+                      type: string
+                  required:
+                  - reason
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec
