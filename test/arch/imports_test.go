@@ -9,6 +9,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"go/parser"
+	"go/token"
 	"io"
 	"os/exec"
 	"path/filepath"
@@ -21,6 +23,8 @@ import (
 // listed has the used fields of a package in the output of go list.
 type listed struct {
 	ImportPath   string
+	Dir          string
+	GoFiles      []string
 	Imports      []string
 	TestImports  []string
 	XTestImports []string
@@ -33,10 +37,34 @@ func TestImports_FollowTheTableOfFolders(t *testing.T) {
 		t.Fatalf("go list found %d packages; the test looks at the wrong folder", len(packages))
 	}
 	for _, p := range packages {
-		for _, complaint := range checkImports(p) {
+		for _, complaint := range checkImports(withoutForwards(t, p)) {
 			t.Error(complaint)
 		}
 	}
+}
+
+// withoutForwards drops the imports that only deprecated.go has. That file forwards released
+// identifiers to their new package, which may be anywhere in the table.
+func withoutForwards(t *testing.T, p listed) listed {
+	t.Helper()
+	if !slices.Contains(p.GoFiles, "deprecated.go") {
+		return p
+	}
+	used := map[string]bool{}
+	for _, name := range p.GoFiles {
+		if name == "deprecated.go" {
+			continue
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, parser.ImportsOnly)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, spec := range file.Imports {
+			used[strings.Trim(spec.Path.Value, `"`)] = true
+		}
+	}
+	p.Imports = slices.DeleteFunc(slices.Clone(p.Imports), func(path string) bool { return !used[path] })
+	return p
 }
 
 // checkImports returns an error text for each forbidden import of the package.
@@ -127,7 +155,7 @@ func list(t *testing.T) []listed {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(ctx, "go", "list", "-e", "-json=ImportPath,Imports,TestImports,XTestImports,Deps", "./...")
+	cmd := exec.CommandContext(ctx, "go", "list", "-e", "-json=ImportPath,Dir,GoFiles,Imports,TestImports,XTestImports,Deps", "./...")
 	cmd.Dir = root
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
