@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 
-	"c5c3.io/cinder-operator/api/admission/certificates"
 	"c5c3.io/cinder-operator/api/admission/webhooks"
+	"c5c3.io/cinder-operator/internal/certificates"
 )
 
 // hooks holds the admission webhooks and the certificate that the webhook server and the metrics

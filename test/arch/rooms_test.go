@@ -68,6 +68,7 @@ var rooms = []room{
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/secrettext", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 
@@ -81,7 +82,7 @@ var rooms = []room{
 	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/secrettext", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
-		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/hubcache", "internal/plugin",
+		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
 		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations",
 	})},
 

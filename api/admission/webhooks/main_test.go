@@ -33,8 +33,8 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook"
 
-	"c5c3.io/cinder-operator/api/admission/certificates"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/certificates"
 	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 

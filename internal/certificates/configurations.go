@@ -36,26 +36,26 @@ func (c configuration) clients() (out []*admissionregistrationv1.WebhookClientCo
 
 // configurations reads both webhook configurations. A missing one is no error, because it may be
 // created later or never. If one read fails, the function still returns the other configuration.
-func (k *keeper) configurations(ctx context.Context) (found []configuration, unread error) {
-	if k.opts.WithoutWebhooks {
+func (r *rotator) configurations(ctx context.Context) (found []configuration, failed error) {
+	if r.opts.WithoutWebhooks {
 		return nil, nil
 	}
 	for _, c := range []configuration{
 		{"ValidatingWebhookConfiguration", &admissionregistrationv1.ValidatingWebhookConfiguration{}},
 		{"MutatingWebhookConfiguration", &admissionregistrationv1.MutatingWebhookConfiguration{}},
 	} {
-		switch err := k.reader.Get(ctx, client.ObjectKey{Name: k.opts.Name}, c.Object); {
+		switch err := r.reader.Get(ctx, client.ObjectKey{Name: r.opts.Name}, c.Object); {
 		case err == nil:
 			found = append(found, c)
 		case !apierrors.IsNotFound(err):
-			unread = errors.Join(unread, fmt.Errorf("get %s %s: %w", c.kind, k.opts.Name, err))
+			failed = errors.Join(failed, fmt.Errorf("get %s %s: %w", c.kind, r.opts.Name, err))
 		}
 	}
-	return found, unread
+	return found, failed
 }
 
-// trusted returns the CA bundles of all webhooks as PEM data.
-func trusted(configs []configuration) (out []byte) {
+// caBundles returns the CA bundles of all webhooks as PEM data.
+func caBundles(configs []configuration) (out []byte) {
 	for _, config := range configs {
 		for _, c := range config.clients() {
 			out = append(out, c.CABundle...)
@@ -67,7 +67,7 @@ func trusted(configs []configuration) (out []byte) {
 
 // inject writes the CAs into the caBundle of every webhook, if they differ. The patch contains only
 // the names of the webhooks and their caBundle, so that the operator does not own other fields.
-func (k *keeper) inject(ctx context.Context, config configuration, authorities []byte) error {
+func (r *rotator) inject(ctx context.Context, config configuration, authorities []byte) error {
 	before := config.DeepCopyObject().(client.Object)
 	changed := false
 	for _, c := range config.clients() {
@@ -78,9 +78,9 @@ func (k *keeper) inject(ctx context.Context, config configuration, authorities [
 	if !changed {
 		return nil
 	}
-	if err := k.writer.Patch(ctx, config.Object, client.StrategicMergeFrom(before)); err != nil {
-		return fmt.Errorf("patch %s %s: %w", config.kind, k.opts.Name, err)
+	if err := r.writer.Patch(ctx, config.Object, client.StrategicMergeFrom(before)); err != nil {
+		return fmt.Errorf("patch %s %s: %w", config.kind, r.opts.Name, err)
 	}
-	k.log.Info("the webhooks' authority was written", "kind", config.kind, "name", k.opts.Name)
+	r.log.Info("updated the CA bundle of the webhooks", "kind", config.kind, "name", r.opts.Name)
 	return nil
 }

@@ -4,6 +4,7 @@
 package certificates
 
 import (
+	"cmp"
 	"time"
 )
 
@@ -56,21 +57,12 @@ type Timing struct {
 const day = 24 * time.Hour
 
 func (o Options) withDefaults() Options {
-	for _, d := range []struct {
-		value *time.Duration
-		unset time.Duration
-	}{
-		{&o.Timing.Authority, 10 * 365 * day},
-		{&o.Timing.Certificate, 365 * day},
-		{&o.Timing.Lookahead, 90 * day},
-		{&o.Timing.Interval, time.Minute},
-		{&o.Timing.Handover, 10 * time.Minute},
-		{&o.Timing.Settle, 10 * time.Second},
-	} {
-		if *d.value == 0 {
-			*d.value = d.unset
-		}
-	}
+	o.Timing.Authority = cmp.Or(o.Timing.Authority, 10*365*day)
+	o.Timing.Certificate = cmp.Or(o.Timing.Certificate, 365*day)
+	o.Timing.Lookahead = cmp.Or(o.Timing.Lookahead, 90*day)
+	o.Timing.Interval = cmp.Or(o.Timing.Interval, time.Minute)
+	o.Timing.Handover = cmp.Or(o.Timing.Handover, 10*time.Minute)
+	o.Timing.Settle = cmp.Or(o.Timing.Settle, 10*time.Second)
 	return o
 }
 

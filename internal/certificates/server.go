@@ -31,7 +31,7 @@ type Certificate struct {
 	opts   Options
 	log    logr.Logger
 	served atomic.Pointer[served]
-	// changed wakes the keeper. One buffered signal is enough, because the keeper checks
+	// changed wakes the rotator. One buffered signal is enough, because the rotator checks
 	// everything.
 	changed chan struct{}
 }
@@ -45,12 +45,11 @@ func New(opts Options) (*Certificate, error) {
 	return &Certificate{opts: opts.withDefaults(), log: logr.Discard(), changed: make(chan struct{}, 1)}, nil
 }
 
-// served has the certificate of the Secret in newest. Until the time in until, the server presents
-// before instead, a certificate of a previous CA. before is nil if the new certificate is served at
-// once.
+// served has the certificate of the Secret in newest. Until switchAt, the server presents previous
+// instead, a certificate of a previous CA. previous is nil if the new one is served at once.
 type served struct {
-	newest, before *tls.Certificate
-	until          time.Time
+	newest, previous *tls.Certificate
+	switchAt         time.Time
 }
 
 // current returns the certificate to present now, or nil if there is none.
@@ -66,8 +65,8 @@ func (s *served) all() []*tls.Certificate {
 	switch {
 	case s == nil:
 		return nil
-	case s.before != nil && time.Now().Before(s.until):
-		return []*tls.Certificate{s.before, s.newest}
+	case s.previous != nil && time.Now().Before(s.switchAt):
+		return []*tls.Certificate{s.previous, s.newest}
 	}
 	return []*tls.Certificate{s.newest}
 }
@@ -91,13 +90,13 @@ func (c *Certificate) Check(*http.Request) error {
 	case current == nil:
 		return fmt.Errorf("there is no certificate in Secret %s/%s yet", c.opts.Namespace, c.opts.SecretName())
 	case time.Now().After(current.Leaf.NotAfter):
-		return fmt.Errorf("the certificate in Secret %s/%s has ended", c.opts.Namespace, c.opts.SecretName())
+		return fmt.Errorf("the certificate in Secret %s/%s has expired", c.opts.Namespace, c.opts.SecretName())
 	}
 	return nil
 }
 
 // SetupWithManager watches the Secret on every replica. With the option Rotate, it also starts the
-// keeper on the leader.
+// rotator on the leader.
 func (c *Certificate) SetupWithManager(mgr manager.Manager) error {
 	c.log = mgr.GetLogger().WithName("webhook-certificates")
 	objects := []client.Object{&corev1.Secret{}}
@@ -126,21 +125,21 @@ func (c *Certificate) SetupWithManager(mgr manager.Manager) error {
 			return fmt.Errorf("watch %T for the webhook certificate: %w", obj, err)
 		}
 		if _, err := informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
-			AddFunc:    c.see,
-			UpdateFunc: func(_, obj any) { c.see(obj) },
-			DeleteFunc: c.see,
+			AddFunc:    c.onEvent,
+			UpdateFunc: func(_, obj any) { c.onEvent(obj) },
+			DeleteFunc: c.onEvent,
 		}); err != nil {
 			return fmt.Errorf("watch %T for the webhook certificate: %w", obj, err)
 		}
 	}
-	if err := mgr.Add(everywhere{informers}); err != nil {
+	if err := mgr.Add(replicaCache{informers}); err != nil {
 		return fmt.Errorf("set up the watch of the webhook certificate: %w", err)
 	}
 	if !c.opts.Rotate {
 		return nil
 	}
-	k := &keeper{Certificate: c, reader: mgr.GetAPIReader(), writer: mgr.GetClient()}
-	if err := mgr.Add(k); err != nil {
+	r := &rotator{Certificate: c, reader: mgr.GetAPIReader(), writer: mgr.GetClient()}
+	if err := mgr.Add(r); err != nil {
 		return fmt.Errorf("set up the rotation of the webhook certificate: %w", err)
 	}
 	return nil
@@ -148,14 +147,14 @@ func (c *Certificate) SetupWithManager(mgr manager.Manager) error {
 
 func named(name string) fields.Selector { return fields.OneTermEqualSelector("metadata.name", name) }
 
-// see handles an event of a watched object: it serves the certificate of a Secret, and wakes the
-// keeper. If the Secret is being deleted or has no usable certificate, the last certificate stays
+// onEvent handles an event of a watched object: it serves the certificate of a Secret, and wakes the
+// rotator. If the Secret is being deleted or has no usable certificate, the last certificate stays
 // in use.
-func (c *Certificate) see(obj any) {
+func (c *Certificate) onEvent(obj any) {
 	if secret, ok := obj.(*corev1.Secret); ok && secret.DeletionTimestamp == nil {
 		if pair, err := keyPair(secret); err != nil {
 			// Do not log the error: it may quote the content of the Secret.
-			c.log.Info("the Secret holds no certificate that can be served", "secret", client.ObjectKeyFromObject(secret))
+			c.log.Info("the Secret has no valid certificate and key", "secret", client.ObjectKeyFromObject(secret))
 		} else {
 			c.serve(pair, secret.Data[keyPrevious])
 		}
@@ -187,20 +186,20 @@ func (c *Certificate) serve(pair *tls.Certificate, previous []byte) {
 	if last != nil && slices.EqualFunc(last.newest.Certificate, pair.Certificate, bytes.Equal) {
 		return
 	}
-	authorities := parsed(previous)
+	authorities := parsePEM(previous)
 	// Prefer the certificate that is presented now. If the last handover has not ended, some API
 	// servers may not know the CA of last.newest yet.
 	for _, old := range last.all() {
 		if signedBy(old, authorities, now) {
-			next.before, next.until = old, now.Add(c.opts.Timing.Settle)
+			next.previous, next.switchAt = old, now.Add(c.opts.Timing.Settle)
 			break
 		}
 	}
 	c.served.Store(next)
 }
 
-// everywhere runs a cache on every replica, not only on the leader.
-type everywhere struct{ cache.Cache }
+// replicaCache runs a cache on every replica, not only on the leader.
+type replicaCache struct{ cache.Cache }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
-func (everywhere) NeedLeaderElection() bool { return false }
+func (replicaCache) NeedLeaderElection() bool { return false }

@@ -67,4 +67,4 @@ func (a *issued) presented(between ...*issued) *tls.Certificate {
 	return out
 }
 
-func (a *issued) pem() []byte { return encoded([]*x509.Certificate{a.cert}) }
+func (a *issued) pem() []byte { return encodePEM([]*x509.Certificate{a.cert}) }

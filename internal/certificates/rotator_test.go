@@ -10,18 +10,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/open-policy-agent/cert-controller/pkg/rotator"
+	certcontroller "github.com/open-policy-agent/cert-controller/pkg/rotator"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 )
 
-func newKeeper(t *testing.T, served *tls.Certificate) *keeper {
+func newRotator(t *testing.T, served *tls.Certificate) *rotator {
 	t.Helper()
-	k := &keeper{Certificate: newCertificate(t)}
+	r := &rotator{Certificate: newCertificate(t)}
 	if served != nil {
-		k.serve(served, nil)
+		r.serve(served, nil)
 	}
-	return k
+	return r
 }
 
 func trusting(bundles ...[]byte) []configuration {
@@ -36,20 +36,20 @@ func trusting(bundles ...[]byte) []configuration {
 
 // renewed returns the renewed Secret, and whether its update must wait for the webhook
 // configurations.
-func renewed(t *testing.T, k *keeper, secret *corev1.Secret, configs []configuration, all bool) (_ *corev1.Secret, holds bool) {
+func renewed(t *testing.T, r *rotator, secret *corev1.Secret, configs []configuration, all bool) (_ *corev1.Secret, holds bool) {
 	t.Helper()
-	out, err := k.renew(secret, configs, all)
+	out, err := r.renew(secret, configs, all)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if out.what == "" || !k.valid(secret, time.Now()) {
-		t.Fatalf("the Secret holds no good certificate afterwards: %q", out.what)
+	if out.change == "" || !r.valid(secret, time.Now()) {
+		t.Fatalf("the Secret holds no good certificate afterwards: %q", out.change)
 	}
-	return secret, out.holds
+	return secret, out.waitForTrust
 }
 
-func TestKeeper_LimitsTrustedAuthoritiesAndKeepsTheCurrentOne(t *testing.T) {
-	authorities := make([]*issued, 2*mostBefore)
+func TestRotator_LimitsTrustedAuthoritiesAndKeepsTheCurrentOne(t *testing.T) {
+	authorities := make([]*issued, 2*maxPreviousCAs)
 	bundle := []byte("nonsense\n")
 	for i := range authorities {
 		authorities[i] = newAuthority(t)
@@ -57,20 +57,20 @@ func TestKeeper_LimitsTrustedAuthoritiesAndKeepsTheCurrentOne(t *testing.T) {
 	}
 	ended := issue(t, "authority", nil, true, -time.Minute)
 	last := authorities[len(authorities)-1]
-	k := newKeeper(t, last.server(t, day))
+	r := newRotator(t, last.server(t, day))
 	configs := trusting(slices.Concat(ended.pem(), bundle), nil, bundle)
 
-	secret, holds := renewed(t, k, &corev1.Secret{}, configs, true)
+	secret, holds := renewed(t, r, &corev1.Secret{}, configs, true)
 	if !holds {
 		t.Error("the certificate that is served is given up before the new authority is trusted")
 	}
 	want := slices.Concat(last.pem(), authorities[0].pem(), authorities[1].pem(), authorities[2].pem())
 	if got := secret.Data[keyPrevious]; !bytes.Equal(got, want) {
-		t.Errorf("%d authorities are kept, or others than the one that is met and the first ones", len(parsed(got)))
+		t.Errorf("%d authorities are kept, or others than the one that is met and the first ones", len(parsePEM(got)))
 	}
 
 	// The authority was added to the configurations, but the Secret was not written.
-	again, _ := renewed(t, k, &corev1.Secret{}, trusting(slices.Concat(secret.Data[keyAuthority], secret.Data[keyPrevious])), true)
+	again, _ := renewed(t, r, &corev1.Secret{}, trusting(slices.Concat(secret.Data[keyAuthority], secret.Data[keyPrevious])), true)
 	if !bytes.Equal(again.Data[keyAuthority], secret.Data[keyAuthority]) {
 		t.Error("the next try makes one more authority")
 	}
@@ -79,7 +79,7 @@ func TestKeeper_LimitsTrustedAuthoritiesAndKeepsTheCurrentOne(t *testing.T) {
 	}
 }
 
-func TestKeeper_HoldsTheSecretOnlyWhileAValidCertificateIsServed(t *testing.T) {
+func TestRotator_HoldsTheSecretOnlyWhileAValidCertificateIsServed(t *testing.T) {
 	old := newAuthority(t)
 	good, ended := old.server(t, day), old.server(t, -time.Minute)
 	withKeyLost := &corev1.Secret{Data: map[string][]byte{keyAuthority: old.pem()}}
@@ -101,7 +101,7 @@ func TestKeeper_HoldsTheSecretOnlyWhileAValidCertificateIsServed(t *testing.T) {
 		"the key is lost, and nothing is served":              {nil, withKeyLost, nil, true, false, true},
 		"the key is lost, and what is served has ended":       {ended, withKeyLost, nil, true, false, true},
 	} {
-		secret, holds := renewed(t, newKeeper(t, tt.served), tt.secret.DeepCopy(), tt.configs, tt.all)
+		secret, holds := renewed(t, newRotator(t, tt.served), tt.secret.DeepCopy(), tt.configs, tt.all)
 		if holds != tt.holds {
 			t.Errorf("%s: it waits: %t, want %t", name, holds, tt.holds)
 		}
@@ -113,20 +113,20 @@ func TestKeeper_HoldsTheSecretOnlyWhileAValidCertificateIsServed(t *testing.T) {
 
 // An authority may be old before it is used, because it waits until it is trusted. It is still kept
 // for the full time.
-func TestKeeper_KeepsPreviousAuthoritiesForAWhile(t *testing.T) {
+func TestRotator_KeepsPreviousAuthoritiesForAWhile(t *testing.T) {
 	old := newAuthority(t)
-	k := newKeeper(t, old.server(t, day))
-	maker := &rotator.CertRotator{CAName: authorityName, CAOrganization: organization}
-	pending, err := maker.CreateCACert(time.Now().Add(-backdated-2*time.Hour), time.Now().Add(365*day))
+	r := newRotator(t, old.server(t, day))
+	issuer := &certcontroller.CertRotator{CAName: authorityName, CAOrganization: organization}
+	pending, err := issuer.CreateCACert(time.Now().Add(-backdated-2*time.Hour), time.Now().Add(365*day))
 	if err != nil {
 		t.Fatal(err)
 	}
-	k.pending = pending
-	secret, _ := renewed(t, k, &corev1.Secret{}, trusting(old.pem()), true)
+	r.pending = pending
+	secret, _ := renewed(t, r, &corev1.Secret{}, trusting(old.pem()), true)
 	if !bytes.Equal(secret.Data[keyAuthority], pending.CertPEM) {
 		t.Fatal("another authority was made")
 	}
-	before := k.current()
+	before := r.current()
 	next, err := keyPair(secret)
 	if err != nil {
 		t.Fatal(err)
@@ -140,10 +140,10 @@ func TestKeeper_KeepsPreviousAuthoritiesForAWhile(t *testing.T) {
 		"after it":            {time.Nanosecond, next, false},
 		"after it, while the old certificate is served": {time.Nanosecond, before, true},
 	} {
-		k.opts.Timing.Handover = tt.handover
-		k.serve(tt.served, nil)
+		r.opts.Timing.Handover = tt.handover
+		r.serve(tt.served, nil)
 		after := secret.DeepCopy()
-		if _, err := k.renew(after, nil, true); err != nil {
+		if _, err := r.renew(after, nil, true); err != nil {
 			t.Fatal(err)
 		}
 		if kept := len(after.Data[keyPrevious]) > 0; kept != tt.kept {
