@@ -69,6 +69,7 @@ var rooms = []room{
 
 	{folder: "internal/secrettext", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
+	{folder: "internal/redact", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 
@@ -79,7 +80,7 @@ var rooms = []room{
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
-	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/secrettext", "config"})},
+	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/redact", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
@@ -96,7 +97,7 @@ var rooms = []room{
 	{folder: "test/demo"},
 	{folder: "test/image"},
 	{folder: "test/corpus", may: api, helper: true},
-	{folder: "test/testutil", may: join(api, []string{"projection", "internal/render", "internal/secrettext"}), helper: true},
+	{folder: "test/testutil", may: join(api, []string{"projection", "internal/render", "internal/redact"}), helper: true},
 	{folder: "test/e2e", may: everyRoomBelowCmd},
 	{folder: "test/fuzz", may: join(api, []string{"internal/render"})},
 	{folder: "test/bench", may: join(everyRoomBelowCmd, []string{"test/testutil"})},
@@ -105,7 +106,7 @@ var rooms = []room{
 // everyRoomBelowCmd is what a suite may import. It starts the commands as
 // processes and never links them.
 var everyRoomBelowCmd = join(api, []string{
-	"clusters", "projection", "internal/render", "internal/secrettext",
+	"clusters", "projection", "internal/render", "internal/redact",
 	"controllers/pipeline", "controllers/cinder", "controllers/satellite", "config",
 })
 

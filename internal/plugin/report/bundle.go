@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/redact"
 )
 
 // bundle collects the files of the archive in memory. The redaction must wait until all files are
@@ -46,27 +47,27 @@ func (b *bundle) addObjects(name string, items []unstructured.Unstructured) {
 	}
 	b.objects[name] = items
 	for i := range items {
-		b.secrets = append(b.secrets, secretsOfObject("", items[i].Object)...)
+		b.secrets = append(b.secrets, redact.InObject(items[i].Object)...)
 	}
 }
 
 // files returns the contents of the archive after the redaction, by file name.
 func (b *bundle) files() (map[string]string, error) {
-	hide := newRedactor(b.secrets)
+	hide := redact.New(b.secrets)
 	out := map[string]string{}
 	for name, text := range b.texts {
-		out[name] = hide.text(text)
+		out[name] = hide.Text(text)
 	}
 	for name, items := range b.objects {
 		var all []byte
 		for i := range items {
-			text, err := yaml.Marshal(hide.object(items[i].Object))
+			text, err := yaml.Marshal(hide.Object(items[i].Object))
 			if err != nil {
 				return nil, fmt.Errorf("write %s: %w", name, err)
 			}
 			all = append(append(all, "---\n"...), text...)
 		}
-		out[name] = hide.text(string(all))
+		out[name] = hide.Text(string(all))
 	}
 	return out, nil
 }

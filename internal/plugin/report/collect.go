@@ -21,6 +21,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/redact"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -81,7 +82,7 @@ func (c *collector) readSecrets(ctx context.Context) {
 	for _, namespace := range slices.Compact(namespaces) {
 		c.hubSecretsKnown = read(c.hub, namespace) && c.hubSecretsKnown
 	}
-	c.secrets = append(c.secrets, secretsIn(all, []string{
+	c.secrets = append(c.secrets, redact.InAnySecret(all, []string{
 		"cinder", "openstack", "service", "admin", "rabbitmq", "mariadb", "true", "false",
 		c.s.Cinder.Name, c.s.Cinder.Namespace, c.s.Cinder.Spec.Database.Database, c.s.ClusterName(),
 	})...)

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"strings"
 
-	"c5c3.io/cinder-operator/internal/secrettext"
+	"c5c3.io/cinder-operator/internal/redact"
 )
 
 const readmeText = `This archive describes the Cinder %s/%s. "kubectl cinder report" wrote it.
@@ -38,7 +38,7 @@ func (c *collector) readme() {
 	if name := c.s.ClusterName(); name != "" {
 		where = name
 	}
-	text := fmt.Sprintf(readmeText, c.s.Cinder.Namespace, c.s.Cinder.Name, where, secrettext.Shortest, maxLogLines, maxLogBytes>>10)
+	text := fmt.Sprintf(readmeText, c.s.Cinder.Namespace, c.s.Cinder.Name, where, redact.Shortest, maxLogLines, maxLogBytes>>10)
 	if len(c.unread) == 0 {
 		text += "Everything could be read.\n"
 	} else {

@@ -23,7 +23,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"c5c3.io/cinder-operator/internal/secrettext"
+	"c5c3.io/cinder-operator/internal/redact"
 )
 
 // Names carry the first 8 or more digits of a digest. Longer pieces are found inside of
@@ -48,7 +48,7 @@ type digest struct{ digits, of string }
 func New(credentials map[string]string) *Finder {
 	f := &Finder{quotes: map[string]string{}, digests: map[string]digest{}}
 	for name, value := range credentials {
-		for _, form := range secrettext.Forms(value) {
+		for _, form := range redact.Forms(value) {
 			f.quotes[form] = name
 		}
 		f.Derive(name, value)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package report
+package redact
 
 import (
 	"encoding/base64"
@@ -12,12 +12,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-func redactorOf(data map[string]string) *redactor {
+func redactorOf(data map[string]string) *Redactor {
 	secret := corev1.Secret{Data: map[string][]byte{}}
 	for key, value := range data {
 		secret.Data[key] = []byte(value)
 	}
-	return newRedactor(secretsIn([]corev1.Secret{secret}, []string{"cinder"}))
+	return New(InAnySecret([]corev1.Secret{secret}, []string{"cinder"}))
 }
 
 func TestRedactor_RemovesAKnownSecretInEveryForm(t *testing.T) {
@@ -35,8 +35,8 @@ func TestRedactor_RemovesAKnownSecretInEveryForm(t *testing.T) {
 		{"base64 for URLs", base64.URLEncoding.EncodeToString([]byte("x" + password))},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := hide.text("before " + c.text + " after cinder 5672")
-			if !strings.Contains(got, hidden) || !strings.HasPrefix(got, "before ") || !strings.HasSuffix(got, " after cinder 5672") || strings.Contains(got, "ord-1") {
+			got := hide.Text("before " + c.text + " after cinder 5672")
+			if !strings.Contains(got, Hidden) || !strings.HasPrefix(got, "before ") || !strings.HasSuffix(got, " after cinder 5672") || strings.Contains(got, "ord-1") {
 				t.Errorf("got %q", got)
 			}
 		})
@@ -53,11 +53,18 @@ func TestRedactor_RemovesWhatLooksLikeACredential(t *testing.T) {
 		{"private key", "-----BEGIN RSA PRIVATE KEY-----\nabc\n-----END RSA PRIVATE KEY-----\nend", "***\nend"},
 		{"private key that is cut", "-----BEGIN PRIVATE KEY-----\nabc", "***"},
 		{"JSON Web Token", "token eyJhbGciOi.eyJzdWIi.c2ln end", "token *** end"},
+		{"password with a < in a URL", "rabbit://a:b<c@host/v", "rabbit://***@host/v"},
+		{"a password that is a word", "password=password", "password=***"},
+		{"value on the next line", "password:\n  geheim", "password:\n  ***"},
+		{"nested field", "credentials:\n  password: geheim", "credentials:\n  password: ***"},
+		{"a list of Secrets", "imagePullSecrets:\n- name: a", "imagePullSecrets:\n- name: a"},
+		{"an error of MySQL", "Access denied (using password: YES)", "Access denied (using password: YES)"},
+		{"the name of a Secret", `secret "cinder-db" not found`, `secret "cinder-db" not found`},
 		{"a field that is no secret", "automountServiceAccountToken: false", "automountServiceAccountToken: false"},
 		{"a volume from a Secret", "secret:\n  secretName: cinder-db", "secret:\n  secretName: cinder-db"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := hide.text(c.text); got != c.want {
+			if got := hide.Text(c.text); got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
 		})
@@ -72,7 +79,7 @@ func TestRedactor_RemovesOptionsFromConfigurationFiles(t *testing.T) {
 	}
 }
 
-func TestSecretsIn_FindsCredentialsInsideOfValues(t *testing.T) {
+func TestInAnySecret_FindsCredentialsInsideOfValues(t *testing.T) {
 	for _, c := range []struct{ name, value, want string }{
 		{"URL", "rabbit://cinder:gehe%2Fim@a:5672,cinder:other@b:5672/v", "gehe/im"},
 		{"second host of a URL", "rabbit://cinder:geheim@a:5672,cinder:other@b:5672/v", "other"},
@@ -83,25 +90,9 @@ func TestSecretsIn_FindsCredentialsInsideOfValues(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			hide := redactorOf(map[string]string{"value": c.value})
-			if got := hide.known.Replace("it is " + c.want); got != "it is "+hidden {
+			if got := hide.known().Replace("it is " + c.want); got != "it is "+Hidden {
 				t.Errorf("got %q", got)
 			}
 		})
-	}
-}
-
-func TestTail_KeepsWholeLinesOfTheEnd(t *testing.T) {
-	got, err := tail(strings.NewReader("first\nsecond\nthird\n"), 14)
-	if err != nil || got != "second\nthird\n" && got != "third\n" {
-		t.Errorf("got %q, %v", got, err)
-	}
-	for log, want := range map[string]string{
-		"all\nof it\n":             "all\nof it\n",
-		"done\nthe password is s3": "done\n",
-		"no line end":              "no line end",
-	} {
-		if got, _ := tail(strings.NewReader(log), 100); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
 	}
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package report
+package redact
 
 import (
 	"regexp"
@@ -10,31 +10,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/secrettext"
 )
-
-const hidden = secrettext.Hidden
-
-// patterns match text that looks like a credential. They also hide credentials that no Secret
-// contains.
-var patterns = []struct {
-	find    *regexp.Regexp
-	instead string
-}{
-	{regexp.MustCompile(`(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|$)`), hidden},
-	// A password may contain an unescaped "@", so the expression matches up to the last "@".
-	{regexp.MustCompile(`://[^/\s"'<>]+@`), "://" + hidden + "@"},
-	{regexp.MustCompile(`\beyJ[\w-]+\.[\w-]+(\.[\w-]*)?`), hidden}, // a JSON Web Token
-	{regexp.MustCompile(`\bAQ[A-Za-z0-9+/]{36}==`), hidden},        // a cephx key
-	{regexp.MustCompile(`(?i)((?:authorization|x-auth-token|x-subject-token)["']?[ \t]*[=:][ \t]*["']?(?:basic |bearer )?)[^\s"',;]+`), "${1}" + hidden},
-}
-
-// named matches a word such as "password" or "token" and the value that follows.
-var named = regexp.MustCompile(`(?i)((?:password|passwd|passphrase|secret|token|credential)s?["']?[ \t]*[=:][ \t]*["']?)([^\s"',;&)]+)`)
-
-// harmless are values that follow such a word but are no credentials, as in
-// "automountServiceAccountToken: false" and "key: password".
-var harmless = []string{"true", "false", "yes", "no", "{}", "[]", "null", "username", "password", "userkey", "token", "transport_url", "kubeconfig"}
 
 // sensitiveName matches the names of options whose value is a credential or may contain one.
 var sensitiveName = regexp.MustCompile(`(?i)pass|secret|token|credential|private|(^|[_-])key(-data)?$|connection$|transport_url|chap`)
@@ -45,55 +21,32 @@ func sensitive(name, value string) bool {
 	return sensitiveName.MatchString(name) || catalog.IsCredential("", name, value)
 }
 
-// redactor removes secrets from text and objects.
-type redactor struct{ known *strings.Replacer }
-
-// newRedactor returns a redactor for the given secrets. It also finds them in the encodings of
-// secrettext.Forms.
-func newRedactor(secrets []string) *redactor {
-	return &redactor{known: secrettext.Replacer(secrets)}
-}
-
-func (r *redactor) text(s string) string {
-	s = r.known.Replace(s)
-	for _, p := range patterns {
-		s = p.find.ReplaceAllString(s, p.instead)
-	}
-	return named.ReplaceAllStringFunc(s, func(match string) string {
-		parts := named.FindStringSubmatch(match)
-		if slices.Contains(harmless, strings.ToLower(parts[2])) {
-			return match
-		}
-		return parts[1] + hidden
-	})
-}
-
 // assignment matches a line "name = value" of an INI file.
 var assignment = regexp.MustCompile(`^\s*([\w.-]+)\s*[=:]\s*(\S.*)?$`)
 
-// file removes secrets from a configuration file. It hides the values of sensitive options,
+// file removes credentials from a configuration file. It hides the values of sensitive options,
 // including indented continuation lines.
-func (r *redactor) file(content string) string {
+func (r *Redactor) file(content string) string {
 	lines := strings.Split(content, "\n")
 	inside := false
 	for i, line := range lines {
 		option := assignment.FindStringSubmatchIndex(line)
 		switch {
 		case inside && line != "" && strings.TrimLeft(line, " \t") != line:
-			lines[i] = "  " + hidden
+			lines[i] = "  " + Hidden
 		case len(option) > 4 && option[4] >= 0 && sensitive(line[option[2]:option[3]], line[option[4]:]):
-			lines[i], inside = line[:option[4]]+hidden, true
+			lines[i], inside = line[:option[4]]+Hidden, true
 		default:
 			inside = false
 		}
 	}
-	return r.text(strings.Join(lines, "\n"))
+	return r.Text(strings.Join(lines, "\n"))
 }
 
-// object removes secrets from u and returns u. It deletes managedFields and the annotation
+// Object removes credentials from u and returns u. It deletes managedFields and the annotation
 // last-applied-configuration completely, because the annotation contains a copy of the object with
 // all values.
-func (r *redactor) object(u map[string]any) map[string]any {
+func (r *Redactor) Object(u map[string]any) map[string]any {
 	if meta, ok := u["metadata"].(map[string]any); ok {
 		delete(meta, "managedFields")
 		if annotations, ok := meta["annotations"].(map[string]any); ok {
@@ -105,7 +58,7 @@ func (r *redactor) object(u map[string]any) map[string]any {
 		for _, field := range []string{"data", "stringData"} {
 			if values, ok := u[field].(map[string]any); ok {
 				for key := range values {
-					values[key] = hidden
+					values[key] = Hidden
 				}
 			}
 		}
@@ -130,18 +83,18 @@ var optionMaps = []string{"extraConfig", "extraOptions"}
 // digests from which a short password can be guessed.
 var digests = []string{render.AnnotationDBConnectionHash, render.AnnotationAuthtokenHash, render.AnnotationTransportURLHash}
 
-func (r *redactor) value(field string, in any) any {
+func (r *Redactor) value(field string, in any) any {
 	switch v := in.(type) {
 	case string:
 		if slices.Contains(digests, field) {
-			return hidden
+			return Hidden
 		}
-		return r.text(v)
+		return r.Text(v)
 	case []any:
 		for i := range v {
 			if env, ok := v[i].(map[string]any); ok && field == "env" {
 				if _, literal := env["value"]; literal {
-					env["value"] = hidden
+					env["value"] = Hidden
 				}
 			}
 			v[i] = r.value("", v[i])
@@ -163,7 +116,7 @@ func hideOptions(options map[string]any) {
 		if section, ok := value.(map[string]any); ok {
 			hideOptions(section)
 		} else if text, _ := value.(string); sensitive(name, text) {
-			options[name] = hidden
+			options[name] = Hidden
 		}
 	}
 }

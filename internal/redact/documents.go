@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package report
+package redact
 
 import (
 	"encoding/base64"
@@ -13,8 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
-
-	"c5c3.io/cinder-operator/internal/secrettext"
 )
 
 // maxSecret is the maximum length of a value that the redaction searches for as a whole. A longer
@@ -24,10 +22,10 @@ const maxSecret = 16 << 10
 // number matches a port or a count.
 var number = regexp.MustCompile(`^\d{1,5}$`)
 
-// secretsIn returns the values of the Secrets and the credentials inside these values. It omits
-// short values, numbers, and the common words in plain: hiding the user name "cinder" would hide
-// half of the bundle.
-func secretsIn(list []corev1.Secret, plain []string) []string {
+// InAnySecret returns all values of Secrets with unknown content, and the credentials inside these
+// values. It omits short values, numbers, and the common words in plain: hiding the user name
+// "cinder" would hide half of a report.
+func InAnySecret(list []corev1.Secret, plain []string) []string {
 	var out []string
 	for i := range list {
 		for key, value := range list[i].Data {
@@ -37,7 +35,7 @@ func secretsIn(list []corev1.Secret, plain []string) []string {
 			}
 			out = append(out, passwordsOf(text)...)
 			out = append(out, fieldsOf(text)...)
-			out = append(out, secrettext.InFile(key, text)...)
+			out = append(out, inFile(key, text)...)
 			// Certificates are public, and the CA bundles of other components contain the same
 			// lines.
 			if strings.Contains(text, "PRIVATE KEY") || strings.HasSuffix(key, ".key") {
@@ -47,13 +45,20 @@ func secretsIn(list []corev1.Secret, plain []string) []string {
 	}
 	slices.Sort(out)
 	return slices.DeleteFunc(slices.Compact(out), func(s string) bool {
-		return len(s) < secrettext.Shortest || number.MatchString(s) || slices.Contains(plain, s)
+		return len(s) < Shortest || number.MatchString(s) || slices.Contains(plain, s)
 	})
 }
 
-// secretsOfObject returns credentials from an object that is not a Secret. It searches options,
-// environment variables and configuration files.
-func secretsOfObject(field string, in any) []string {
+// InObject returns the credentials in the options, environment variables and configuration files of
+// an object that is not a Secret.
+func InObject(object map[string]any) []string {
+	// A manifest names these keys of Secrets in fields such as "key: password".
+	keys := []string{"username", "password", "userkey", "token", "transport_url", "kubeconfig"}
+	ignored := slices.Concat(keys, literals)
+	return slices.DeleteFunc(inField("", object), func(s string) bool { return slices.Contains(ignored, strings.ToLower(s)) })
+}
+
+func inField(field string, in any) []string {
 	var out []string
 	switch v := in.(type) {
 	case string:
@@ -63,19 +68,17 @@ func secretsOfObject(field string, in any) []string {
 			if env, ok := item.(map[string]any); ok && field == "env" {
 				out = append(out, leaves(fmt.Sprint(env["name"]), env["value"])...)
 			}
-			out = append(out, secretsOfObject("", item)...)
+			out = append(out, inField("", item)...)
 		}
 	case map[string]any:
 		if slices.Contains(optionMaps, field) {
 			out = leaves("", v)
 		}
 		for key, item := range v {
-			out = append(out, secretsOfObject(key, item)...)
+			out = append(out, inField(key, item)...)
 		}
 	}
-	return slices.DeleteFunc(out, func(s string) bool {
-		return len(s) < secrettext.Shortest || slices.Contains(harmless, strings.ToLower(s))
-	})
+	return slices.DeleteFunc(out, func(s string) bool { return len(s) < Shortest })
 }
 
 // passwordsOf returns the passwords of all URLs in the text, both as written and decoded.
@@ -126,7 +129,7 @@ func leaves(name string, value any) []string {
 		if !sensitive(name, v) {
 			return nil
 		}
-		out = append(append(out, v), secrettext.InOption(name, v)...)
+		out = append(append(out, v), inOption(name, v)...)
 		if decoded, err := base64.StdEncoding.DecodeString(v); err == nil && strings.Contains(string(decoded), "PRIVATE KEY") {
 			out = append(out, longLines(string(decoded))...)
 		}
