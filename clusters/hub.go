@@ -32,7 +32,7 @@ func (r *Registry) resolveHub() (Target, error) {
 	case r.opts.WithoutHubWorkloads:
 		return nil, target.HubWorkloadsOff()
 	case !r.hub.Synced():
-		return nil, &UnavailableError{Cause: CauseNotKnownYet, Message: "the operator has just started and is still filling the hub's caches"}
+		return nil, &UnavailableError{Cause: CauseNotKnownYet, Message: "the operator has just started and is still syncing the hub's caches"}
 	}
 	return r.hub, nil
 }

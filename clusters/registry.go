@@ -301,7 +301,7 @@ func (r *Registry) publish(name string, old, now *remote.Status) {
 	r.events.ClusterChanged(name)
 	log, before, parsed := r.opts.Logger.WithValues("cluster", name), old.Registration, now.Registration
 	if parsed.Ignored.Name != "" && before.Ignored.UID != parsed.Ignored.UID {
-		r.record(parsed.Ignored, corev1.EventTypeWarning, eventRefused, "NameTaken", "The "+parsed.ObjectName()+" registers a cluster of the same name and wins")
+		r.record(parsed.Ignored, corev1.EventTypeWarning, eventRefused, "NameTaken", "The "+parsed.ObjectName()+" registers a cluster with the same name and takes precedence")
 	}
 	switch refusal := parsed.Refusal; {
 	case refusal != nil && (before.Refusal == nil || *before.Refusal != *refusal || before.Ref.UID != parsed.Ref.UID):

@@ -68,11 +68,11 @@ type ForeignObjectError struct {
 }
 
 func (e *ForeignObjectError) Error() string {
-	next := "remove or rename one of the two"
+	next := "delete that object, or use another name"
 	if e.Hub != "" {
 		next = fmt.Sprintf("if this hub replaces that one, start the operator with --hub-id=%s; if not, use another name or namespace", e.Hub)
 	}
-	return fmt.Sprintf("%s on %s belongs to %s and is left alone: %s", e.Object, e.Cluster, e.Owner, next)
+	return fmt.Sprintf("%s on %s belongs to %s, so the operator does not change it: %s", e.Object, e.Cluster, e.Owner, next)
 }
 
 // wrap adds the verb, the object and the cluster to an API error. It returns the typed errors of
@@ -107,7 +107,7 @@ func (s *Scope) namespaceError(err error) error {
 		// client.
 		message = fmt.Sprintf("namespace %q does not exist on %s: create it there", s.owner.Namespace, subject)
 	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
-		message = fmt.Sprintf("%s is deleting the namespace %q: create it anew once it is gone", subject, s.owner.Namespace)
+		message = fmt.Sprintf("%s is deleting the namespace %q: create it again after the deletion has finished", subject, s.owner.Namespace)
 	default:
 		return err
 	}

@@ -21,7 +21,7 @@ import (
 func HubID(ctx context.Context, reader client.Reader, flag string) (string, error) {
 	if flag != "" {
 		if errs := validation.IsValidLabelValue(flag); len(errs) > 0 {
-			return "", fmt.Errorf("--hub-id %q is no label value: %s", flag, strings.Join(errs, "; "))
+			return "", fmt.Errorf("--hub-id %q is not a valid label value: %s", flag, strings.Join(errs, "; "))
 		}
 		return flag, nil
 	}

@@ -74,7 +74,7 @@ func (s *Scope) newIntent(obj client.Object) (*intent, error) {
 	}
 	if ns := obj.GetNamespace(); ns != "" && ns != s.owner.Namespace {
 		return nil, fmt.Errorf("apply %s %s/%s: %w", gvk.Kind, ns, in.ref.Name,
-			errors.New("a child lies in its owner's namespace "+s.owner.Namespace))
+			errors.New("a child must be in its owner's namespace "+s.owner.Namespace))
 	}
 	if ref, ok := s.ownerReference(); ok {
 		in.owner = &ref

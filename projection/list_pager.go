@@ -37,7 +37,7 @@ const (
 
 var (
 	// ErrListTooLong means that the lists of a cluster exceed the limits for one live read.
-	ErrListTooLong = errors.New("the cluster returns longer lists than the operator reads")
+	ErrListTooLong = errors.New("the lists of the cluster exceed the operator's limits")
 	// ErrBusy means that another read of several pages is running for the same cluster. The caller
 	// should try again later.
 	ErrBusy = errors.New("the operator is already reading another long list of the cluster")

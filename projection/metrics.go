@@ -22,7 +22,7 @@ const (
 func newWritesCounter(reg prometheus.Registerer) *prometheus.CounterVec {
 	c := prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "cinder_operator_projected_writes_total",
-		Help: "Writes of child objects, by the cluster they live on (empty: the hub), kind and operation (create, update, adopt, delete).",
+		Help: "Writes of child objects, by cluster (empty for the hub), kind and operation (create, update, adopt, delete).",
 	}, []string{"cluster", "kind", "operation"})
 	if reg == nil {
 		return c

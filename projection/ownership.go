@@ -147,9 +147,9 @@ func (s *Scope) describeOwner(o metav1.Object, managers managers) string {
 		return "the hub " + hub
 	}
 	if m := managers.first(); m != "" {
-		return fmt.Sprintf("somebody else (field manager %q)", m)
+		return fmt.Sprintf("another owner (field manager %q)", m)
 	}
-	return "somebody else"
+	return "another owner"
 }
 
 // handedOver reports whether the hub label of an object on a target names another hub.

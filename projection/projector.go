@@ -152,11 +152,10 @@ func (p *Projector) Scope(t clusters.Target, owner client.Object) (*Scope, error
 	case id.UID == "":
 		return nil, fmt.Errorf("%s has no UID", id)
 	case len(id.Name) > maxLabelValue:
-		return nil, fmt.Errorf("the name of %s has %d characters: children name their owner in a label, "+
-			"which holds %d", id, len(id.Name), maxLabelValue)
+		return nil, fmt.Errorf("the name of %s has %d characters: it must fit into a label value of at most %d", id, len(id.Name), maxLabelValue)
 	}
 	if errs := validation.IsValidLabelValue(id.Name); len(errs) > 0 {
-		return nil, fmt.Errorf("the name of %s is no label value: %s", id, strings.Join(errs, "; "))
+		return nil, fmt.Errorf("the name of %s is not a valid label value: %s", id, strings.Join(errs, "; "))
 	}
 	return &Scope{p: p, target: t, owner: id, ownerDeleted: owner.GetDeletionTimestamp() != nil, labels: map[string]string{
 		LabelOwnerKind:      id.Kind,

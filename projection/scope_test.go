@@ -124,7 +124,7 @@ func TestMetrics_CountOnlyWritesByClusterKindAndOperation(t *testing.T) {
 		}
 	}
 	want := `
-# HELP cinder_operator_projected_writes_total Writes of child objects, by the cluster they live on (empty: the hub), kind and operation (create, update, adopt, delete).
+# HELP cinder_operator_projected_writes_total Writes of child objects, by cluster (empty for the hub), kind and operation (create, update, adopt, delete).
 # TYPE cinder_operator_projected_writes_total counter
 cinder_operator_projected_writes_total{cluster="edge-1",kind="ConfigMap",operation="adopt"} 1
 cinder_operator_projected_writes_total{cluster="edge-1",kind="ConfigMap",operation="update"} 1

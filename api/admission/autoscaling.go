@@ -54,11 +54,11 @@ func (c *check) target(path *field.Path, percent *int32, name corev1.ResourceNam
 		request = limit
 	}
 	if request.Sign() <= 0 {
-		c.invalid(path, *percent, "needs a %s request above zero on the API", name)
+		c.invalid(path, *percent, "requires a %s request greater than 0 in spec.api.deployment.resources", name)
 		return
 	}
 	if limited && exceeds(*percent, request, limit) {
-		c.invalid(path, *percent, "can never be reached: the %s limit is %s at a request of %s", name, limit.String(), request.String())
+		c.invalid(path, *percent, "can never be reached: the %s limit is %s and the request is %s; lower the target or raise the limit", name, limit.String(), request.String())
 	}
 }
 

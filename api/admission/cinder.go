@@ -78,7 +78,7 @@ func (c *check) release(obj, old *v1alpha1.Cinder) {
 		return
 	}
 	if old == nil || old.Spec.OpenStackRelease != release {
-		c.invalid(path, release, "must be %s or later: the configuration this operator renders is not that of an earlier release", OldestRelease)
+		c.invalid(path, release, "must be %s or later: this operator does not support older releases", OldestRelease)
 		return
 	}
 	c.warn("%s: %s is older than %s, the oldest release that this operator supports", path, release, OldestRelease)
@@ -111,7 +111,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.job(path.Child("jobs"), spec.Jobs)
 	c.keystone(path, spec)
 	if !spec.KeystoneEnabled() && (old == nil || old.Spec.KeystoneEnabled()) {
-		c.warn("%s: not set, so the API has no authentication: everybody who can connect to it can delete every volume", path.Child("keystoneEndpoint"))
+		c.warn("%s: not set, so the API has no authentication: anyone who can connect to it can delete any volume", path.Child("keystoneEndpoint"))
 	}
 	c.caBundle(path.Child("caBundle"), spec.CABundle)
 	c.keyManager(path.Child("keyManager"), spec.KeyManager, spec.KeystoneEnabled())
@@ -151,7 +151,7 @@ func (c *check) uwsgi(path *field.Path, spec *v1alpha1.CinderSpec) {
 	drain := spec.API.Deployment.EffectiveDrainSeconds()
 	if u.Harakiri != nil && int64(*u.Harakiri) >= drain {
 		c.invalid(path.Child("harakiri"), *u.Harakiri,
-			"harakiri must be strictly less than the drain window of %d seconds (terminationGracePeriodSeconds without preStopSleepSeconds)", drain)
+			"harakiri must be strictly less than the drain window of %d seconds (terminationGracePeriodSeconds minus preStopSleepSeconds)", drain)
 	}
 }
 
@@ -198,7 +198,7 @@ func (c *check) purge(path *field.Path, p *v1alpha1.DBPurgeSpec) {
 func (c *check) retention(obj, old *v1alpha1.Cinder) {
 	before, after := old.Spec.EffectiveDBPurge().RetentionDays, obj.Spec.EffectiveDBPurge().RetentionDays
 	if after < before {
-		c.warn("spec.dbPurge.retentionDays is lowered from %d to %d: the next run removes everything that lies between at once; lower it step by step over an old backlog", before, after)
+		c.warn("spec.dbPurge.retentionDays is lowered from %d to %d: the next purge removes all rows between these ages in one transaction; if there are many, lower the value step by step", before, after)
 	}
 }
 

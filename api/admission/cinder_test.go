@@ -60,7 +60,7 @@ func TestValidateCinder_RulesBeyondTheSchema(t *testing.T) {
 		"such a name that had another database":       {new: func(c *C) { managed(c); c.Name = "root" }, old: same, want: []string{"metadata.name: the operator names the database user after the Cinder"}},
 		"an account that was let in before":           {new: func(c *C) { managed(c); c.Name = "root" }, old: managed},
 		"such a name with a database of its own":      {new: func(c *C) { c.Name = "root" }},
-		"a database of MariaDB itself":                {new: func(c *C) { managed(c); c.Spec.Database.Database = "MySQL" }, want: []string{"spec.database.database: MariaDB keeps its own data"}},
+		"a database of MariaDB itself":                {new: func(c *C) { managed(c); c.Spec.Database.Database = "MySQL" }, want: []string{"spec.database.database: MariaDB reserves this database"}},
 		"an endpoint of Keystone without host":        {new: func(c *C) { c.Spec.KeystoneEndpoint = "https:///v3" }, want: []string{"spec.keystoneEndpoint: must be a URL with a host"}},
 		"an endpoint of Keystone that does not parse": {new: func(c *C) { c.Spec.KeystoneEndpoint = "https://a:b" }, want: []string{"spec.keystoneEndpoint: must be a URL with a host"}},
 		"an endpoint of Keystone with a line break":   {new: func(c *C) { c.Spec.KeystoneEndpoint = "https://a\n[x]" }, want: []string{"spec.keystoneEndpoint: must be a URL with a host"}},

@@ -125,7 +125,7 @@ func TestServicesWithAHostIdentityTakeNoSpreadConstraints(t *testing.T) {
 	obj.Spec.Volume.Deployment.TopologySpreadConstraints = constraints
 	obj.Spec.Backup.Deployment.TopologySpreadConstraints = constraints
 	_, errs := ValidateCinder(obj, nil, CinderFacts{})
-	const message = ".deployment.topologySpreadConstraints: volume/backup deployments take no topology spread constraints"
+	const message = ".deployment.topologySpreadConstraints: volume/backup deployments do not support topology spread constraints"
 	wantErrors(t, errs, []string{"spec.volume" + message, "spec.backup" + message})
 }
 
@@ -190,11 +190,11 @@ func TestAutoscaler_RefusesUnreachableUtilization(t *testing.T) {
 		"CPU at the default request":      {cpu: 80},
 		"CPU above its request":           {cpu: 400},
 		"memory at the default figure":    {memory: 100},
-		"memory above the default figure": {memory: 101, want: []string{"spec.autoscaling.targetMemoryUtilization: can never be reached: the memory limit is 720Mi at a request of 720Mi"}},
+		"memory above the default figure": {memory: 101, want: []string{"spec.autoscaling.targetMemoryUtilization: can never be reached: the memory limit is 720Mi and the request is 720Mi"}},
 		"CPU up to its limit":             {cpu: 200, resources: &corev1.ResourceRequirements{Requests: quantities("cpu", "500m"), Limits: quantities("cpu", "1")}},
 		"CPU above its limit":             {cpu: 201, resources: &corev1.ResourceRequirements{Requests: quantities("cpu", "500m"), Limits: quantities("cpu", "1")}, want: []string{"spec.autoscaling.targetCPUUtilization: can never be reached"}},
 		"a limit alone is the request":    {cpu: 101, resources: &corev1.ResourceRequirements{Limits: quantities("cpu", "1")}, want: []string{"spec.autoscaling.targetCPUUtilization: can never be reached"}},
-		"a request of nothing":            {cpu: 80, resources: &corev1.ResourceRequirements{Requests: quantities("cpu", "0")}, want: []string{"spec.autoscaling.targetCPUUtilization: needs a cpu request above zero"}},
+		"a request of nothing":            {cpu: 80, resources: &corev1.ResourceRequirements{Requests: quantities("cpu", "0")}, want: []string{"spec.autoscaling.targetCPUUtilization: requires a cpu request greater than 0"}},
 		"memory without a limit":          {memory: 300, resources: &corev1.ResourceRequirements{Requests: quantities("memory", "1Gi")}},
 		"a window of an hour":             {cpu: 80, behavior: window(3600)},
 		"a window of no time":             {cpu: 80, behavior: window(0)},

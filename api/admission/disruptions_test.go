@@ -34,15 +34,15 @@ func TestDisruptionBudgets(t *testing.T) {
 		"any number":                     {budget: most(percent("100%"))},
 		"neither":                        {want: []string{path + ": exactly one of minAvailable or maxUnavailable must be set"}},
 		"both":                           {budget: v1alpha1.PodDisruptionBudgetSpec{MinAvailable: ptr.To(number(1)), MaxUnavailable: ptr.To(number(1))}, want: []string{path + ": exactly one of"}},
-		"all of three":                   {budget: least(number(3)), want: []string{path + ".minAvailable: minAvailable 3 lets none of the 3 API pods be evicted"}},
-		"a share that rounds up to all":  {budget: least(percent("70%")), want: []string{path + ".minAvailable: minAvailable 70% lets none of the 3 API pods be evicted"}},
+		"all of three":                   {budget: least(number(3)), want: []string{path + ".minAvailable: minAvailable 3 blocks the eviction of all 3 API pods"}},
+		"a share that rounds up to all":  {budget: least(percent("70%")), want: []string{path + ".minAvailable: minAvailable 70% blocks the eviction of all 3 API pods"}},
 		"none may be missing":            {budget: most(number(0)), want: []string{path + ".maxUnavailable: maxUnavailable must be above zero"}},
 		"no share may be missing":        {budget: most(percent("0%")), want: []string{path + ".maxUnavailable: maxUnavailable must be above zero"}},
 		"a negative number":              {budget: most(number(-1)), want: []string{path + ".maxUnavailable" + noNumber}},
 		"more than all":                  {budget: least(percent("101%")), want: []string{path + ".minAvailable" + noNumber}},
 		"a word":                         {budget: least(percent("half")), want: []string{path + ".minAvailable" + noNumber}},
-		"all of the fewest with scaling": {budget: least(number(3)), maxReplicas: 5, warn: []string{path + ".minAvailable: while the API runs 3 pods: minAvailable 3 lets none"}},
-		"all of the most with scaling":   {budget: least(number(5)), maxReplicas: 5, want: []string{path + ".minAvailable: minAvailable 5 lets none of the 5"}},
+		"all of the fewest with scaling": {budget: least(number(3)), maxReplicas: 5, warn: []string{path + ".minAvailable: while the API runs 3 pods: minAvailable 3 blocks the eviction"}},
+		"all of the most with scaling":   {budget: least(number(5)), maxReplicas: 5, want: []string{path + ".minAvailable: minAvailable 5 blocks the eviction of all 5"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newCinder()

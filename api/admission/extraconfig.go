@@ -29,7 +29,7 @@ func (c *check) extraConfig(path *field.Path, obj, old *v1alpha1.Cinder) {
 				c.invalid(at, key, "the value %s", message)
 			}
 			if value != "" && !v1alpha1.RejectsExtraConfig(section, key) && catalog.IsCredential(section, key, value) {
-				c.warn("%s: this option may hold a credential, and everybody who can read this Cinder can read it; move the value to a Secret, and name the Secret in spec.secretConfig", at)
+				c.warn("%s: this option may hold a credential, and anyone who can read this Cinder can see it; move the value to a Secret, and name the Secret in spec.secretConfig", at)
 			}
 		}
 	}
@@ -65,7 +65,7 @@ func optionNames[Options ~map[string]V, V any](c *check, path *field.Path, relea
 	}
 	options, known := catalog.For(release)
 	if !known {
-		c.warn("%s: there is no option catalog of release %s: the names of sections and options are not checked", path, release)
+		c.warn("%s: the operator has no option catalog for release %s, so the names of sections and options are not checked", path, release)
 	}
 	for _, section := range slices.Sorted(maps.Keys(config)) {
 		at := path.Key(section)

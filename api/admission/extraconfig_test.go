@@ -30,7 +30,7 @@ func TestExtraConfig_IsValidatedAgainstTheCatalog(t *testing.T) {
 		"an unknown section":                     {section: "default", key: "debug", want: []string{"spec.extraConfig[default][debug]: [default] debug: no such option in the cinder 2026.1 option catalog"}},
 		"a deprecated option with a replacement": {section: "DEFAULT", key: "logdir", value: "/x", warn: []string{"[DEFAULT] logdir is deprecated in cinder 2026.1: use [DEFAULT] log_dir"}},
 		"a deprecated option without one":        {section: "DEFAULT", key: "backdoor_port", value: "1", warn: []string{"[DEFAULT] backdoor_port is deprecated in cinder 2026.1 and will be removed"}},
-		"a release without catalog":              {release: "2031.1", section: "anything", key: "goes", warn: []string{"there is no option catalog of release 2031.1"}},
+		"a release without catalog":              {release: "2031.1", section: "anything", key: "goes", warn: []string{"the operator has no option catalog for release 2031.1"}},
 		"a line break in the value":              {section: "DEFAULT", key: "debug", value: "a\n[x]", want: []string{"spec.extraConfig[DEFAULT][debug]: the value must not contain a newline or carriage return"}},
 		"a carriage return in the value":         {section: "DEFAULT", key: "debug", value: "a\rb=c", want: []string{"spec.extraConfig[DEFAULT][debug]: the value must not contain a newline or carriage return"}},
 		"another control character in the value": {section: "DEFAULT", key: "debug", value: "a\u0085b", want: []string{"spec.extraConfig[DEFAULT][debug]: the value must not contain a control character"}},

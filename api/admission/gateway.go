@@ -43,7 +43,7 @@ var (
 // route warns of values for which the API server refuses the HTTPRoute. Stored Cinders may have such
 // values, so they are no errors.
 func (c *check) route(path *field.Path, g *v1alpha1.GatewaySpec) {
-	const refused = "%s: no HTTPRoute accepts this value, so the API is not published; %s"
+	const refused = "%s: not valid in an HTTPRoute, so the API is not published; %s"
 	if g.Hostname != "" && len(validation.IsDNS1123Subdomain(strings.TrimPrefix(g.EffectiveHostname(), "*."))) > 0 {
 		c.warn(refused, path.Child("hostname"), "write the host name without scheme, port and path, such as volume.example.org")
 	}
@@ -54,7 +54,7 @@ func (c *check) route(path *field.Path, g *v1alpha1.GatewaySpec) {
 		c.warn(refused, path.Child("parentRef", "sectionName"), "write the name of a listener of the Gateway, in lower case")
 	}
 	if at := path.Child("annotations"); len(apivalidation.ValidateAnnotations(g.Annotations, at)) > 0 {
-		c.warn(refused, at, "write keys such as example.org/name, and at most 256 KiB in all")
+		c.warn(refused, at, "write keys such as example.org/name, and at most 256 KiB in total")
 	}
 	// The operator corrects the slashes at both ends.
 	switch prefix := "/" + strings.Trim(g.EffectivePath(), "/"); {

@@ -71,7 +71,7 @@ func (c *check) backupNameTemplates(path *field.Path, options, old map[string]st
 		after, set := t.in(options)
 		before, wasSet := t.in(old)
 		if after != before || set != wasSet {
-			c.warn("%s: the template changes for the backup service alone, which must have that of the other services to find the %s; set it only in spec.extraConfig of the Cinder",
+			c.warn("%s: the template changes only for the backup service, which needs the same template as the other services to find the %s; set it only in spec.extraConfig of the Cinder",
 				path.Key(t.option), t.objects)
 		}
 	}
@@ -81,7 +81,7 @@ func (c *check) backupNameTemplates(path *field.Path, options, old map[string]st
 func (c *check) backendNameTemplates(path *field.Path, options map[string]string) {
 	for _, t := range nameTemplates {
 		if _, set := t.in(options); set {
-			c.warn("%s: Cinder ignores this option in the section of a backend, and names the %s of all backends by that of [DEFAULT]; remove it",
+			c.warn("%s: Cinder ignores this option in the section of a backend, and uses the value in [DEFAULT] for the %s of all backends; remove it",
 				path.Key(t.option), t.objects)
 		}
 	}

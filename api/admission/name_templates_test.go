@@ -54,7 +54,7 @@ func TestNameTemplates_InExtraOptionsGetAWarning(t *testing.T) {
 	options := map[string]string{"volume_name_template": "%s"}
 	without, with := newBackup("backup"), newBackup("backup")
 	with.Spec.ExtraOptions = options
-	changed := []string{"spec.extraOptions[volume_name_template]: the template changes for the backup service alone"}
+	changed := []string{"spec.extraOptions[volume_name_template]: the template changes only for the backup service"}
 	for name, tc := range map[string]struct {
 		old, obj *v1alpha1.CinderBackupBackend
 		warn     []string

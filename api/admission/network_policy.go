@@ -32,7 +32,7 @@ func (c *check) networkPolicy(path *field.Path, n *v1alpha1.NetworkPolicySpec) {
 	// Stored Cinders may have such rules, so they are no errors.
 	for i, rule := range n.AdditionalEgress {
 		for _, p := range egressProblems(path.Child("additionalEgress").Index(i), rule) {
-			c.warn("%s: not valid in a NetworkPolicy, and an invalid policy is not created or updated; %s", p.path, p.advice)
+			c.warn("%s: not valid in a NetworkPolicy, so the operator cannot create or update the policy; %s", p.path, p.advice)
 		}
 	}
 }

@@ -23,7 +23,7 @@ func newPattern(expression, words string) *pattern {
 // generated schemas.
 var (
 	patternRelease = newPattern(`^\d{4}\.[12]$`,
-		"must be a year and 1 or 2, such as 2026.1")
+		"must be an OpenStack release in the form YYYY.1 or YYYY.2, such as 2026.1")
 	patternRepository = newPattern(`^[a-z0-9]+([._:/-][a-z0-9]+)*$`,
 		"must be a repository in lower case, without scheme, digest and white space, such as registry.example.org/openstack/cinder")
 	patternTag = newPattern(`^[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}$`,

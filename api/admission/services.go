@@ -51,7 +51,7 @@ func (c *check) database(path *field.Path, d v1alpha1.DatabaseSpec) {
 	atMost(c, path.Child("port"), d.Port, 65535)
 	c.required(path.Child("database"), d.Database, 64, patternDatabase)
 	if d.ReservedDatabase() {
-		c.invalid(path.Child("database"), d.Database, "MariaDB keeps its own data in this database; choose another name")
+		c.invalid(path.Child("database"), d.Database, "MariaDB reserves this database for its own data; choose another name")
 	}
 	c.secret(path.Child("secretRef"), d.SecretRef)
 	enum(c, path.Child("credentialsMode"), d.CredentialsMode, false, v1alpha1.CredentialsModeStatic, v1alpha1.CredentialsModeDynamic)
@@ -137,7 +137,7 @@ func (c *check) endpoint(path *field.Path, endpoint string, must bool) {
 	if u, err := url.Parse(strings.TrimSpace(endpoint)); err != nil || u.Hostname() == "" {
 		c.invalid(path, withoutPassword(endpoint), "must be a URL with a host")
 	} else if withoutPassword(endpoint) != endpoint {
-		c.warn("%s: the URL has a password, which everybody who can read this Cinder can read; remove it", path)
+		c.warn("%s: the URL has a password, and anyone who can read this Cinder can see it; remove it", path)
 	}
 }
 

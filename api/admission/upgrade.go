@@ -26,7 +26,7 @@ func (c *check) upgrade(obj, old *v1alpha1.Cinder) {
 		// This is the first installation, no upgrade, or the abort of an upgrade.
 	case status.UpgradePhase != "":
 		if wanted != status.TargetRelease {
-			c.warn("spec.openStackRelease: an upgrade from %[1]s to %[2]s runs, so the operator does not install %[3]s: set %[2]s to go on, or %[1]s to abort",
+			c.warn("spec.openStackRelease: an upgrade from %[1]s to %[2]s is in progress, so the operator does not install %[3]s: set %[2]s to continue, or %[1]s to abort",
 				status.InstalledRelease, status.TargetRelease, wanted)
 		}
 	default:

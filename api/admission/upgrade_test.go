@@ -16,7 +16,7 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 	const (
 		skip      = "does not start this upgrade: release 2026.2 is installed and 2027.2 skips a release: upgrade to 2027.1 first"
 		downgrade = "does not start this downgrade: release 2026.2 is installed"
-		tag       = `spec.image.tag "2026.2-p1" is of release 2026.2, spec.openStackRelease says `
+		tag       = `spec.image.tag "2026.2-p1" belongs to release 2026.2, but spec.openStackRelease is `
 	)
 	for name, tc := range map[string]struct {
 		status             S
@@ -37,7 +37,7 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 		"the correction of a downgrade":          {installed, "2026.1", "2026.2", "2026.2", nil},
 		"another change during an upgrade":       {running, "2027.1", "2027.1", "2027.1", nil},
 		"the abort of an upgrade":                {running, "2027.1", "2026.2", "2026.2", nil},
-		"another release during an upgrade":      {running, "2027.1", "2027.2", "2027.2", []string{"set 2027.1 to go on, or 2026.2 to abort"}},
+		"another release during an upgrade":      {running, "2027.1", "2027.2", "2027.2", []string{"set 2027.1 to continue, or 2026.2 to abort"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := newCinder()

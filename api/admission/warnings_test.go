@@ -30,8 +30,8 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 	}
 	block := func(fields string) string { return egress("to: [{ipBlock: {" + fields + "}}]") }
 	const (
-		badHost = "spec.gateway.hostname: no HTTPRoute accepts"
-		badPath = "spec.gateway.path: no HTTPRoute accepts"
+		badHost = "spec.gateway.hostname: not valid in an HTTPRoute"
+		badPath = "spec.gateway.path: not valid in an HTTPRoute"
 		rule    = "spec.networkPolicy.additionalEgress[1]."
 	)
 	for fields, warning := range map[string]string{
@@ -51,9 +51,9 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 		path("https://example.org/volume"): badPath,
 		path("/volumev3/"):                 "spec.gateway.path: the path ends like an API version",
 
-		"gateway: {hostname: a, parentRef: {name: a, namespace: Gateways}}": "spec.gateway.parentRef.namespace: no HTTPRoute accepts",
-		"gateway: {hostname: a, parentRef: {name: a, sectionName: HTTPS}}":  "spec.gateway.parentRef.sectionName: no HTTPRoute accepts",
-		gateway("hostname: a, annotations: {a b: c}"):                       "spec.gateway.annotations: no HTTPRoute accepts",
+		"gateway: {hostname: a, parentRef: {name: a, namespace: Gateways}}": "spec.gateway.parentRef.namespace: not valid in an HTTPRoute",
+		"gateway: {hostname: a, parentRef: {name: a, sectionName: HTTPS}}":  "spec.gateway.parentRef.sectionName: not valid in an HTTPRoute",
+		gateway("hostname: a, annotations: {a b: c}"):                       "spec.gateway.annotations: not valid in an HTTPRoute",
 
 		egress("ports: [{port: 80, endPort: 90}, {port: https}, {}]"):     "",
 		egress("ports: [{protocol: tcp}]"):                                rule + "ports[0].protocol: ",
@@ -89,7 +89,7 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 }
 
 func TestValidateCinder_NamesACredentialButNotItsValue(t *testing.T) {
-	const move = ": this option may hold a credential, and everybody who can read this Cinder can read it; move the value to a Secret, and name the Secret in spec.secretConfig"
+	const move = ": this option may hold a credential, and anyone who can read this Cinder can see it; move the value to a Secret, and name the Secret in spec.secretConfig"
 	for fields, tc := range map[string]struct{ warning, violation string }{
 		"extraConfig: {glance: {password: made-up}}":                        {warning: "spec.extraConfig[glance][password]" + move},
 		"extraConfig: {keystone_authtoken: {memcache_secret_key: made-up}}": {warning: "[memcache_secret_key]" + move},

@@ -152,7 +152,7 @@ func read(content []byte) (*Catalog, error) {
 	for section, options := range file.Sections {
 		name := SectionName(section)
 		if c.sections[name] != nil {
-			return nil, fmt.Errorf("section %s stands twice", name)
+			return nil, fmt.Errorf("section %s appears twice", name)
 		}
 		c.sections[name] = make(map[string]Option, len(options))
 		for option, about := range options {

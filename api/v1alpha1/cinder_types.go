@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// CinderSpec is what a Cinder should be.
+// CinderSpec is the desired state of a Cinder.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.targetClusterRef) == has(oldSelf.targetClusterRef) && (!has(self.targetClusterRef) || self.targetClusterRef.name == oldSelf.targetClusterRef.name)",message="targetClusterRef is immutable",fieldPath=".targetClusterRef"
 // +kubebuilder:validation:XValidation:rule="has(self.keystoneEndpoint) == has(self.serviceUser)",message="keystoneEndpoint and serviceUser must be set together",fieldPath=".keystoneEndpoint"
@@ -15,99 +15,98 @@ import (
 // +kubebuilder:validation:XValidation:rule="!has(self.gateway) || has(self.keystoneEndpoint)",message="gateway requires keystoneEndpoint: without it the API runs with auth_strategy = noauth and would be published without authentication",fieldPath=".gateway"
 // +kubebuilder:validation:XValidation:rule="!(has(self.autoscaling) && has(self.api) && has(self.api.deployment) && has(self.api.deployment.verticalAutoscaling))",message="spec.api.deployment.verticalAutoscaling cannot be set while spec.autoscaling scales the same Deployment",fieldPath=".api.deployment.verticalAutoscaling"
 type CinderSpec struct {
-	// openStackRelease is the OpenStack release that runs, such as 2026.1. Raising
-	// it to the next release, together with the image, starts an upgrade. It is
-	// a field of its own because the digest of an image does not tell its release.
+	// openStackRelease is the OpenStack release of the image, such as 2026.1. To start
+	// an upgrade, set the next release here and change the image. The operator needs
+	// this field because it cannot read the release from an image digest.
 	// +required
 	// +kubebuilder:validation:Pattern=`^\d{4}\.[12]$`
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^\d{4}\.[12]$')`,message="must be a year and 1 or 2, such as 2026.1"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^\d{4}\.[12]$')`,message="must be an OpenStack release in the form YYYY.1 or YYYY.2, such as 2026.1"
 	OpenStackRelease string `json:"openStackRelease"`
 
 	// image is the image of every Cinder process and Job.
 	// +required
 	Image ImageSpec `json:"image"`
 
-	// imagePullSecrets name the Secrets with which a node pulls the image. They are
-	// in the namespace of the Cinder, on the cluster the pods run on. At most 16.
+	// imagePullSecrets name the Secrets for pulling the image. They must be in the
+	// namespace of the Cinder, on the cluster where the pods run. At most 16.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	ImagePullSecrets []SecretNameRefSpec `json:"imagePullSecrets,omitempty"`
 
-	// serviceAccountName is the ServiceAccount of all pods, also those of Jobs. You
-	// create it. It needs no rights, and the pods do not get its token. Defaults to
-	// the ServiceAccount default.
+	// serviceAccountName is the ServiceAccount of all pods, including Job pods. You
+	// must create it. It needs no permissions, and its token is not mounted. Defaults
+	// to "default".
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')`,message="must be the name of an object: lower-case letters, digits, hyphens and dots, with a letter or digit at both ends"
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 
-	// userAndGroupIDs says who chooses the user ID and the group ID of all pods.
-	// With Fixed, both are 42424. With FromCluster, the pods set no runAsUser,
-	// runAsGroup and fsGroup, so the cluster or the image sets them. The user must
-	// not be root, and must be able to read and write the files on NFS exports.
-	// Defaults to Fixed.
+	// userAndGroupIDs selects the source of the user ID and group ID of all pods. With
+	// Fixed, both are 42424. With FromCluster, the pods set no runAsUser, runAsGroup
+	// and fsGroup, so the cluster or the image sets them. The user must not be root,
+	// and must be able to read and write the files on NFS exports. Defaults to Fixed.
 	// +optional
 	UserAndGroupIDs IDSource `json:"userAndGroupIDs,omitempty"`
 
-	// PodMetadata is added to all pods, also those of Jobs.
+	// PodMetadata is added to all pods, including Job pods.
 	PodMetadata `json:",inline"`
 
-	// database says where the SQL database is.
+	// database configures the connection to the SQL database.
 	// +required
 	Database DatabaseSpec `json:"database"`
 
-	// cache says where memcached is.
+	// cache configures the connection to memcached.
 	// +required
 	Cache CacheSpec `json:"cache"`
 
-	// messaging says where the message bus is.
+	// messaging configures the connection to the message bus.
 	// +required
 	Messaging MessagingSpec `json:"messaging"`
 
-	// api shapes the API service.
+	// api configures the API service.
 	// +optional
 	API *APISpec `json:"api,omitempty"`
 
-	// scheduler shapes the scheduler.
+	// scheduler configures the scheduler.
 	// +optional
 	Scheduler *SchedulerSpec `json:"scheduler,omitempty"`
 
-	// volume shapes the volume services, of which there is one for each backend.
+	// volume configures the volume services. Each CinderBackend gets one.
 	// +optional
 	Volume *VolumeSpec `json:"volume,omitempty"`
 
-	// backup shapes the backup service, which exists while a CinderBackupBackend
-	// is attached.
+	// backup configures the backup service. It runs only while a CinderBackupBackend
+	// names this Cinder.
 	// +optional
 	Backup *BackupSpec `json:"backup,omitempty"`
 
-	// jobs shapes the migration, purge and service-remove Jobs.
+	// jobs configures the migration, purge and service-remove Jobs.
 	// +optional
 	Jobs *JobSpec `json:"jobs,omitempty"`
 
-	// keystoneEndpoint is the URL of Keystone that the services use. Without it
+	// keystoneEndpoint is the URL of Keystone that the services use. If it is not set,
 	// the API runs without authentication (auth_strategy = noauth).
 	// +optional
 	// +kubebuilder:validation:Pattern=`^\s*https?://`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^\s*https?://')`,message="must be a URL that starts with http:// or https://"
 	KeystoneEndpoint string `json:"keystoneEndpoint,omitempty"`
 
-	// keystonePublicEndpoint is the URL of Keystone that clients are referred to
-	// (www_authenticate_uri). Unset stands for keystoneEndpoint.
+	// keystonePublicEndpoint is the URL of Keystone that the API announces to its
+	// clients (www_authenticate_uri). Defaults to keystoneEndpoint.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^\s*https?://`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^\s*https?://')`,message="must be a URL that starts with http:// or https://"
 	KeystonePublicEndpoint string `json:"keystonePublicEndpoint,omitempty"`
 
-	// serviceUser is the identity of the services in Keystone. It goes together
+	// serviceUser is the identity of the services in Keystone. It must be set together
 	// with keystoneEndpoint.
 	// +optional
 	ServiceUser *ServiceUserSpec `json:"serviceUser,omitempty"`
 
 	// caBundle names the certificate authorities that the services trust when they
-	// connect to Keystone, Glance, Nova and Barbican. It replaces those of the
+	// connect to Keystone, Glance, Nova and Barbican. It replaces the CA bundle of the
 	// image. A new bundle restarts the pods that use it.
 	// +optional
 	CABundle *CABundleSpec `json:"caBundle,omitempty"`
@@ -116,15 +115,15 @@ type CinderSpec struct {
 	// +optional
 	Region string `json:"region,omitempty"`
 
-	// glanceEndpoint is the URL of Glance. Unset lets the services look it up in
-	// the catalog.
+	// glanceEndpoint is the URL of Glance. Defaults to the endpoint in Keystone's
+	// catalog.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^\s*https?://`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^\s*https?://')`,message="must be a URL that starts with http:// or https://"
 	GlanceEndpoint string `json:"glanceEndpoint,omitempty"`
 
-	// keyManager says where the keys of encrypted volumes are kept. It needs
-	// keystoneEndpoint.
+	// keyManager configures the service that stores the keys of encrypted volumes. It
+	// requires keystoneEndpoint.
 	// +optional
 	KeyManager *KeyManagerSpec `json:"keyManager,omitempty"`
 
@@ -132,24 +131,24 @@ type CinderSpec struct {
 	// +optional
 	InternalTenant *InternalTenantSpec `json:"internalTenant,omitempty"`
 
-	// dbPurge shapes the recurring removal of rows that were deleted long ago. It
-	// runs daily even when this is unset.
+	// dbPurge configures the CronJob that removes old soft-deleted rows from the
+	// database. By default it runs daily.
 	// +optional
 	DBPurge *DBPurgeSpec `json:"dbPurge,omitempty"`
 
-	// gateway publishes the API through a Gateway. It needs keystoneEndpoint: an
-	// API without authentication is not published.
+	// gateway publishes the API through a Gateway. It requires keystoneEndpoint,
+	// because the operator does not publish an API without authentication.
 	// +optional
 	Gateway *GatewaySpec `json:"gateway,omitempty"`
 
-	// podDisruptionBudget says how many API pods may be evicted at once. Unset
-	// keeps one pod available, and lets a single one be evicted.
+	// podDisruptionBudget limits how many API pods may be evicted at once. By default
+	// one pod stays available, unless the API has only one pod.
 	// +optional
 	PodDisruptionBudget *PodDisruptionBudgetSpec `json:"podDisruptionBudget,omitempty"`
 
-	// networkPolicy limits the connections to and from the pods. Unset means no
-	// limit. A port that the spec no longer asks for stays open until the last pod
-	// that may need it is gone.
+	// networkPolicy limits the connections to and from the pods. By default all
+	// connections are allowed. If a change of the spec removes a port, the port stays
+	// open until all pods that may use it are gone.
 	// +optional
 	NetworkPolicy *NetworkPolicySpec `json:"networkPolicy,omitempty"`
 
@@ -157,7 +156,7 @@ type CinderSpec struct {
 	// +optional
 	Autoscaling *AutoscalingSpec `json:"autoscaling,omitempty"`
 
-	// logging shapes the logs.
+	// logging configures the logs.
 	// +optional
 	Logging *LoggingSpec `json:"logging,omitempty"`
 
@@ -166,26 +165,25 @@ type CinderSpec struct {
 	// +kubebuilder:validation:XValidation:rule="(has(self.rules) && size(self.rules) > 0) || has(self.configMapRef)",message="at least one of rules or configMapRef must be set"
 	PolicyOverrides *PolicySpec `json:"policyOverrides,omitempty"`
 
-	// secretStoreRef names the secret store that has to be ready before
-	// credentials are read. Defaults to the ClusterSecretStore
-	// openbao-cluster-store where that store exists, and to no store elsewhere.
+	// secretStoreRef names the secret store that must be ready before the operator
+	// reads credentials. Defaults to the ClusterSecretStore openbao-cluster-store if
+	// it exists, and otherwise to no store.
 	// +optional
 	SecretStoreRef *SecretStoreRefSpec `json:"secretStoreRef,omitempty"`
 
-	// extraConfig are options of cinder.conf by section and name, in the syntax of
-	// oslo.config. They replace most values that the operator sets; the condition
-	// ExtraConfigHealthy then names these options. Put credentials into
-	// secretConfig. The credentials that the operator sets, and options without which
-	// a process cannot start, are refused.
+	// extraConfig sets options of cinder.conf by section and name, in the syntax of
+	// oslo.config. They override most values of the operator, and the condition
+	// ExtraConfigHealthy lists these overrides. Put credentials into secretConfig. You
+	// cannot override the credentials that the operator sets, or options that a
+	// process needs to start.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	ExtraConfig map[string]map[string]string `json:"extraConfig,omitempty"`
 
-	// secretConfig are options of cinder.conf by section and name, whose values are
-	// in Secrets. Cinder gets each value exactly as it is. An option replaces the
-	// same one of extraConfig. A new value restarts the pods that read it. The
-	// options that extraConfig cannot set are refused here, too. At most 16 sections
-	// with 32 options each.
+	// secretConfig sets options of cinder.conf from Secrets, by section and name.
+	// Cinder gets each value unchanged. It takes precedence over extraConfig. A new
+	// value restarts the pods that read it. Options that are forbidden in extraConfig
+	// are also forbidden here. At most 16 sections with 32 options each.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	SecretConfig map[string]SecretOptions `json:"secretConfig,omitempty"`
@@ -198,24 +196,25 @@ type CinderSpec struct {
 	DeletionProtection *bool `json:"deletionProtection,omitempty"`
 
 	// targetClusterRef names the registered cluster that this Cinder runs on. The
-	// Secrets and other objects that the spec names have to be there, too. Unset
-	// stands for the hub. You cannot add, change or remove it later.
+	// Secrets and other objects that the spec refers to must exist on that cluster.
+	// Defaults to the hub. This field is immutable: you cannot add, change or remove
+	// it later.
 	// +optional
 	TargetClusterRef *TargetClusterRefSpec `json:"targetClusterRef,omitempty"`
 }
 
-// CinderStatus is the state of a Cinder.
+// CinderStatus is the observed state of a Cinder.
 type CinderStatus struct {
-	// conditions are the states of the parts. Ready is True when all others are,
-	// except ExtraConfigHealthy and DeletionProtected.
+	// conditions describe the state of each part. Ready is True when all other
+	// conditions are True, except ExtraConfigHealthy and DeletionProtected.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// reason is that of the first condition that keeps this resource from being
-	// ready, in the order in which they depend on each other. It is empty while
-	// Ready is True, and Deleting once the Cinder is deleted.
+	// reason explains why the Cinder is not ready. It is the reason of the first
+	// failing condition, in dependency order. It is empty while Ready is True, and
+	// Deleting while the Cinder is being deleted.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
@@ -240,12 +239,12 @@ type CinderStatus struct {
 	// +optional
 	Endpoint string `json:"endpoint,omitempty"`
 
-	// installedRelease is the OpenStack release that the database schema and the
-	// services are at.
+	// installedRelease is the OpenStack release of the database schema and the
+	// services.
 	// +optional
 	InstalledRelease string `json:"installedRelease,omitempty"`
 
-	// targetRelease is the release that a running upgrade leads to.
+	// targetRelease is the release that a running upgrade installs.
 	// +optional
 	TargetRelease string `json:"targetRelease,omitempty"`
 
@@ -259,8 +258,8 @@ type CinderStatus struct {
 	// +optional
 	Schema *SchemaStatus `json:"schema,omitempty"`
 
-	// connections are digests of the database and of the virtual hosts of the
-	// message bus that the services use. Two Cinders must not have one in common.
+	// connections are digests of the database and of the virtual hosts of the message
+	// bus that the services use. Two Cinders must not share any of them.
 	// +optional
 	// +listType=set
 	Connections []string `json:"connections,omitempty"`
@@ -271,8 +270,8 @@ type CinderStatus struct {
 	// +listMapKey=backend
 	VolumeServices []VolumeServiceStatus `json:"volumeServices,omitempty"`
 
-	// targetCluster is the cluster that has the objects of this Cinder. By its UID
-	// the operator notices when the registration leads to another cluster.
+	// targetCluster is the cluster that has the objects of this Cinder. The operator
+	// compares its UID to detect that the registration points to another cluster.
 	// +optional
 	TargetCluster *TargetClusterStatusRef `json:"targetCluster,omitempty"`
 }
@@ -300,8 +299,8 @@ type SchemaStatus struct {
 	Image string `json:"image,omitempty"`
 
 	// release is the newest OpenStack release that has changed the schema. After an
-	// upgrade that was aborted it is newer than installedRelease, and no image of
-	// an older release migrates the schema.
+	// aborted upgrade it is newer than installedRelease. The operator then runs no
+	// schema migration with an image of an older release.
 	// +optional
 	Release string `json:"release,omitempty"`
 }
@@ -330,8 +329,7 @@ type VolumeServiceStatus struct {
 
 // TargetClusterStatusRef identifies a cluster.
 type TargetClusterStatusRef struct {
-	// name is the name the cluster is registered under. It is empty for the
-	// cluster this resource lives on.
+	// name is the registered name of the cluster. It is empty for the hub.
 	// +optional
 	Name string `json:"name,omitempty"`
 
@@ -359,16 +357,16 @@ type TargetClusterStatusRef struct {
 type Cinder struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard object metadata. The name is at most 43 characters
-	// long and a DNS label that starts with a letter: it names a Service.
+	// metadata is the standard object metadata. The name must be a valid Service name
+	// (a DNS label that starts with a letter) with at most 43 characters.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is what the Cinder should be.
+	// spec is the desired state of the Cinder.
 	// +required
 	Spec CinderSpec `json:"spec"`
 
-	// status is what the Cinder is.
+	// status is the observed state of the Cinder.
 	// +optional
 	// +kubebuilder:default={observedGeneration:-1}
 	Status CinderStatus `json:"status,omitempty"`

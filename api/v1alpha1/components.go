@@ -20,7 +20,7 @@ const (
 	ComponentJob       Component = "job"
 )
 
-// What an unset field of a DeploymentSpec stands for.
+// The defaults of a DeploymentSpec.
 const (
 	DefaultAPIReplicas                   int32 = 3
 	DefaultReplicas                      int32 = 1
@@ -32,8 +32,8 @@ const (
 	DefaultPreStopSleepSeconds                 int64 = 5
 )
 
-// DeploymentSpecOf returns the block that shapes the Deployments of a component: nil when the spec has none, and for
-// Jobs, which JobSpec shapes.
+// DeploymentSpecOf returns the block that configures the Deployments of a component: nil when the spec
+// has none, and for Jobs, which JobSpec configures.
 func (s *CinderSpec) DeploymentSpecOf(component Component) *DeploymentSpec {
 	switch {
 	case component == ComponentAPI && s.API != nil:

@@ -44,7 +44,7 @@ func (b *PodDisruptionBudgetSpec) Blocks(pods int32) string {
 	case b.MaxUnavailable != nil && count == 0:
 		return "maxUnavailable must be above zero, or no API pod can ever be evicted"
 	case b.MinAvailable != nil && count >= int(pods):
-		return fmt.Sprintf("minAvailable %s lets none of the %d API pods be evicted, so their nodes can never be drained; set a lower value", value.String(), pods)
+		return fmt.Sprintf("minAvailable %s blocks the eviction of all %d API pods, so their nodes cannot be drained; set a lower value", value.String(), pods)
 	}
 	return ""
 }

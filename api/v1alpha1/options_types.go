@@ -8,22 +8,21 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// NetworkPolicySpec shapes the NetworkPolicy of the Cinder's pods. Egress to
-// DNS, the database, memcached, the broker, the endpoints and the storage that
-// the spec names is derived, and so are the usual ports of Nova, Glance and
-// Keystone. Everything else is closed. A Cinder starts no pod before its policy
-// exists.
+// NetworkPolicySpec configures the NetworkPolicy of the Cinder's pods. The policy
+// allows egress to DNS, to the usual ports of Nova, Glance and Keystone, and to
+// the database, memcached, broker, endpoints and storage in the spec. It denies
+// all other egress. The operator creates the policy before it starts any pod.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.ingress) && size(self.ingress) > 0",message="at least one ingress source must be specified"
 type NetworkPolicySpec struct {
-	// ingress are the sources that may reach the API's port. At least one is
-	// needed. If you remove one, it can no longer reach the API.
+	// ingress are the sources that may reach the API's port. At least one is required.
+	// All other sources are denied.
 	// +optional
 	// +listType=atomic
 	Ingress []NetworkPolicyIngressSource `json:"ingress,omitempty"`
 
-	// additionalEgress are rules that are appended to the derived ones as they
-	// are.
+	// additionalEgress are egress rules that the operator adds to its own rules,
+	// unchanged.
 	// +optional
 	// +listType=atomic
 	AdditionalEgress []networkingv1.NetworkPolicyEgressRule `json:"additionalEgress,omitempty"`
@@ -31,16 +30,16 @@ type NetworkPolicySpec struct {
 
 // NetworkPolicyIngressSource selects pods that may reach the API.
 type NetworkPolicyIngressSource struct {
-	// namespaceSelector selects the namespaces the pods are in. {} selects all.
+	// namespaceSelector selects the namespaces of the pods. {} selects all.
 	// +required
 	NamespaceSelector metav1.LabelSelector `json:"namespaceSelector"`
 
-	// podSelector selects pods in those namespaces. Unset selects all.
+	// podSelector selects pods in those namespaces. Defaults to all pods.
 	// +optional
 	PodSelector *metav1.LabelSelector `json:"podSelector,omitempty"`
 }
 
-// GatewaySpec publishes the API through a Gateway, by an HTTPRoute.
+// GatewaySpec publishes the API through a Gateway with an HTTPRoute.
 type GatewaySpec struct {
 	// parentRef names the Gateway.
 	// +required
@@ -60,16 +59,15 @@ type GatewaySpec struct {
 	Path string `json:"path,omitempty"`
 
 	// requestTimeoutSeconds is how long the Gateway waits for a response of the API.
-	// An attachment takes longer than most other requests. With 0, the route has no
-	// timeout of its own, so that of the Gateway applies. At most 86400. Defaults
-	// to 300, and to 0 where the Gateway or the installed Gateway API does not
-	// support timeouts.
+	// An attachment takes longer than most other requests. With 0, the route sets no
+	// timeout, and the Gateway's timeout applies. At most 86400. Defaults to 300, and
+	// to 0 where the Gateway or the installed Gateway API does not support timeouts.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=86400
 	RequestTimeoutSeconds *int32 `json:"requestTimeoutSeconds,omitempty"`
 
-	// annotations are put on the HTTPRoute.
+	// annotations are added to the HTTPRoute.
 	// +optional
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
@@ -81,18 +79,17 @@ type GatewayParentRefSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	Name string `json:"name"`
 
-	// namespace is the Gateway's namespace. Unset stands for the namespace of the
-	// Cinder.
+	// namespace is the Gateway's namespace. Defaults to the namespace of the Cinder.
 	// +optional
 	Namespace string `json:"namespace,omitempty"`
 
-	// sectionName is the listener's name. Unset attaches the route to every
-	// listener that admits it.
+	// sectionName is the listener's name. By default the route attaches to every
+	// listener that allows it.
 	// +optional
 	SectionName string `json:"sectionName,omitempty"`
 }
 
-// LogFormat is the shape of a log line.
+// LogFormat is the format of a log line.
 //
 // +kubebuilder:validation:Enum=text;json
 type LogFormat string
@@ -103,7 +100,7 @@ const (
 	LogFormatJSON LogFormat = "json"
 )
 
-// LogLevel is the least severity that is logged.
+// LogLevel is the lowest severity that is logged.
 //
 // +kubebuilder:validation:Enum=DEBUG;INFO;WARNING;ERROR;CRITICAL
 type LogLevel string
@@ -117,21 +114,21 @@ const (
 	LogLevelCritical LogLevel = "CRITICAL"
 )
 
-// LoggingSpec shapes the logs of every process.
+// LoggingSpec configures the logs of every process.
 type LoggingSpec struct {
-	// format is text or json. Unset stands for text.
+	// format is text or json. Defaults to text.
 	// +optional
 	Format LogFormat `json:"format,omitempty"`
 
-	// level is the level of the root logger. Unset stands for INFO.
+	// level is the level of the root logger. Defaults to INFO.
 	// +optional
 	Level LogLevel `json:"level,omitempty"`
 
-	// debug turns on Cinder's own debug option. Unset stands for false.
+	// debug enables Cinder's debug option. Defaults to false.
 	// +optional
 	Debug *bool `json:"debug,omitempty"`
 
-	// perLoggerLevels sets the level of single loggers by name, such as
+	// perLoggerLevels sets the level of individual loggers by name, such as
 	// oslo.messaging: WARNING. At most 64.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
@@ -144,7 +141,7 @@ type LoggingSpec struct {
 // +kubebuilder:validation:MaxLength=1024
 type PolicyRule string
 
-// PolicySpec overrides Cinder's policy. These rules replace those of the
+// PolicySpec overrides Cinder's policy. The field rules takes precedence over the
 // ConfigMap.
 type PolicySpec struct {
 	// rules are policy rules by target, such as volume:create: role:member. At most
@@ -155,8 +152,7 @@ type PolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) > 0)",message="policy rule values must not be empty"
 	Rules map[string]PolicyRule `json:"rules,omitempty"`
 
-	// configMapRef names a ConfigMap that carries further rules under the key
-	// policy.yaml.
+	// configMapRef names a ConfigMap with more rules under the key policy.yaml.
 	// +optional
 	ConfigMapRef *ConfigMapRefSpec `json:"configMapRef,omitempty"`
 }

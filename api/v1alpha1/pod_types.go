@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// IDSource says who chooses the user ID and the group ID of the pods.
+// IDSource selects the source of the user ID and the group ID of the pods.
 //
 // +kubebuilder:validation:Enum=Fixed;FromCluster
 type IDSource string
@@ -20,15 +20,15 @@ const (
 
 // PodMetadata has labels and annotations for pods. A change restarts the pods.
 type PodMetadata struct {
-	// podLabels are added to the pods. Labels of a single service or of the Jobs
-	// win over those of the whole Cinder. The keys that the operator and Kubernetes
-	// set are refused. At most 32.
+	// podLabels are added to the pods. Labels of a single service or of the Jobs take
+	// precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+	// not allowed. At most 32.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))`,message="must not have a key that the operator or Kubernetes sets: app.kubernetes.io/name, /instance, /component and /managed-by, pod-template-hash, job-name, controller-uid, and all of batch.kubernetes.io and c5c3.io"
 	PodLabels map[string]string `json:"podLabels,omitempty"`
 
-	// podAnnotations are added to the pods, by the same rules as podLabels. At most
+	// podAnnotations are added to the pods, with the same rules as podLabels. At most
 	// 32.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32

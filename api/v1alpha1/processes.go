@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// What unset fields of the API server, the logs, the purge and the storage stand for.
+// The defaults of the API server, the logs, the purge and the storage.
 const (
 	DefaultUWSGIProcesses    int32 = 2
 	DefaultUWSGIThreads      int32 = 1

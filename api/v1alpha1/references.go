@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// ImageSpec names a container image by repository and by tag or digest. Where
-// both are set, the digest pins the image and the tag names its release.
+// ImageSpec names a container image by repository and by tag or digest. If both
+// are set, the digest selects the image, and the tag only names its release.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.tag) || has(self.digest)",message="at least one of image.tag or image.digest must be set"
 // +kubebuilder:validation:XValidation:rule="has(self.digest) || !self.repository.matches(':[^/]*$')",message="must not contain a tag; set image.tag instead",fieldPath=".repository"
@@ -21,9 +21,8 @@ type ImageSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[a-z0-9]+([._:/-][a-z0-9]+)*$')`,message="must be a repository in lower case, without scheme, digest and white space, such as registry.example.org/openstack/cinder"
 	Repository string `json:"repository"`
 
-	// tag pins the image by tag. A tag that names an OpenStack release must name
-	// the one in spec.openStackRelease; a patch suffix such as 2026.1-p1 is
-	// allowed.
+	// tag pins the image by tag. If the tag is an OpenStack release, it must match
+	// spec.openStackRelease. A patch suffix such as 2026.1-p1 is allowed.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}$`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}$')`,message="must be a tag such as 2026.1: up to 128 letters, digits, underscores, dots and hyphens, and no dot or hyphen at the start"
@@ -36,16 +35,16 @@ type ImageSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^sha256:[a-f0-9]{64}$')`,message="must be sha256: followed by 64 hexadecimal digits in lower case"
 	Digest string `json:"digest,omitempty"`
 
-	// pullPolicy says when a node pulls the image. Unset stands for the operator's
-	// flag --default-image-pull-policy, and without that for IfNotPresent with a
-	// digest and for Always with a tag alone, which may be pushed again.
+	// pullPolicy is the image pull policy. Defaults to the operator's flag
+	// --default-image-pull-policy. Without that flag, it defaults to IfNotPresent if
+	// digest is set, and otherwise to Always.
 	// +optional
 	// +kubebuilder:validation:Enum=Always;IfNotPresent;Never
 	PullPolicy corev1.PullPolicy `json:"pullPolicy,omitempty"`
 }
 
-// SecretRefSpec names a Secret, and optionally one key of it, in the namespace
-// of the resource that refers to it, on the cluster the pods run on.
+// SecretRefSpec names a Secret, and optionally one key of it, in the namespace of
+// the resource that refers to it, on the cluster where the pods run.
 type SecretRefSpec struct {
 	// name is the Secret's name.
 	// +required
@@ -55,14 +54,13 @@ type SecretRefSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="must be the name of an object: lower-case letters, digits, hyphens and dots, with a letter or digit at both ends"
 	Name string `json:"name"`
 
-	// key is the data key that is read. When it is unset, the field that holds the
-	// reference says which key that is.
+	// key is the data key to read. See the parent field for the default.
 	// +optional
 	Key string `json:"key,omitempty"`
 }
 
-// SecretNameRefSpec names a Secret whose data keys are fixed, in the namespace
-// of the resource that refers to it, on the cluster the pods run on.
+// SecretNameRefSpec names a Secret whose data keys are fixed, in the namespace of
+// the resource that refers to it, on the cluster where the pods run.
 type SecretNameRefSpec struct {
 	// name is the Secret's name.
 	// +required
@@ -73,8 +71,8 @@ type SecretNameRefSpec struct {
 	Name string `json:"name"`
 }
 
-// ConfigMapRefSpec names a ConfigMap in the namespace of the resource that
-// refers to it, on the cluster the pods run on.
+// ConfigMapRefSpec names a ConfigMap in the namespace of the resource that refers
+// to it, on the cluster where the pods run.
 type ConfigMapRefSpec struct {
 	// name is the ConfigMap's name.
 	// +required
@@ -85,7 +83,7 @@ type ConfigMapRefSpec struct {
 
 // ClusterRefSpec names a managed service (a MariaDB, a Memcached, a
 // RabbitmqCluster) in the namespace of the resource that refers to it, on the
-// cluster the pods run on.
+// cluster where the pods run.
 type ClusterRefSpec struct {
 	// name is the name of the resource that describes the service.
 	// +required
@@ -96,8 +94,8 @@ type ClusterRefSpec struct {
 
 // CinderRefSpec names a Cinder in the same namespace.
 type CinderRefSpec struct {
-	// name is the Cinder's name. The Cinder need not exist yet; until it does,
-	// Ready is False.
+	// name is the Cinder's name. You can create the Cinder later. Until then, Ready is
+	// False.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -128,8 +126,8 @@ const (
 	SecretStoreKindNamespaced SecretStoreKind = "SecretStore"
 )
 
-// SecretStoreRefSpec names the secret store that has to be ready before
-// credentials are read.
+// SecretStoreRefSpec names the secret store that must be ready before the operator
+// reads credentials.
 type SecretStoreRefSpec struct {
 	// kind is ClusterSecretStore (the default) or SecretStore. An operator that is limited to
 	// one namespace refuses a ClusterSecretStore.
@@ -145,7 +143,7 @@ type SecretStoreRefSpec struct {
 }
 
 // KeyRefSpec names one key of a Secret or a ConfigMap in the namespace of the
-// resource that refers to it, on the cluster the pods run on.
+// resource that refers to it, on the cluster where the pods run.
 type KeyRefSpec struct {
 	// name is the name of the object.
 	// +required
@@ -155,8 +153,7 @@ type KeyRefSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="must be the name of an object: lower-case letters, digits, hyphens and dots, with a letter or digit at both ends"
 	Name string `json:"name"`
 
-	// key is the data key that is read. The field that holds the reference says
-	// what the default is.
+	// key is the data key to read. See the parent field for the default.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9._-]*$`

@@ -36,12 +36,12 @@ func CheckUpgradePath(installed, wanted string) (reason, message string) {
 	next, ok := NextRelease(installed)
 	switch {
 	case !ok:
-		return ReasonVersionParseError, fmt.Sprintf("status.installedRelease %q is no release such as 2026.1", installed)
+		return ReasonVersionParseError, fmt.Sprintf("status.installedRelease %q is not a valid release; expected a value such as 2026.1", installed)
 	case !releaseName.MatchString(wanted):
-		return ReasonVersionParseError, fmt.Sprintf("spec.openStackRelease %q is no release such as 2026.1", wanted)
+		return ReasonVersionParseError, fmt.Sprintf("spec.openStackRelease %q is not a valid release; expected a value such as 2026.1", wanted)
 	case wanted < installed:
 		return ReasonDowngradeNotSupported, fmt.Sprintf(
-			"release %s is installed and its schema cannot be taken back to %s: set spec.openStackRelease to %s again", installed, wanted, installed)
+			"release %s is installed, and its database schema cannot be downgraded to %s: set spec.openStackRelease back to %s", installed, wanted, installed)
 	case wanted != next:
 		return ReasonUpgradePathInvalid, fmt.Sprintf("release %s is installed and %s skips a release: upgrade to %s first", installed, wanted, next)
 	}
@@ -55,5 +55,5 @@ func (i ImageSpec) ReleaseMismatch(release string) string {
 	if len(m) < 2 || m[1] == release {
 		return ""
 	}
-	return fmt.Sprintf("spec.image.tag %q is of release %s, spec.openStackRelease says %s: set both to one release", i.Tag, m[1], release)
+	return fmt.Sprintf("spec.image.tag %q belongs to release %s, but spec.openStackRelease is %s: set both to the same release", i.Tag, m[1], release)
 }

@@ -12,7 +12,7 @@ import (
 
 const mebibyte int64 = 1 << 20
 
-// What resources that a block names in no way stand for. Memory is in bytes.
+// The default resources. Memory is in bytes.
 const (
 	DefaultCPUMilli         int64 = 70
 	DefaultMemory           int64 = 368 * mebibyte

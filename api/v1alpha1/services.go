@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// What unset references and addresses stand for.
+// The defaults of references and addresses.
 const (
 	DefaultDatabasePort      int32 = 3306
 	MemcachedPort                  = "11211"

@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// CredentialsMode says who makes the database credentials.
+// CredentialsMode selects who creates the database credentials.
 //
 // +kubebuilder:validation:Enum=Static;Dynamic
 type CredentialsMode string
@@ -41,15 +41,15 @@ const (
 	DatabaseDeletionPolicyRetain DatabaseDeletionPolicy = "Retain"
 )
 
-// DatabaseSpec says where the SQL database is: a MariaDB that a
-// mariadb-operator runs beside the pods (managed), or any server reachable by
+// DatabaseSpec configures the connection to the SQL database: either a MariaDB
+// resource on the cluster where the pods run (managed), or an existing server with
 // host and port (brownfield).
 //
 // +kubebuilder:validation:XValidation:rule="has(self.clusterRef) != has(self.host)",message="exactly one of clusterRef or host must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.credentialsMode) || self.credentialsMode != 'Dynamic' || has(self.clusterRef)",message="credentialsMode Dynamic requires clusterRef (managed mode)"
 type DatabaseSpec struct {
-	// clusterRef names a MariaDB resource. The operator waits until it is ready,
-	// and makes the database, its user and its grants there.
+	// clusterRef names a MariaDB resource. The operator waits until it is ready, and
+	// creates the database, its user and its grants there.
 	// +optional
 	ClusterRef *ClusterRefSpec `json:"clusterRef,omitempty"`
 
@@ -77,34 +77,34 @@ type DatabaseSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[A-Za-z0-9_]+$')`,message="must consist of letters, digits and underscores"
 	Database string `json:"database"`
 
-	// secretRef names the Secret with the credentials: username and password with
-	// host or with Dynamic credentials, password alone with clusterRef and Static
-	// credentials (the user is then named after the Cinder).
+	// secretRef names the Secret with the credentials. With host or with Dynamic
+	// credentials, it needs the keys username and password. With clusterRef and Static
+	// credentials, it needs only password, and the user has the name of the Cinder.
 	// +required
 	SecretRef SecretRefSpec `json:"secretRef"`
 
-	// credentialsMode is Static when the operator makes the database user, and
-	// Dynamic when something else does and keeps the Secret up to date. Dynamic
-	// needs clusterRef. Unset stands for Static.
+	// credentialsMode is Static if the operator creates the database user, and Dynamic
+	// if another system creates it and updates the Secret. Dynamic requires
+	// clusterRef. Defaults to Static.
 	// +optional
 	CredentialsMode CredentialsMode `json:"credentialsMode,omitempty"`
 
-	// tls says how the connection is encrypted. Unset leaves it in plain text.
+	// tls configures TLS for the connection. By default it is not encrypted.
 	// +optional
 	TLS *DatabaseTLSSpec `json:"tls,omitempty"`
 
-	// burstConnections is the number of connections that the managed account may
-	// open in addition to those that the services need at rest. With 0, many
-	// simultaneous requests fail. Defaults to the number with which every service
-	// can fill its connection pool. At most 100000.
+	// burstConnections is the number of connections that the managed account may open
+	// in addition to those that the services need when idle. With 0, many simultaneous
+	// requests fail. Defaults to the number with which every service can fill its
+	// connection pool. At most 100000.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100000
 	BurstConnections *int32 `json:"burstConnections,omitempty"`
 
 	// deletionPolicy says what happens to a managed database when the Cinder is
-	// deleted: Delete drops it, and Retain keeps it. The operator never drops a
-	// database on host. Defaults to Delete.
+	// deleted: Delete drops it, and Retain keeps it. If host is set, the operator
+	// never drops the database. Defaults to Delete.
 	// +optional
 	DeletionPolicy DatabaseDeletionPolicy `json:"deletionPolicy,omitempty"`
 
@@ -127,10 +127,9 @@ type DatabaseSpec struct {
 // DatabaseTLSSpec says how a connection to the database is encrypted and
 // verified.
 type DatabaseTLSSpec struct {
-	// mode is disabled, prefer, require, verify-ca (the server's certificate must
-	// be signed by the given authority) or verify-full (it must also name the
-	// host). The webhook fills in require, and a mode that is unset all the same
-	// stands for it.
+	// mode is disabled, prefer, require, verify-ca (the server's certificate must be
+	// signed by the given authority) or verify-full (it must also name the host).
+	// Defaults to require.
 	// +optional
 	Mode DatabaseTLSMode `json:"mode,omitempty"`
 
@@ -145,14 +144,14 @@ type DatabaseTLSSpec struct {
 	ClientCertSecretRef *SecretRefSpec `json:"clientCertSecretRef,omitempty"`
 }
 
-// CacheSpec says where memcached is: a managed Memcached, or a list of
-// servers.
+// CacheSpec configures the connection to memcached: a managed Memcached, or a list
+// of servers.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.clusterRef) != (has(self.servers) && size(self.servers) > 0)",message="exactly one of clusterRef or servers must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterRef) || !self.clusterRef.name.matches('[\\\\n\\\\r]')",message="clusterRef.name must not contain a newline"
 type CacheSpec struct {
-	// clusterRef names a Memcached resource. The servers that its status lists are
-	// used, or <name>:11211 while it lists none.
+	// clusterRef names a Memcached resource. The operator uses the servers in its
+	// status, or <name>:11211 if the status has none.
 	// +optional
 	ClusterRef *ClusterRefSpec `json:"clusterRef,omitempty"`
 
@@ -165,7 +164,7 @@ type CacheSpec struct {
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^[^\n\r]+$')`,message="must be one server on one line, such as memcached.example.org:11211"
 	Servers []string `json:"servers,omitempty"`
 
-	// backend is the dogpile.cache backend. The default is dogpile.cache.pymemcache.
+	// backend is the dogpile.cache backend. Defaults to dogpile.cache.pymemcache.
 	// +optional
 	// +kubebuilder:default="dogpile.cache.pymemcache"
 	Backend string `json:"backend,omitempty"`
@@ -178,14 +177,15 @@ type CacheSpec struct {
 	Replicas *int32 `json:"replicas,omitempty"`
 }
 
-// MessagingSpec says where the message bus is: a managed RabbitmqCluster, or a
-// Secret with a transport URL. Every Cinder needs its own virtual host: if two
-// Cinders share one, their services answer each other's requests.
+// MessagingSpec configures the connection to the message bus: a managed
+// RabbitmqCluster, or a Secret with a transport URL. Every Cinder needs its own
+// virtual host: if two Cinders share one, their services answer each other's
+// requests.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.clusterRef) != has(self.secretRef)",message="exactly one of clusterRef or secretRef must be set"
 type MessagingSpec struct {
-	// clusterRef names a RabbitmqCluster. The transport URL is made from the
-	// Secret of its default user.
+	// clusterRef names a RabbitmqCluster. The operator builds the transport URL from
+	// the Secret of its default user.
 	// +optional
 	ClusterRef *ClusterRefSpec `json:"clusterRef,omitempty"`
 
@@ -194,8 +194,8 @@ type MessagingSpec struct {
 	// +optional
 	SecretRef *SecretRefSpec `json:"secretRef,omitempty"`
 
-	// tls turns on TLS towards the broker. Unset leaves the connection in plain
-	// text.
+	// tls enables TLS for the connection to the broker. By default it is not
+	// encrypted.
 	// +optional
 	TLS *MessagingTLSSpec `json:"tls,omitempty"`
 

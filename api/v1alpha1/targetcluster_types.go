@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TargetClusterSource is what a cluster is registered by.
+// TargetClusterSource is the kind of object that registers a cluster.
 //
 // +kubebuilder:validation:Enum=Secret;ClusterAPI
 type TargetClusterSource string
@@ -18,17 +18,17 @@ const (
 	TargetClusterSourceClusterAPI TargetClusterSource = "ClusterAPI"
 )
 
-// Values of status.admits that stand for no list of namespaces.
+// Values of status.admits that are not a list of namespaces.
 const (
 	AdmitsAll  = "*"
 	AdmitsNone = "(none)"
 )
 
-// TargetClusterStatus is what the operator knows of a registered cluster. It
-// is written when something changes, not on every probe.
+// TargetClusterStatus is the observed state of a registered cluster. The operator
+// updates it when something changes, not on every probe.
 type TargetClusterStatus struct {
-	// source is what the cluster is registered by: a kubeconfig Secret, or a
-	// Cluster of Cluster API.
+	// source is the kind of object that registers the cluster: a kubeconfig Secret, or
+	// a Cluster of Cluster API.
 	// +optional
 	Source TargetClusterSource `json:"source,omitempty"`
 
@@ -46,38 +46,38 @@ type TargetClusterStatus struct {
 	// +listType=set
 	Namespaces []string `json:"namespaces,omitempty"`
 
-	// allowedNamespaces are the namespaces here whose Cinders may use the cluster;
-	// "*" means all. Empty means that the registration does not say: all may, or
-	// none when the operator runs with --require-allowed-namespaces.
+	// allowedNamespaces are the hub namespaces whose Cinders may use the cluster. "*"
+	// means all. If the registration does not set them, the list is empty, and all
+	// namespaces are allowed. With --require-allowed-namespaces, none is allowed then.
 	// +optional
 	// +listType=set
 	AllowedNamespaces []string `json:"allowedNamespaces,omitempty"`
 
-	// admits is a summary for kubectl get of the namespaces here that may use the
-	// cluster: "*" is all, "(none)" is none, and a long list ends in "+ N more...".
-	// The flag --require-allowed-namespaces is taken into account. Empty means that
-	// the registration is refused.
+	// admits summarizes the allowed hub namespaces for kubectl get: "*" means all,
+	// "(none)" means none, and a long list ends in "+ N more...". The flag
+	// --require-allowed-namespaces is taken into account. Empty means that the
+	// registration is refused.
 	// +optional
 	Admits string `json:"admits,omitempty"`
 
-	// cinders is how many Cinders name the cluster.
+	// cinders is the number of Cinders that refer to the cluster.
 	// +optional
 	Cinders int32 `json:"cinders"`
 
-	// capabilities say which optional APIs the cluster serves. Unset means that it
-	// was not asked yet.
+	// capabilities are the optional APIs that the cluster serves. The field is not set
+	// until the operator has connected.
 	// +optional
 	Capabilities *TargetClusterCapabilities `json:"capabilities,omitempty"`
 
-	// missingPermissions are the permissions the operator needs and the registered
-	// account lacks.
+	// missingPermissions are the permissions that the operator needs and the
+	// registered account lacks.
 	// +optional
 	// +listType=atomic
 	MissingPermissions []MissingPermission `json:"missingPermissions,omitempty"`
 
-	// conditions are Accepted (the registration is usable), Connected (the cluster
-	// answers), Permitted (the account may do what the operator needs) and Ready,
-	// which is True while Accepted and Connected are.
+	// conditions are Accepted (the registration is usable), Connected (the API server
+	// responds), Permitted (the account has all required permissions) and Ready. Ready
+	// is True while Accepted and Connected are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -118,13 +118,13 @@ type MissingPermission struct {
 	// +optional
 	Group string `json:"group,omitempty"`
 
-	// resource is the resource in the plural, with its subresource after a slash
-	// where there is one.
+	// resource is the resource in the plural, with an optional subresource, such as
+	// services/proxy.
 	// +required
 	Resource string `json:"resource"`
 
-	// namespace is the namespace the permission is missing in. Empty means all
-	// namespaces, or a resource without one.
+	// namespace is the namespace in which the permission is missing. It is empty for
+	// all namespaces, and for a cluster-scoped resource.
 	// +optional
 	Namespace string `json:"namespace,omitempty"`
 }
@@ -147,12 +147,12 @@ type MissingPermission struct {
 type TargetCluster struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard object metadata. The name is the one the cluster is
-	// registered under.
+	// metadata is the standard object metadata. The name is the registered name of the
+	// cluster.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// status is what the operator knows of the cluster.
+	// status is the observed state of the cluster.
 	// +optional
 	Status TargetClusterStatus `json:"status,omitempty"`
 }

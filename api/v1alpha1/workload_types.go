@@ -14,81 +14,80 @@ import (
 // is too expensive for a CEL rule, and isQuantity refuses some exponents that it accepts. So the
 // rules leave a value with an exponent, [eE]\PL, to the pattern.
 
-// DeploymentSpec shapes the Deployment of one service. The webhook writes the
+// DeploymentSpec configures the Deployment of one service. The webhook writes the
 // defaults of replicas and, for volume and backup services, strategy into the
-// resource. The operator uses the other defaults when it makes the Deployment,
-// and a later version may have different ones.
+// resource. The operator uses the other defaults when it creates the Deployment,
+// and a later version may change them.
 type DeploymentSpec struct {
-	// replicas is the number of pods. Unset stands for 3 for the API and for 1
-	// elsewhere; volume and backup services allow only 1. With autoscaling this is
-	// the lower limit.
+	// replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
+	// other services. Volume and backup services allow only 1. With autoscaling, this
+	// is the default minimum.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// resources are the container's requests and limits. Without CPU in both, the
-	// request is 70m, and there is no limit. Without memory in both, request and
-	// limit are the same: 368Mi for the scheduler and the volume services, 2Gi for
-	// the backup service, and for the API 224Mi plus, for each process, 248Mi and
-	// 32Mi for each thread after the first.
+	// resources are the container's requests and limits. If neither sets CPU, the
+	// request defaults to 70m, with no limit. If neither sets memory, both default to
+	// 368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+	// and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.limits) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.limits) || type(self.limits[k]) == int || self.limits[k].matches(r'[eE]\PL') || isQuantity(self.limits[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".limits"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.requests) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.requests) || type(self.requests[k]) == int || self.requests[k].matches(r'[eE]\PL') || isQuantity(self.requests[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".requests"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
-	// terminationGracePeriodSeconds is how long a pod may take to stop, the preStop
-	// sleep included; at least 10. A pod without work stops within seconds; a
-	// backup or a clone that takes longer than this is stopped and ends in error.
-	// Unset stands for 3600 for the backup service, for 900 for volume services,
-	// and for 30 elsewhere.
+	// terminationGracePeriodSeconds is how long a pod may take to stop, including the
+	// preStop sleep. At least 10. An idle pod stops within seconds. A backup or clone
+	// that still runs after this period fails. Defaults to 3600 for the backup
+	// service, 900 for volume services, and 30 for the other services.
 	// +optional
 	// +kubebuilder:validation:Minimum=10
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
 
-	// preStopSleepSeconds is how long a stopping pod goes on serving, so that it
-	// leaves the endpoints before it stops listening. Unset stands for 5.
+	// preStopSleepSeconds is how long a terminating pod continues to serve, so that
+	// Kubernetes can remove it from the endpoints before it stops listening. Defaults
+	// to 5.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	PreStopSleepSeconds *int64 `json:"preStopSleepSeconds,omitempty"`
 
-	// strategy is how pods are replaced. Unset stands for RollingUpdate for the API
-	// and the scheduler; volume and backup services allow only Recreate.
+	// strategy is how pods are replaced. Defaults to RollingUpdate for the API and the
+	// scheduler. Volume and backup services allow only Recreate.
 	// +optional
 	Strategy *appsv1.DeploymentStrategy `json:"strategy,omitempty"`
 
 	// topologySpreadConstraints spread the pods over nodes and zones. Without this
 	// field and without affinity.podAntiAffinity, API pods prefer different nodes and
-	// zones; an empty list switches that off. Volume and backup services allow only
-	// an empty list, because each has one pod.
+	// zones; an empty list disables this default. Volume and backup services allow
+	// only an empty list, because each has one pod.
 	// +optional
 	// +listType=atomic
 	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitzero"`
 
-	// priorityClassName is the priority class of the pods, on the cluster they run
-	// on.
+	// priorityClassName is the PriorityClass of the pods. It must exist on the cluster
+	// where they run.
 	// +optional
 	PriorityClassName string `json:"priorityClassName,omitempty"`
 
-	// nodeSelector are the labels a node must carry to run the pods.
+	// nodeSelector has the labels that a node must have to run the pods.
 	// +optional
 	NodeSelector map[string]string `json:"nodeSelector,omitzero"`
 
-	// tolerations are the taints the pods tolerate.
+	// tolerations let the pods run on nodes with matching taints.
 	// +optional
 	// +listType=atomic
 	Tolerations []corev1.Toleration `json:"tolerations,omitzero"`
 
-	// affinity are the scheduling constraints of the pods.
+	// affinity has the scheduling constraints of the pods.
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
-	// PodMetadata is added to the pods. It wins over that of the whole Cinder.
+	// PodMetadata is added to the pods. It takes precedence over the values in spec.
 	PodMetadata `json:",inline"`
 
-	// verticalAutoscaling lets a VerticalPodAutoscaler size the container. It never
-	// lowers the memory limit. It needs the VerticalPodAutoscaler's API on the
-	// cluster the pods run on; without it VPAReady is False. It cannot be combined
-	// with spec.autoscaling on the API.
+	// verticalAutoscaling lets a VerticalPodAutoscaler set the container's resources.
+	// It never lowers the memory limit. The VerticalPodAutoscaler must be installed on
+	// the cluster where the pods run, or VPAReady is False. For the API, it cannot be
+	// combined with spec.autoscaling.
 	// +optional
 	VerticalAutoscaling *VerticalAutoscalingSpec `json:"verticalAutoscaling,omitempty"`
 }
@@ -108,22 +107,22 @@ const (
 	VerticalAutoscalingAuto              VerticalAutoscalingMode = "Auto"
 )
 
-// VerticalAutoscalingSpec shapes the VerticalPodAutoscaler of a Deployment.
+// VerticalAutoscalingSpec configures the VerticalPodAutoscaler of a Deployment.
 type VerticalAutoscalingSpec struct {
 	// updateMode is Off (only recommend), Initial (set requests when a pod is
 	// created), Recreate (also evict pods to apply a new recommendation),
-	// InPlaceOrRecreate (resize a running pod where the cluster can, else evict it)
-	// or Auto (the choice of the installed autoscaler).
+	// InPlaceOrRecreate (resize a running pod if possible, otherwise evict it) or Auto
+	// (the choice of the installed autoscaler).
 	// +required
 	UpdateMode VerticalAutoscalingMode `json:"updateMode"`
 
-	// minReplicas is how many pods must be running before the autoscaler evicts
-	// one. Unset leaves the autoscaler's own default.
+	// minReplicas is how many pods must be running before the autoscaler evicts one.
+	// Defaults to the setting of the autoscaler.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
 
-	// minAllowed is the least the autoscaler may recommend, for cpu and memory. It
+	// minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
 	// must not exceed maxAllowed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=2
@@ -131,7 +130,7 @@ type VerticalAutoscalingSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.all(k, type(self[k]) == int || self[k].matches(r'[eE]\PL') || isQuantity(self[k]))`,message="cpu and memory must be numbers with an optional unit, such as 500m, 512Mi or 2Gi"
 	MinAllowed corev1.ResourceList `json:"minAllowed,omitempty"`
 
-	// maxAllowed is the most the autoscaler may recommend, for cpu and memory.
+	// maxAllowed is the maximum cpu and memory that the autoscaler may recommend.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=2
 	// +kubebuilder:validation:XValidation:rule="self.all(k, k == 'cpu' || k == 'memory')",message="maxAllowed may only name cpu and memory"
@@ -139,131 +138,129 @@ type VerticalAutoscalingSpec struct {
 	MaxAllowed corev1.ResourceList `json:"maxAllowed,omitempty"`
 }
 
-// PodDisruptionBudgetSpec says how many API pods may be evicted at once, for
+// PodDisruptionBudgetSpec limits how many API pods may be evicted at once, for
 // example while a node is drained.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.minAvailable) != has(self.maxUnavailable)",message="exactly one of minAvailable or maxUnavailable must be set"
 type PodDisruptionBudgetSpec struct {
-	// minAvailable is how many API pods an eviction must leave, as a number or a
-	// percentage such as 50%. It must be less than the number of API pods.
+	// minAvailable is how many API pods must stay available after an eviction, as a
+	// number or a percentage such as 50%. It must be less than the number of API pods.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 0 : self.matches('^([0-9]{1,2}|100)%$')",message="must be a number that is not negative, or a percentage from 0% to 100%"
 	MinAvailable *intstr.IntOrString `json:"minAvailable,omitempty"`
 
-	// maxUnavailable is how many API pods may be missing after an eviction, as a
-	// number or a percentage such as 50%. It must be above zero.
+	// maxUnavailable is how many API pods may be unavailable after an eviction, as a
+	// number or a percentage such as 50%. It must be greater than 0.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 0 : self.matches('^([0-9]{1,2}|100)%$')",message="must be a number that is not negative, or a percentage from 0% to 100%"
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 }
 
-// JobSpec shapes the pods of the migration, purge and service-remove Jobs. If a
-// scheduling field is left out, the Jobs use that of spec.api.deployment. An
+// JobSpec configures the pods of the migration, purge and service-remove Jobs.
+// Each scheduling field defaults to the same field of spec.api.deployment. An
 // empty value means none.
 type JobSpec struct {
-	// resources are the container's requests and limits. Without CPU in both, the
-	// request is 70m, and there is no limit. Without memory in both, request and
-	// limit are 368Mi.
+	// resources are the container's requests and limits. If neither sets CPU, the
+	// request defaults to 70m, with no limit. If neither sets memory, both default to
+	// 368Mi.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.limits) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.limits) || type(self.limits[k]) == int || self.limits[k].matches(r'[eE]\PL') || isQuantity(self.limits[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".limits"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.requests) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.requests) || type(self.requests[k]) == int || self.requests[k].matches(r'[eE]\PL') || isQuantity(self.requests[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".requests"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
-	// priorityClassName is the priority class of the pods. If it is left out, that
-	// of spec.api.deployment is used; "" means none.
+	// priorityClassName is the PriorityClass of the pods. Defaults to
+	// spec.api.deployment.priorityClassName. "" means none.
 	// +optional
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
 
-	// nodeSelector are the labels a node must carry. If it is left out, that of
-	// spec.api.deployment is used; {} means none.
+	// nodeSelector has the labels that a node must have to run the pods. Defaults to
+	// spec.api.deployment.nodeSelector. {} means none.
 	// +optional
 	NodeSelector map[string]string `json:"nodeSelector,omitzero"`
 
-	// tolerations are the taints the pods tolerate. If they are left out, those of
-	// spec.api.deployment are used; [] means none.
+	// tolerations let the pods run on nodes with matching taints. Defaults to
+	// spec.api.deployment.tolerations. [] means none.
 	// +optional
 	// +listType=atomic
 	Tolerations []corev1.Toleration `json:"tolerations,omitzero"`
 
-	// affinity are the scheduling constraints. If they are left out, the node
-	// affinity of spec.api.deployment is used, but not its pod affinities; {} means
-	// none.
+	// affinity has the scheduling constraints of the pods. Defaults to the node
+	// affinity of spec.api.deployment, without its pod affinities. {} means none.
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
-	// PodMetadata is added to the pods. It wins over that of the whole Cinder.
+	// PodMetadata is added to the pods. It takes precedence over the values in spec.
 	PodMetadata `json:",inline"`
 }
 
-// UWSGISpec shapes the uWSGI server of the API.
+// UWSGISpec configures the uWSGI server of the API.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.httpKeepAliveTimeout) || !has(self.httpKeepAlive) || self.httpKeepAlive",message="httpKeepAliveTimeout may only be set when httpKeepAlive is true"
 type UWSGISpec struct {
-	// processes is the number of worker processes of each pod. The default is 2.
+	// processes is the number of worker processes of each pod. Defaults to 2.
 	// +optional
 	// +kubebuilder:default=2
 	// +kubebuilder:validation:Minimum=1
 	Processes *int32 `json:"processes,omitempty"`
 
-	// threads is the number of threads of each process. The default is 1.
+	// threads is the number of threads of each process. Defaults to 1.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1
 	Threads *int32 `json:"threads,omitempty"`
 
-	// httpKeepAlive keeps client connections open between requests. The default is
-	// true.
+	// httpKeepAlive keeps client connections open between requests. Defaults to true.
 	// +optional
 	// +kubebuilder:default=true
 	HTTPKeepAlive *bool `json:"httpKeepAlive,omitempty"`
 
-	// harakiri is the number of seconds after which uWSGI ends a request and
-	// restarts its worker. It must be less than terminationGracePeriodSeconds minus
-	// preStopSleepSeconds. Unset means no limit.
+	// harakiri is the number of seconds after which uWSGI ends a request and restarts
+	// its worker. It must be less than terminationGracePeriodSeconds minus
+	// preStopSleepSeconds. Defaults to no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Harakiri *int32 `json:"harakiri,omitempty"`
 
 	// httpKeepAliveTimeout is the number of seconds after which an idle client
-	// connection is closed. Unset leaves uWSGI's own default.
+	// connection is closed. Defaults to uWSGI's own timeout.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	HTTPKeepAliveTimeout *int32 `json:"httpKeepAliveTimeout,omitempty"`
 }
 
-// AutoscalingSpec shapes the HorizontalPodAutoscaler of the API.
+// AutoscalingSpec configures the HorizontalPodAutoscaler of the API.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.targetCPUUtilization) || has(self.targetMemoryUtilization)",message="at least one of targetCPUUtilization or targetMemoryUtilization must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.minReplicas) || self.minReplicas <= self.maxReplicas",message="minReplicas must not exceed maxReplicas"
 type AutoscalingSpec struct {
-	// minReplicas is the smallest number of pods. Unset stands for
-	// spec.api.deployment.replicas, but never for more than maxReplicas.
+	// minReplicas is the minimum number of pods. Defaults to
+	// spec.api.deployment.replicas, or to maxReplicas if that is lower.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
 
-	// maxReplicas is the largest number of pods. The operator computes the limit of
+	// maxReplicas is the maximum number of pods. The operator computes the limit of
 	// database connections from it.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	MaxReplicas int32 `json:"maxReplicas"`
 
-	// targetCPUUtilization is the average CPU use to hold, in percent of the
+	// targetCPUUtilization is the target average CPU utilization, in percent of the
 	// request.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TargetCPUUtilization *int32 `json:"targetCPUUtilization,omitempty"`
 
-	// targetMemoryUtilization is the average memory use to hold, in percent of the
-	// request.
+	// targetMemoryUtilization is the target average memory utilization, in percent of
+	// the request.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TargetMemoryUtilization *int32 `json:"targetMemoryUtilization,omitempty"`
 
-	// behavior says how fast pods are added and removed. It is copied to the
-	// HorizontalPodAutoscaler as it is.
+	// behavior configures how fast pods are added and removed. The operator copies it
+	// to the HorizontalPodAutoscaler unchanged.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.scaleUp) || !has(self.scaleUp.tolerance) || type(self.scaleUp.tolerance) == int || self.scaleUp.tolerance.matches(r'[eE]\PL') || isQuantity(self.scaleUp.tolerance)`,message="must be a number in quotes, such as \"0.05\" for 5%",fieldPath=".scaleUp.tolerance"
 	// +kubebuilder:validation:XValidation:rule=`!has(self.scaleDown) || !has(self.scaleDown.tolerance) || type(self.scaleDown.tolerance) == int || self.scaleDown.tolerance.matches(r'[eE]\PL') || isQuantity(self.scaleDown.tolerance)`,message="must be a number in quotes, such as \"0.05\" for 5%",fieldPath=".scaleDown.tolerance"

@@ -4,86 +4,86 @@
 image:
   # -- Image of the operator
   repository: registry.example.org/c5c3/cinder-operator
-  # -- Tag of the image; empty is the chart's `appVersion`
+  # -- Tag of the image; defaults to the chart's `appVersion`
   tag: ""
-  # -- Digest of the image (`sha256:...`); it wins over the tag
+  # -- Digest of the image (`sha256:...`); it takes precedence over the tag
   digest: ""
   # -- Pull policy of the image
   pullPolicy: IfNotPresent
 # -- Secrets for pulling the image, as a list of `name: ...`
 imagePullSecrets: []
 
-# -- Name of all objects; empty is the release's name, with `-cinder-operator` behind it where that does not contain it
+# -- Name of all objects; defaults to `RELEASE-cinder-operator`, or to the release name if that contains `cinder-operator`
 fullnameOverride: ""
 
-# -- Number of pods. One works; the others wait until it ends and take over
+# -- Number of pods. One is the leader, and another takes over if it stops
 replicas: 2
 
-# -- Serve the custom resources of this namespace only. Then the account has Roles instead of ClusterRoles. Empty serves all
+# -- Watch custom resources only in this namespace. The account then has Roles instead of ClusterRoles. Defaults to all
 # namespaces
 watchNamespace: ""
-# -- Identity of this hub, written to every object that the operator creates. Empty is the UID of the namespace `kube-system`.
-# Set it to the old value when you rebuild a hub. With `watchNamespace`, Helm looks the UID up; set it where Helm cannot ask
+# -- Identity of this hub, written to every object that the operator creates. Defaults to the UID of the namespace `kube-system`.
+# Set it to the old value when you rebuild a hub. With `watchNamespace`, Helm looks up the UID; set it if Helm cannot reach
 # the cluster (`helm template`, Argo CD)
 hubID: ""
 
 # -- Run Cinders without `spec.targetClusterRef` on the hub. With `false`, the operator refuses them. Its account then has no
-# access to workloads of the hub, and of the Secrets only to those in `clusters.namespace` and to its own certificate
+# access to workloads on the hub. It can read only the Secrets in `clusters.namespace`, and its own certificate
 hubWorkloads: true
 
 clusters:
-  # -- Namespace of the Secrets that register target clusters; empty switches target clusters off
+  # -- Namespace of the Secrets that register target clusters; an empty value disables target clusters
   namespace: c5c3-clusters
   # -- Create that namespace if it does not exist. `helm uninstall` keeps it
   createNamespace: true
-  # -- A registration without `allowedNamespaces` admits no namespace instead of all
+  # -- Deny all namespaces if a registration has no `allowedNamespaces`. By default all are allowed
   requireAllowedNamespaces: false
 
-# -- Level of the log: `debug`, `info` or `error`
+# -- Log level: `debug`, `info` or `error`
 logLevel: info
-# -- More flags of the operator (docs/reference/flags.md)
+# -- Additional flags for the operator (docs/reference/flags.md)
 extraArgs: []
 
 webhooks:
-  # -- Check custom resources when they are written. The operator makes and renews the certificate
+  # -- Validate and default custom resources with admission webhooks. The operator creates and renews the certificate
   enabled: true
-  # -- Leave the certificate to cert-manager, which has to be installed
+  # -- Let cert-manager issue the certificate. cert-manager must be installed
   certManager: false
 
 deletionProtection:
-  # -- Install the admission policies that enforce `spec.deletionProtection`: `true`, `false` or `auto`. With `auto`, only a
-  # release without any ClusterRole leaves them out. Helm never deletes them
+  # -- Install the admission policies that enforce `spec.deletionProtection`: `true`, `false` or `auto`. `auto` installs them
+  # unless the release has no ClusterRole. Helm never deletes them
   enabled: auto
 
 policies:
-  # -- Limit what a Cinder and its backends may name, for each namespace (docs/how-to/limit-what-tenants-may-create.md)
+  # -- Limit the images, storage and networks that Cinders and backends may use, for each namespace (docs/how-to/limit-what-tenants-may-create.md)
   enabled: false
-  # -- Limits of every namespace, as lists: `images`, `priorityClasses`, `nfsExports`, `cephMonitors`, `cephNetworks`, `egress`, `hostnames`.
-  # A list that is left out limits nothing; an empty one permits nothing. The lists `serviceAccounts`, `userAndGroupIDs`,
-  # `podLabels`, `podAnnotations` and `storageClasses` permit nothing if they are left out
+  # -- Limits for all namespaces, as lists: `images`, `priorityClasses`, `nfsExports`, `cephMonitors`, `cephNetworks`, `egress`, `hostnames`.
+  # An omitted list allows all values, and an empty list allows none. The lists `serviceAccounts`, `userAndGroupIDs`,
+  # `podLabels`, `podAnnotations` and `storageClasses` allow no value if they are omitted
   limits: {}
-  # -- Lists for single namespaces, as `NAMESPACE: {images: [...]}`. They replace the list of that name in `limits`
+  # -- Limits for individual namespaces, as `NAMESPACE: {images: [...]}`. Each list replaces the list with the same name in `limits`
   namespaceLimits: {}
-  # -- Whom to ask for other limits, as in "ask the storage team". It is part of each refusal
+  # -- Contact for changes of the limits, such as "the storage team". Each denial message includes it
   contact: ""
 
 metrics:
-  # -- Serve `/metrics` over TLS on port 8443, to callers that may `get` it on the hub. With `false` everybody who reaches port
+  # -- Serve `/metrics` over TLS on port 8443, to callers that may `get` it on the hub. With `false`, anyone who can reach port
   # 8080 can read them
   secure: true
   serviceMonitor:
-    # -- Create a ServiceMonitor. The CRDs of the Prometheus operator have to be installed
+    # -- Create a ServiceMonitor. The CRDs of the Prometheus operator must be installed
     enabled: false
     # -- Labels by which your Prometheus selects ServiceMonitors
     labels: {}
-    # -- Time between two scrapes; empty is the default of your Prometheus
+    # -- Time between two scrapes; defaults to the interval of your Prometheus
     interval: ""
   prometheusRule:
-    # -- Create a PrometheusRule with the alerts. The CRDs of the Prometheus operator have to be installed
+    # -- Create a PrometheusRule with the alerts. The CRDs of the Prometheus operator must be installed
     enabled: false
     # -- Labels by which your Prometheus selects PrometheusRules
     labels: {}
-    # -- Address at which you serve the folder `docs/runbooks`, for the links in alerts and dashboards; empty leaves the path in the repository
+    # -- URL at which you serve the folder `docs/runbooks`, for the links in alerts and dashboards; by default the links have the path in the repository
     runbookURL: ""
   dashboards:
     # -- Create a ConfigMap for each Grafana dashboard
@@ -95,21 +95,21 @@ metrics:
     annotations: {}
 
 podDisruptionBudget:
-  # -- Keep one pod while nodes are drained. It is left out with one replica
+  # -- Create a PodDisruptionBudget that keeps one pod available. Ignored with one replica
   enabled: true
 
 networkPolicy:
-  # -- Allow connections to the ports of the operator only
+  # -- Create a NetworkPolicy that allows incoming connections only to the operator's ports
   enabled: true
-  # -- Who may read `/metrics`, as a list of NetworkPolicy peers; empty is everybody
+  # -- NetworkPolicy peers that may read `/metrics`. An empty list allows all
   metricsFrom: []
-  # -- Who may call the admission webhooks, as a list of NetworkPolicy peers: the API servers of the hub. Empty is everybody
+  # -- NetworkPolicy peers that may call the admission webhooks: the API servers of the hub. An empty list allows all
   webhooksFrom: []
-  # -- Limit outgoing connections to these NetworkPolicy egress rules. They must admit DNS and the API servers of the hub and
-  # of all targets. Empty limits nothing
+  # -- Limit outgoing connections to these NetworkPolicy egress rules. They must allow DNS and the API servers of the hub and
+  # of all targets. An empty list allows all connections
   egress: []
 
-# -- CPU and memory of a pod
+# -- Resource requests and limits of each pod
 resources:
   requests:
     cpu: 100m
@@ -122,9 +122,9 @@ podLabels: {}
 podAnnotations: {}
 # -- PriorityClass of the pods
 priorityClassName: ""
-# -- Labels of the nodes that the pods run on
+# -- Node selector of the pods
 nodeSelector: {}
 # -- Tolerations of the pods
 tolerations: []
-# -- Affinity of the pods; empty prefers one pod for each node
+# -- Affinity of the pods; by default they prefer different nodes
 affinity: {}

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # -- Namespaces of this cluster that Cinders may run in. The account gets a Role in each, which lets it read the Secrets
-# there. `["*"]` is the whole cluster, with every Secret
+# there. `["*"]` grants access to the whole cluster, including all Secrets
 namespaces: [openstack]
 # -- Create these namespaces if they do not exist. `helm uninstall` keeps them
 createNamespaces: true

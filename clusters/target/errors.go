@@ -75,7 +75,7 @@ func unavailable(cluster string, cause UnavailableCause, err error, format strin
 func NotRegistered(cluster, clustersNamespace string) error {
 	remedy := fmt.Sprintf("create the Secret %s/%s with a kubeconfig and the label sigs.k8s.io/multicluster-runtime-kubeconfig: \"true\", or add the label if the Secret exists", clustersNamespace, cluster)
 	if clustersNamespace == "" {
-		remedy = "target clusters are switched off; start the operator with --clusters-namespace"
+		remedy = "target clusters are disabled; start the operator with --clusters-namespace"
 	}
 	return unavailable(cluster, CauseNotRegistered, nil,
 		"target cluster %q is not registered in namespace %q: %s", cluster, clustersNamespace, remedy)
@@ -90,7 +90,7 @@ func Refused(cluster, refusal, registration string) error {
 // Connecting says that the operator is still connecting to the cluster.
 func Connecting(cluster string, cause UnavailableCause, detail string, err error) error {
 	return unavailable(cluster, cause, err,
-		"target cluster %q is connecting: %s; its TargetCluster shows how far it got", cluster, detail)
+		"target cluster %q is connecting: %s; see the conditions of its TargetCluster", cluster, detail)
 }
 
 // UnreadRegistrations says that the operator has not read the registrations yet.
@@ -133,13 +133,13 @@ func NamespaceReserved(cluster, namespace, holds string) error {
 		remedy = "register the cluster with a ServiceAccount in a namespace of its own"
 	}
 	return unavailable(cluster, CauseNamespaceReserved, nil,
-		"%s holds %s, so the operator serves no Cinder, CinderBackend or CinderBackupBackend there: create new ones in another namespace; to keep those that run already, %s", namespace, holds, remedy)
+		"%s holds %s, so the operator serves no Cinder, CinderBackend or CinderBackupBackend there: create new ones in another namespace; to keep existing ones, %s", namespace, holds, remedy)
 }
 
 // HubWorkloadsOff says that the operator runs no workloads on the hub.
 func HubWorkloadsOff() error {
 	return unavailable("", CauseHubWorkloadsOff, nil,
-		"the Cinder names no target cluster, and the operator runs no workloads on the hub (--hub-workloads=false): create the Cinder anew with spec.targetClusterRef, or start the operator with --hub-workloads=true")
+		"the Cinder names no target cluster, and the operator runs no workloads on the hub (--hub-workloads=false): recreate the Cinder with spec.targetClusterRef, or start the operator with --hub-workloads=true")
 }
 
 // NamespaceAbsent says that a namespace does not exist on the cluster.
@@ -151,5 +151,5 @@ func NamespaceAbsent(cluster, namespace string, err error) error {
 // NamespaceFull says that the children of a namespace take too much memory.
 func NamespaceFull(cluster, namespace string) error {
 	return unavailable(cluster, CauseNamespaceFull, nil,
-		"the children in namespace %q on target cluster %q are too large for the operator to create more: delete Cinders or backends that nobody uses", namespace, cluster)
+		"the children in namespace %q on target cluster %q are too large for the operator to create more: delete unused Cinders or backends", namespace, cluster)
 }

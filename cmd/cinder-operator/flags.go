@@ -89,7 +89,7 @@ func parse(args []string, out io.Writer) (options, error) {
 		return o, err
 	}
 	if fs.NArg() > 0 {
-		return o, fmt.Errorf("unexpected argument %q: everything is set by flags", fs.Arg(0))
+		return o, fmt.Errorf("unexpected argument %q: the operator accepts only flags", fs.Arg(0))
 	}
 	if o.Version {
 		return o, nil
@@ -107,56 +107,56 @@ func flagSet(o *options) *pflag.FlagSet {
 	fs.SortFlags = false
 
 	fs.StringVar(&o.Kubeconfig, "kubeconfig", o.Kubeconfig,
-		"`file` with the connection to the hub; by default the service account of the pod, and outside a cluster $KUBECONFIG or ~/.kube/config")
+		"kubeconfig `file` for the hub; defaults to the service account of the pod, or outside a cluster to $KUBECONFIG or ~/.kube/config")
 	fs.StringVar(&o.Namespace, "namespace", o.Namespace,
-		"only serve the custom resources of this hub `namespace`; empty serves all")
+		"watch custom resources only in this `namespace` of the hub; defaults to all namespaces")
 	fs.StringVar(&o.HubID, "hub-id", o.HubID,
-		"`identity` of this hub on every child, for a hub whose kube-system namespace may not be read; by default that namespace's UID")
+		"`identity` of this hub in the labels of all objects that the operator creates; defaults to the UID of the namespace kube-system. Set it if the operator cannot read that namespace, or to keep the identity of a rebuilt hub")
 
 	fs.BoolVar(&o.HubWorkloads, "hub-workloads", o.HubWorkloads,
-		"run Cinders without spec.targetClusterRef on the hub; false refuses them, and the operator needs no right to Secrets and workloads of the hub")
+		"run Cinders without spec.targetClusterRef on the hub; if false, the operator refuses them and needs no permissions for Secrets and workloads on the hub")
 	fs.StringVar(&o.ClustersNamespace, "clusters-namespace", o.ClustersNamespace,
-		"hub `namespace` that holds the registrations of target clusters; empty switches target clusters off")
+		"hub `namespace` that holds the registrations of target clusters; an empty value disables target clusters")
 	fs.BoolVar(&o.RequireAllowedNamespaces, "require-allowed-namespaces", o.RequireAllowedNamespaces,
-		"a registration without allowedNamespaces admits no namespace instead of all")
+		"deny all namespaces if a registration has no allowedNamespaces; by default all are allowed")
 	fs.BoolVar(&o.AllowInsecureTargets, "allow-insecure-targets", o.AllowInsecureTargets,
-		"allow registrations that do not verify the server's certificate; for a lab only")
+		"allow registrations that do not verify the server's certificate; for testing only")
 	fs.BoolVar(&o.AllowLocalTargets, "allow-local-targets", o.AllowLocalTargets,
 		"allow registrations whose server or proxy is a loopback or link-local address")
 	fs.DurationVar(&o.AbandonAfter, "abandon-after", o.AbandonAfter,
-		"how long a deleted Cinder waits for its deregistered cluster before its children there are given up")
+		"how long a deleted Cinder waits if its target cluster is not registered; the operator then abandons the objects on that cluster")
 	fs.DurationVar(&o.ConnectGrace, "connect-grace", o.ConnectGrace,
-		"how long after the start nothing is reported of a cluster whose first connection attempt has not ended")
+		"how long the operator waits for the first connection to a cluster before it reports the cluster as unavailable")
 	fs.DurationVar(&o.ProbeInterval, "probe-interval", o.ProbeInterval,
 		"time between two probes of a connected cluster")
 	fs.DurationVar(&o.ProbeTimeout, "probe-timeout", o.ProbeTimeout,
-		"deadline of one probe")
+		"timeout of one probe")
 	fs.IntVar(&o.ProbeFailures, "probe-failures", o.ProbeFailures,
-		"probes that fail in a row before a cluster is unreachable")
+		"number of consecutive failed probes after which a cluster is unreachable")
 
 	fs.StringVar(&o.DefaultImagePullPolicy, "default-image-pull-policy", o.DefaultImagePullPolicy,
-		"pull `policy` of every container (Always, IfNotPresent, Never); by default a tag is pulled always and a digest if not present")
+		"image pull `policy` for Cinders without spec.image.pullPolicy (Always, IfNotPresent, Never); defaults to IfNotPresent for a digest, and to Always for a tag")
 	fs.IntVar(&o.MaxConcurrentReconciles, "max-concurrent-reconciles", o.MaxConcurrentReconciles,
-		"workers for each kind of resource; one cluster gets at most half of them")
+		"number of workers for each kind of resource; one cluster gets at most half of them")
 
 	fs.BoolVar(&o.LeaderElect, "leader-elect", o.LeaderElect,
-		"only act while holding the Lease "+leaseName+"; needed as soon as two replicas run")
+		"enable leader election with the Lease "+leaseName+"; required for more than one replica")
 	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", o.LeaderElectionNamespace,
-		"`namespace` of that Lease; by default the pod's own, and required outside a cluster")
+		"`namespace` of the Lease for leader election; defaults to the namespace of the pod, and is required outside a cluster")
 	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", o.MetricsBindAddress,
-		"`address` of /metrics; 0 switches it off")
+		"`address` of /metrics; 0 disables it")
 	fs.BoolVar(&o.MetricsSecure, "metrics-secure", o.MetricsSecure,
 		"serve /metrics over TLS, to callers that the hub's API server authenticates and authorizes; ca.crt in the Secret of --webhook-name verifies the certificate")
 	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", o.HealthProbeBindAddress,
-		"`address` of /healthz and /readyz; 0 switches them off")
+		"`address` of /healthz and /readyz; 0 disables them")
 	fs.StringVar(&o.WebhookBindAddress, "webhook-bind-address", o.WebhookBindAddress,
-		"`address` of the admission webhooks; 0 switches them off")
+		"`address` of the admission webhooks; 0 disables them")
 	fs.StringVar(&o.WebhookName, "webhook-name", o.WebhookName,
-		"`name` of the webhook configurations; their Service is NAME-webhook, the Secret with the certificate of webhooks and metrics NAME-webhook-certificate")
+		"`name` of the webhook configurations; their Service is NAME-webhook, and the Secret NAME-webhook-certificate holds the certificate for webhooks and metrics")
 	fs.StringVar(&o.WebhookNamespace, "webhook-namespace", o.WebhookNamespace,
-		"`namespace` of that Service and Secret; by default the pod's own. Set it outside a cluster: the webhooks need it, and the certificate of /metrics is stored there")
+		"`namespace` of the webhook Service and the certificate Secret; defaults to the namespace of the pod. Outside a cluster, set it to serve webhooks or a verifiable certificate for /metrics")
 	fs.BoolVar(&o.WebhookRotate, "webhook-rotate-certificates", o.WebhookRotate,
-		"make and renew the certificate; with false, cert-manager manages the Secret and the caBundle of the webhook configurations")
+		"create and renew the certificate; if false, cert-manager must manage the Secret and the caBundle of the webhook configurations")
 
 	goflags := flag.NewFlagSet("zap", flag.ContinueOnError)
 	o.Zap.BindFlags(goflags)
@@ -186,15 +186,15 @@ func (o *options) validate() error {
 			continue
 		}
 		if len(validation.IsDNS1123Label(f.value)) > 0 {
-			fault(f.flag, "%q is no namespace name: %s", f.value, nameRule)
+			fault(f.flag, "%q is not a valid namespace name: %s", f.value, nameRule)
 		}
 	}
 	if !o.HubWorkloads && o.ClustersNamespace == "" {
-		fault("hub-workloads", "false needs --clusters-namespace: without target clusters, Cinders can run on the hub alone")
+		fault("hub-workloads", "false needs --clusters-namespace: without target clusters, Cinders can run only on the hub")
 	}
 	// The hub ID becomes a label value and a part of the field manager's name.
 	if len(validation.IsValidLabelValue(o.HubID)) > 0 {
-		fault("hub-id", "%q is no label value: write at most 63 letters, digits, and inner hyphens, underscores and dots", o.HubID)
+		fault("hub-id", "%q is not a valid label value: write at most 63 letters, digits, and inner hyphens, underscores and dots", o.HubID)
 	}
 	for _, f := range []struct {
 		flag  string
@@ -228,7 +228,7 @@ func (o *options) validate() error {
 			continue
 		}
 		if _, _, err := net.SplitHostPort(f.value); err != nil {
-			fault(f.flag, "%q is no host:port", f.value)
+			fault(f.flag, "%q is not in the form host:port", f.value)
 		}
 	}
 	if !off(o.WebhookBindAddress) {
@@ -238,7 +238,7 @@ func (o *options) validate() error {
 	}
 	if !off(o.WebhookBindAddress) || o.protectsMetrics() {
 		if len(validation.IsDNS1123Label(o.WebhookName)) > 0 {
-			fault("webhook-name", "%q is no name of a Service: %s", o.WebhookName, nameRule)
+			fault("webhook-name", "%q is not a valid Service name: %s", o.WebhookName, nameRule)
 		}
 	}
 	return errors.Join(errs...)

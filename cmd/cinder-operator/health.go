@@ -30,7 +30,7 @@ func (s *started) NeedLeaderElection() bool { return false }
 
 func (s *started) check(*http.Request) error {
 	if !s.Load() {
-		return errors.New("the caches of the hub are not filled yet")
+		return errors.New("the caches of the hub are not synced yet")
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func command(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	klog.SetLogger(log.WithName("client-go"))
 
 	if err := run(ctx, o, log); err != nil {
-		log.Error(err, "the operator ends")
+		log.Error(err, "the operator exits with an error")
 		return exitFailed
 	}
 	return exitOK

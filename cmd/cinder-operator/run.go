@@ -162,7 +162,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	if err := registry.CheckNamespace(o.Namespace); err != nil {
 		// The operator still starts, because it must be able to delete Cinders that were created
 		// earlier.
-		log.Error(err, "nothing will be served: --namespace is a namespace of the operator's own")
+		log.Error(err, "the operator serves no Cinders, because --namespace holds its own credentials")
 	}
 	if err := owners.follow(ctx, registry.NamespacesChanged); err != nil {
 		return err

@@ -64,7 +64,7 @@ func newWebhooks(o options, h hub) (*hooks, error) {
 func webhookAddress(flag string) (host string, port int, err error) {
 	host, text, err := net.SplitHostPort(flag)
 	if err != nil {
-		return "", 0, fmt.Errorf("%q is no host:port", flag)
+		return "", 0, fmt.Errorf("%q is not in the form host:port", flag)
 	}
 	n, err := strconv.ParseUint(text, 10, 16)
 	if err != nil || n == 0 {

@@ -73,8 +73,8 @@ spec:
                 properties:
                   name:
                     description: |-
-                      name is the Cinder's name. The Cinder need not exist yet; until it does,
-                      Ready is False.
+                      name is the Cinder's name. You can create the Cinder later. Until then, Ready is
+                      False.
                     maxLength: 253
                     minLength: 1
                     type: string

@@ -70,28 +70,28 @@ spec:
           metadata:
             type: object
           status:
-            description: status is what the operator knows of the cluster.
+            description: status is the observed state of the cluster.
             properties:
               admits:
                 description: |-
-                  admits is a summary for kubectl get of the namespaces here that may use the
-                  cluster: "*" is all, "(none)" is none, and a long list ends in "+ N more...".
-                  The flag --require-allowed-namespaces is taken into account. Empty means that
-                  the registration is refused.
+                  admits summarizes the allowed hub namespaces for kubectl get: "*" means all,
+                  "(none)" means none, and a long list ends in "+ N more...". The flag
+                  --require-allowed-namespaces is taken into account. Empty means that the
+                  registration is refused.
                 type: string
               allowedNamespaces:
                 description: |-
-                  allowedNamespaces are the namespaces here whose Cinders may use the cluster;
-                  "*" means all. Empty means that the registration does not say: all may, or
-                  none when the operator runs with --require-allowed-namespaces.
+                  allowedNamespaces are the hub namespaces whose Cinders may use the cluster. "*"
+                  means all. If the registration does not set them, the list is empty, and all
+                  namespaces are allowed. With --require-allowed-namespaces, none is allowed then.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
               capabilities:
                 description: |-
-                  capabilities say which optional APIs the cluster serves. Unset means that it
-                  was not asked yet.
+                  capabilities are the optional APIs that the cluster serves. The field is not set
+                  until the operator has connected.
                 properties:
                   externalSecrets:
                     description: |-
@@ -115,14 +115,14 @@ spec:
                     type: boolean
                 type: object
               cinders:
-                description: cinders is how many Cinders name the cluster.
+                description: cinders is the number of Cinders that refer to the cluster.
                 format: int32
                 type: integer
               conditions:
                 description: |-
-                  conditions are Accepted (the registration is usable), Connected (the cluster
-                  answers), Permitted (the account may do what the operator needs) and Ready,
-                  which is True while Accepted and Connected are.
+                  conditions are Accepted (the registration is usable), Connected (the API server
+                  responds), Permitted (the account has all required permissions) and Ready. Ready
+                  is True while Accepted and Connected are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -186,8 +186,8 @@ spec:
                 type: string
               missingPermissions:
                 description: |-
-                  missingPermissions are the permissions the operator needs and the registered
-                  account lacks.
+                  missingPermissions are the permissions that the operator needs and the
+                  registered account lacks.
                 items:
                   description: MissingPermission is one permission that an account
                     lacks.
@@ -197,13 +197,13 @@ spec:
                       type: string
                     namespace:
                       description: |-
-                        namespace is the namespace the permission is missing in. Empty means all
-                        namespaces, or a resource without one.
+                        namespace is the namespace in which the permission is missing. It is empty for
+                        all namespaces, and for a cluster-scoped resource.
                       type: string
                     resource:
                       description: |-
-                        resource is the resource in the plural, with its subresource after a slash
-                        where there is one.
+                        resource is the resource in the plural, with an optional subresource, such as
+                        services/proxy.
                       type: string
                     verb:
                       description: verb is the verb, such as patch.
@@ -227,8 +227,8 @@ spec:
                 type: string
               source:
                 description: |-
-                  source is what the cluster is registered by: a kubeconfig Secret, or a
-                  Cluster of Cluster API.
+                  source is the kind of object that registers the cluster: a kubeconfig Secret, or
+                  a Cluster of Cluster API.
                 enum:
                 - Secret
                 - ClusterAPI

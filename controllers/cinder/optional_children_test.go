@@ -118,7 +118,7 @@ func TestVerticalPodAutoscaler_ConflictIsReported(t *testing.T) {
 	f.rollUntil(func(*v1alpha1.Cinder) error {
 		return conditionIs(f.get(), v1alpha1.ConditionVPAReady, v1alpha1.ReasonVPAError)
 	})
-	if err := contains(f.awaitCondition(v1alpha1.ConditionVPAReady, metav1.ConditionFalse, v1alpha1.ReasonVPAError), "cinder-scheduler", "left alone"); err != nil {
+	if err := contains(f.awaitCondition(v1alpha1.ConditionVPAReady, metav1.ConditionFalse, v1alpha1.ReasonVPAError), "cinder-scheduler", "does not change it"); err != nil {
 		t.Error(err)
 	}
 }

@@ -72,16 +72,16 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what the Cinder should be.
+            description: spec is the desired state of the Cinder.
             properties:
               api:
-                description: api shapes the API service.
+                description: api configures the API service.
                 properties:
                   deployment:
-                    description: deployment shapes the Deployment.
+                    description: deployment configures the Deployment.
                     properties:
                       affinity:
-                        description: affinity are the scheduling constraints of the
+                        description: affinity has the scheduling constraints of the
                           pods.
                         properties:
                           nodeAffinity:
@@ -524,14 +524,14 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: nodeSelector are the labels a node must carry
-                          to run the pods.
+                        description: nodeSelector has the labels that a node must
+                          have to run the pods.
                         type: object
                       podAnnotations:
                         additionalProperties:
                           type: string
                         description: |-
-                          podAnnotations are added to the pods, by the same rules as podLabels. At most
+                          podAnnotations are added to the pods, with the same rules as podLabels. At most
                           32.
                         maxProperties: 32
                         type: object
@@ -545,9 +545,9 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          podLabels are added to the pods. Labels of a single service or of the Jobs
-                          win over those of the whole Cinder. The keys that the operator and Kubernetes
-                          set are refused. At most 32.
+                          podLabels are added to the pods. Labels of a single service or of the Jobs take
+                          precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                          not allowed. At most 32.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -558,31 +558,31 @@ spec:
                           rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
                       preStopSleepSeconds:
                         description: |-
-                          preStopSleepSeconds is how long a stopping pod goes on serving, so that it
-                          leaves the endpoints before it stops listening. Unset stands for 5.
+                          preStopSleepSeconds is how long a terminating pod continues to serve, so that
+                          Kubernetes can remove it from the endpoints before it stops listening. Defaults
+                          to 5.
                         format: int64
                         minimum: 0
                         type: integer
                       priorityClassName:
                         description: |-
-                          priorityClassName is the priority class of the pods, on the cluster they run
-                          on.
+                          priorityClassName is the PriorityClass of the pods. It must exist on the cluster
+                          where they run.
                         type: string
                       replicas:
                         description: |-
-                          replicas is the number of pods. Unset stands for 3 for the API and for 1
-                          elsewhere; volume and backup services allow only 1. With autoscaling this is
-                          the lower limit.
+                          replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
+                          other services. Volume and backup services allow only 1. With autoscaling, this
+                          is the default minimum.
                         format: int32
                         minimum: 1
                         type: integer
                       resources:
                         description: |-
-                          resources are the container's requests and limits. Without CPU in both, the
-                          request is 70m, and there is no limit. Without memory in both, request and
-                          limit are the same: 368Mi for the scheduler and the volume services, 2Gi for
-                          the backup service, and for the API 224Mi plus, for each process, 248Mi and
-                          32Mi for each thread after the first.
+                          resources are the container's requests and limits. If neither sets CPU, the
+                          request defaults to 70m, with no limit. If neither sets memory, both default to
+                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
                             description: |-
@@ -655,8 +655,8 @@ spec:
                             || self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
                       strategy:
                         description: |-
-                          strategy is how pods are replaced. Unset stands for RollingUpdate for the API
-                          and the scheduler; volume and backup services allow only Recreate.
+                          strategy is how pods are replaced. Defaults to RollingUpdate for the API and the
+                          scheduler. Volume and backup services allow only Recreate.
                         properties:
                           rollingUpdate:
                             description: |-
@@ -704,16 +704,16 @@ spec:
                         type: object
                       terminationGracePeriodSeconds:
                         description: |-
-                          terminationGracePeriodSeconds is how long a pod may take to stop, the preStop
-                          sleep included; at least 10. A pod without work stops within seconds; a
-                          backup or a clone that takes longer than this is stopped and ends in error.
-                          Unset stands for 3600 for the backup service, for 900 for volume services,
-                          and for 30 elsewhere.
+                          terminationGracePeriodSeconds is how long a pod may take to stop, including the
+                          preStop sleep. At least 10. An idle pod stops within seconds. A backup or clone
+                          that still runs after this period fails. Defaults to 3600 for the backup
+                          service, 900 for volume services, and 30 for the other services.
                         format: int64
                         minimum: 10
                         type: integer
                       tolerations:
-                        description: tolerations are the taints the pods tolerate.
+                        description: tolerations let the pods run on nodes with matching
+                          taints.
                         items:
                           properties:
                             effect:
@@ -734,8 +734,8 @@ spec:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
                           field and without affinity.podAntiAffinity, API pods prefer different nodes and
-                          zones; an empty list switches that off. Volume and backup services allow only
-                          an empty list, because each has one pod.
+                          zones; an empty list disables this default. Volume and backup services allow
+                          only an empty list, because each has one pod.
                         items:
                           properties:
                             labelSelector:
@@ -792,10 +792,10 @@ spec:
                         x-kubernetes-list-type: atomic
                       verticalAutoscaling:
                         description: |-
-                          verticalAutoscaling lets a VerticalPodAutoscaler size the container. It never
-                          lowers the memory limit. It needs the VerticalPodAutoscaler's API on the
-                          cluster the pods run on; without it VPAReady is False. It cannot be combined
-                          with spec.autoscaling on the API.
+                          verticalAutoscaling lets a VerticalPodAutoscaler set the container's resources.
+                          It never lowers the memory limit. The VerticalPodAutoscaler must be installed on
+                          the cluster where the pods run, or VPAReady is False. For the API, it cannot be
+                          combined with spec.autoscaling.
                         properties:
                           maxAllowed:
                             additionalProperties:
@@ -804,8 +804,8 @@ spec:
                               - type: string
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
-                            description: maxAllowed is the most the autoscaler may
-                              recommend, for cpu and memory.
+                            description: maxAllowed is the maximum cpu and memory
+                              that the autoscaler may recommend.
                             maxProperties: 2
                             type: object
                             x-kubernetes-validations:
@@ -823,7 +823,7 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             description: |-
-                              minAllowed is the least the autoscaler may recommend, for cpu and memory. It
+                              minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
                               must not exceed maxAllowed.
                             maxProperties: 2
                             type: object
@@ -836,8 +836,8 @@ spec:
                                 || isQuantity(self[k]))
                           minReplicas:
                             description: |-
-                              minReplicas is how many pods must be running before the autoscaler evicts
-                              one. Unset leaves the autoscaler's own default.
+                              minReplicas is how many pods must be running before the autoscaler evicts one.
+                              Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
                             type: integer
@@ -845,8 +845,8 @@ spec:
                             description: |-
                               updateMode is Off (only recommend), Initial (set requests when a pod is
                               created), Recreate (also evict pods to apply a new recommendation),
-                              InPlaceOrRecreate (resize a running pod where the cluster can, else evict it)
-                              or Auto (the choice of the installed autoscaler).
+                              InPlaceOrRecreate (resize a running pod if possible, otherwise evict it) or Auto
+                              (the choice of the installed autoscaler).
                             enum:
                             - "Off"
                             - Initial
@@ -859,40 +859,39 @@ spec:
                         type: object
                     type: object
                   uwsgi:
-                    description: uwsgi shapes the uWSGI server.
+                    description: uwsgi configures the uWSGI server.
                     properties:
                       harakiri:
                         description: |-
-                          harakiri is the number of seconds after which uWSGI ends a request and
-                          restarts its worker. It must be less than terminationGracePeriodSeconds minus
-                          preStopSleepSeconds. Unset means no limit.
+                          harakiri is the number of seconds after which uWSGI ends a request and restarts
+                          its worker. It must be less than terminationGracePeriodSeconds minus
+                          preStopSleepSeconds. Defaults to no limit.
                         format: int32
                         minimum: 1
                         type: integer
                       httpKeepAlive:
                         default: true
-                        description: |-
-                          httpKeepAlive keeps client connections open between requests. The default is
-                          true.
+                        description: httpKeepAlive keeps client connections open between
+                          requests. Defaults to true.
                         type: boolean
                       httpKeepAliveTimeout:
                         description: |-
                           httpKeepAliveTimeout is the number of seconds after which an idle client
-                          connection is closed. Unset leaves uWSGI's own default.
+                          connection is closed. Defaults to uWSGI's own timeout.
                         format: int32
                         minimum: 1
                         type: integer
                       processes:
                         default: 2
                         description: processes is the number of worker processes of
-                          each pod. The default is 2.
+                          each pod. Defaults to 2.
                         format: int32
                         minimum: 1
                         type: integer
                       threads:
                         default: 1
                         description: threads is the number of threads of each process.
-                          The default is 1.
+                          Defaults to 1.
                         format: int32
                         minimum: 1
                         type: integer
@@ -915,8 +914,8 @@ spec:
                 properties:
                   behavior:
                     description: |-
-                      behavior says how fast pods are added and removed. It is copied to the
-                      HorizontalPodAutoscaler as it is.
+                      behavior configures how fast pods are added and removed. The operator copies it
+                      to the HorizontalPodAutoscaler unchanged.
                     properties:
                       scaleDown:
                         description: |-
@@ -1081,29 +1080,29 @@ spec:
                         || isQuantity(self.scaleDown.tolerance)'
                   maxReplicas:
                     description: |-
-                      maxReplicas is the largest number of pods. The operator computes the limit of
+                      maxReplicas is the maximum number of pods. The operator computes the limit of
                       database connections from it.
                     format: int32
                     minimum: 1
                     type: integer
                   minReplicas:
                     description: |-
-                      minReplicas is the smallest number of pods. Unset stands for
-                      spec.api.deployment.replicas, but never for more than maxReplicas.
+                      minReplicas is the minimum number of pods. Defaults to
+                      spec.api.deployment.replicas, or to maxReplicas if that is lower.
                     format: int32
                     minimum: 1
                     type: integer
                   targetCPUUtilization:
                     description: |-
-                      targetCPUUtilization is the average CPU use to hold, in percent of the
+                      targetCPUUtilization is the target average CPU utilization, in percent of the
                       request.
                     format: int32
                     minimum: 1
                     type: integer
                   targetMemoryUtilization:
                     description: |-
-                      targetMemoryUtilization is the average memory use to hold, in percent of the
-                      request.
+                      targetMemoryUtilization is the target average memory utilization, in percent of
+                      the request.
                     format: int32
                     minimum: 1
                     type: integer
@@ -1118,14 +1117,14 @@ spec:
                   rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
               backup:
                 description: |-
-                  backup shapes the backup service, which exists while a CinderBackupBackend
-                  is attached.
+                  backup configures the backup service. It runs only while a CinderBackupBackend
+                  names this Cinder.
                 properties:
                   deployment:
-                    description: deployment shapes the Deployment.
+                    description: deployment configures the Deployment.
                     properties:
                       affinity:
-                        description: affinity are the scheduling constraints of the
+                        description: affinity has the scheduling constraints of the
                           pods.
                         properties:
                           nodeAffinity:
@@ -1568,14 +1567,14 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: nodeSelector are the labels a node must carry
-                          to run the pods.
+                        description: nodeSelector has the labels that a node must
+                          have to run the pods.
                         type: object
                       podAnnotations:
                         additionalProperties:
                           type: string
                         description: |-
-                          podAnnotations are added to the pods, by the same rules as podLabels. At most
+                          podAnnotations are added to the pods, with the same rules as podLabels. At most
                           32.
                         maxProperties: 32
                         type: object
@@ -1589,9 +1588,9 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          podLabels are added to the pods. Labels of a single service or of the Jobs
-                          win over those of the whole Cinder. The keys that the operator and Kubernetes
-                          set are refused. At most 32.
+                          podLabels are added to the pods. Labels of a single service or of the Jobs take
+                          precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                          not allowed. At most 32.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -1602,31 +1601,31 @@ spec:
                           rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
                       preStopSleepSeconds:
                         description: |-
-                          preStopSleepSeconds is how long a stopping pod goes on serving, so that it
-                          leaves the endpoints before it stops listening. Unset stands for 5.
+                          preStopSleepSeconds is how long a terminating pod continues to serve, so that
+                          Kubernetes can remove it from the endpoints before it stops listening. Defaults
+                          to 5.
                         format: int64
                         minimum: 0
                         type: integer
                       priorityClassName:
                         description: |-
-                          priorityClassName is the priority class of the pods, on the cluster they run
-                          on.
+                          priorityClassName is the PriorityClass of the pods. It must exist on the cluster
+                          where they run.
                         type: string
                       replicas:
                         description: |-
-                          replicas is the number of pods. Unset stands for 3 for the API and for 1
-                          elsewhere; volume and backup services allow only 1. With autoscaling this is
-                          the lower limit.
+                          replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
+                          other services. Volume and backup services allow only 1. With autoscaling, this
+                          is the default minimum.
                         format: int32
                         minimum: 1
                         type: integer
                       resources:
                         description: |-
-                          resources are the container's requests and limits. Without CPU in both, the
-                          request is 70m, and there is no limit. Without memory in both, request and
-                          limit are the same: 368Mi for the scheduler and the volume services, 2Gi for
-                          the backup service, and for the API 224Mi plus, for each process, 248Mi and
-                          32Mi for each thread after the first.
+                          resources are the container's requests and limits. If neither sets CPU, the
+                          request defaults to 70m, with no limit. If neither sets memory, both default to
+                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
                             description: |-
@@ -1699,8 +1698,8 @@ spec:
                             || self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
                       strategy:
                         description: |-
-                          strategy is how pods are replaced. Unset stands for RollingUpdate for the API
-                          and the scheduler; volume and backup services allow only Recreate.
+                          strategy is how pods are replaced. Defaults to RollingUpdate for the API and the
+                          scheduler. Volume and backup services allow only Recreate.
                         properties:
                           rollingUpdate:
                             description: |-
@@ -1748,16 +1747,16 @@ spec:
                         type: object
                       terminationGracePeriodSeconds:
                         description: |-
-                          terminationGracePeriodSeconds is how long a pod may take to stop, the preStop
-                          sleep included; at least 10. A pod without work stops within seconds; a
-                          backup or a clone that takes longer than this is stopped and ends in error.
-                          Unset stands for 3600 for the backup service, for 900 for volume services,
-                          and for 30 elsewhere.
+                          terminationGracePeriodSeconds is how long a pod may take to stop, including the
+                          preStop sleep. At least 10. An idle pod stops within seconds. A backup or clone
+                          that still runs after this period fails. Defaults to 3600 for the backup
+                          service, 900 for volume services, and 30 for the other services.
                         format: int64
                         minimum: 10
                         type: integer
                       tolerations:
-                        description: tolerations are the taints the pods tolerate.
+                        description: tolerations let the pods run on nodes with matching
+                          taints.
                         items:
                           properties:
                             effect:
@@ -1778,8 +1777,8 @@ spec:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
                           field and without affinity.podAntiAffinity, API pods prefer different nodes and
-                          zones; an empty list switches that off. Volume and backup services allow only
-                          an empty list, because each has one pod.
+                          zones; an empty list disables this default. Volume and backup services allow
+                          only an empty list, because each has one pod.
                         items:
                           properties:
                             labelSelector:
@@ -1836,10 +1835,10 @@ spec:
                         x-kubernetes-list-type: atomic
                       verticalAutoscaling:
                         description: |-
-                          verticalAutoscaling lets a VerticalPodAutoscaler size the container. It never
-                          lowers the memory limit. It needs the VerticalPodAutoscaler's API on the
-                          cluster the pods run on; without it VPAReady is False. It cannot be combined
-                          with spec.autoscaling on the API.
+                          verticalAutoscaling lets a VerticalPodAutoscaler set the container's resources.
+                          It never lowers the memory limit. The VerticalPodAutoscaler must be installed on
+                          the cluster where the pods run, or VPAReady is False. For the API, it cannot be
+                          combined with spec.autoscaling.
                         properties:
                           maxAllowed:
                             additionalProperties:
@@ -1848,8 +1847,8 @@ spec:
                               - type: string
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
-                            description: maxAllowed is the most the autoscaler may
-                              recommend, for cpu and memory.
+                            description: maxAllowed is the maximum cpu and memory
+                              that the autoscaler may recommend.
                             maxProperties: 2
                             type: object
                             x-kubernetes-validations:
@@ -1867,7 +1866,7 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             description: |-
-                              minAllowed is the least the autoscaler may recommend, for cpu and memory. It
+                              minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
                               must not exceed maxAllowed.
                             maxProperties: 2
                             type: object
@@ -1880,8 +1879,8 @@ spec:
                                 || isQuantity(self[k]))
                           minReplicas:
                             description: |-
-                              minReplicas is how many pods must be running before the autoscaler evicts
-                              one. Unset leaves the autoscaler's own default.
+                              minReplicas is how many pods must be running before the autoscaler evicts one.
+                              Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
                             type: integer
@@ -1889,8 +1888,8 @@ spec:
                             description: |-
                               updateMode is Off (only recommend), Initial (set requests when a pod is
                               created), Recreate (also evict pods to apply a new recommendation),
-                              InPlaceOrRecreate (resize a running pod where the cluster can, else evict it)
-                              or Auto (the choice of the installed autoscaler).
+                              InPlaceOrRecreate (resize a running pod if possible, otherwise evict it) or Auto
+                              (the choice of the installed autoscaler).
                             enum:
                             - "Off"
                             - Initial
@@ -1922,7 +1921,7 @@ spec:
               caBundle:
                 description: |-
                   caBundle names the certificate authorities that the services trust when they
-                  connect to Keystone, Glance, Nova and Barbican. It replaces those of the
+                  connect to Keystone, Glance, Nova and Barbican. It replaces the CA bundle of the
                   image. A new bundle restarts the pods that use it.
                 properties:
                   configMapRef:
@@ -1931,9 +1930,8 @@ spec:
                       ca.crt.
                     properties:
                       key:
-                        description: |-
-                          key is the data key that is read. The field that holds the reference says
-                          what the default is.
+                        description: key is the data key to read. See the parent field
+                          for the default.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9._-]*$
                         type: string
@@ -1960,9 +1958,8 @@ spec:
                       key defaults to ca.crt.
                     properties:
                       key:
-                        description: |-
-                          key is the data key that is read. The field that holds the reference says
-                          what the default is.
+                        description: key is the data key to read. See the parent field
+                          for the default.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9._-]*$
                         type: string
@@ -1989,17 +1986,17 @@ spec:
                 - message: exactly one of secretRef or configMapRef must be set
                   rule: has(self.secretRef) != has(self.configMapRef)
               cache:
-                description: cache says where memcached is.
+                description: cache configures the connection to memcached.
                 properties:
                   backend:
                     default: dogpile.cache.pymemcache
-                    description: backend is the dogpile.cache backend. The default
-                      is dogpile.cache.pymemcache.
+                    description: backend is the dogpile.cache backend. Defaults to
+                      dogpile.cache.pymemcache.
                     type: string
                   clusterRef:
                     description: |-
-                      clusterRef names a Memcached resource. The servers that its status lists are
-                      used, or <name>:11211 while it lists none.
+                      clusterRef names a Memcached resource. The operator uses the servers in its
+                      status, or <name>:11211 if the status has none.
                     properties:
                       name:
                         description: name is the name of the resource that describes
@@ -2039,22 +2036,22 @@ spec:
                 - message: clusterRef.name must not contain a newline
                   rule: '!has(self.clusterRef) || !self.clusterRef.name.matches(''[\\n\\r]'')'
               database:
-                description: database says where the SQL database is.
+                description: database configures the connection to the SQL database.
                 properties:
                   burstConnections:
                     description: |-
-                      burstConnections is the number of connections that the managed account may
-                      open in addition to those that the services need at rest. With 0, many
-                      simultaneous requests fail. Defaults to the number with which every service
-                      can fill its connection pool. At most 100000.
+                      burstConnections is the number of connections that the managed account may open
+                      in addition to those that the services need when idle. With 0, many simultaneous
+                      requests fail. Defaults to the number with which every service can fill its
+                      connection pool. At most 100000.
                     format: int32
                     maximum: 100000
                     minimum: 0
                     type: integer
                   clusterRef:
                     description: |-
-                      clusterRef names a MariaDB resource. The operator waits until it is ready,
-                      and makes the database, its user and its grants there.
+                      clusterRef names a MariaDB resource. The operator waits until it is ready, and
+                      creates the database, its user and its grants there.
                     properties:
                       name:
                         description: name is the name of the resource that describes
@@ -2067,9 +2064,9 @@ spec:
                     type: object
                   credentialsMode:
                     description: |-
-                      credentialsMode is Static when the operator makes the database user, and
-                      Dynamic when something else does and keeps the Secret up to date. Dynamic
-                      needs clusterRef. Unset stands for Static.
+                      credentialsMode is Static if the operator creates the database user, and Dynamic
+                      if another system creates it and updates the Secret. Dynamic requires
+                      clusterRef. Defaults to Static.
                     enum:
                     - Static
                     - Dynamic
@@ -2087,8 +2084,8 @@ spec:
                   deletionPolicy:
                     description: |-
                       deletionPolicy says what happens to a managed database when the Cinder is
-                      deleted: Delete drops it, and Retain keeps it. The operator never drops a
-                      database on host. Defaults to Delete.
+                      deleted: Delete drops it, and Retain keeps it. If host is set, the operator
+                      never drops the database. Defaults to Delete.
                     enum:
                     - Delete
                     - Retain
@@ -2124,14 +2121,13 @@ spec:
                     type: integer
                   secretRef:
                     description: |-
-                      secretRef names the Secret with the credentials: username and password with
-                      host or with Dynamic credentials, password alone with clusterRef and Static
-                      credentials (the user is then named after the Cinder).
+                      secretRef names the Secret with the credentials. With host or with Dynamic
+                      credentials, it needs the keys username and password. With clusterRef and Static
+                      credentials, it needs only password, and the user has the name of the Cinder.
                     properties:
                       key:
-                        description: |-
-                          key is the data key that is read. When it is unset, the field that holds the
-                          reference says which key that is.
+                        description: key is the data key to read. See the parent field
+                          for the default.
                         type: string
                       name:
                         description: name is the Secret's name.
@@ -2159,8 +2155,8 @@ spec:
                         such as 100Gi
                       rule: self.matches(r'^[0-9]+(Mi|Gi|Ti)$')
                   tls:
-                    description: tls says how the connection is encrypted. Unset leaves
-                      it in plain text.
+                    description: tls configures TLS for the connection. By default
+                      it is not encrypted.
                     properties:
                       caBundleSecretRef:
                         description: |-
@@ -2168,9 +2164,8 @@ spec:
                           defaults to ca.crt.
                         properties:
                           key:
-                            description: |-
-                              key is the data key that is read. When it is unset, the field that holds the
-                              reference says which key that is.
+                            description: key is the data key to read. See the parent
+                              field for the default.
                             type: string
                           name:
                             description: name is the Secret's name.
@@ -2192,9 +2187,8 @@ spec:
                           under tls.crt and tls.key.
                         properties:
                           key:
-                            description: |-
-                              key is the data key that is read. When it is unset, the field that holds the
-                              reference says which key that is.
+                            description: key is the data key to read. See the parent
+                              field for the default.
                             type: string
                           name:
                             description: name is the Secret's name.
@@ -2212,10 +2206,9 @@ spec:
                         type: object
                       mode:
                         description: |-
-                          mode is disabled, prefer, require, verify-ca (the server's certificate must
-                          be signed by the given authority) or verify-full (it must also name the
-                          host). The webhook fills in require, and a mode that is unset all the same
-                          stands for it.
+                          mode is disabled, prefer, require, verify-ca (the server's certificate must be
+                          signed by the given authority) or verify-full (it must also name the host).
+                          Defaults to require.
                         enum:
                         - disabled
                         - prefer
@@ -2236,25 +2229,24 @@ spec:
                     || has(self.clusterRef)'
               dbPurge:
                 description: |-
-                  dbPurge shapes the recurring removal of rows that were deleted long ago. It
-                  runs daily even when this is unset.
+                  dbPurge configures the CronJob that removes old soft-deleted rows from the
+                  database. By default it runs daily.
                 properties:
                   retentionDays:
                     description: |-
-                      retentionDays is how many days ago a row must have been deleted to be
-                      removed. A run removes all older rows. If there are very many, begin with a
-                      large value, and lower it step by step. Unset stands for 30.
+                      retentionDays is the number of days for which soft-deleted rows are kept. A run
+                      removes all older rows. If there are very many, begin with a large value, and
+                      lower it step by step. Defaults to 30.
                     format: int32
                     minimum: 1
                     type: integer
                   schedule:
-                    description: |-
-                      schedule is when a run starts, in cron's grammar. Unset stands for "1 0 * *
-                      *".
+                    description: schedule is the schedule in Cron format. Defaults
+                      to "1 0 * * *".
                     type: string
                   suspend:
-                    description: suspend keeps further runs from starting. Unset stands
-                      for false.
+                    description: suspend stops new runs. A run that has started continues.
+                      Defaults to false.
                     type: boolean
                 type: object
               deletionProtection:
@@ -2270,22 +2262,22 @@ spec:
                     type: string
                   type: object
                 description: |-
-                  extraConfig are options of cinder.conf by section and name, in the syntax of
-                  oslo.config. They replace most values that the operator sets; the condition
-                  ExtraConfigHealthy then names these options. Put credentials into
-                  secretConfig. The credentials that the operator sets, and options without which
-                  a process cannot start, are refused.
+                  extraConfig sets options of cinder.conf by section and name, in the syntax of
+                  oslo.config. They override most values of the operator, and the condition
+                  ExtraConfigHealthy lists these overrides. Put credentials into secretConfig. You
+                  cannot override the credentials that the operator sets, or options that a
+                  process needs to start.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               gateway:
                 description: |-
-                  gateway publishes the API through a Gateway. It needs keystoneEndpoint: an
-                  API without authentication is not published.
+                  gateway publishes the API through a Gateway. It requires keystoneEndpoint,
+                  because the operator does not publish an API without authentication.
                 properties:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: annotations are put on the HTTPRoute.
+                    description: annotations are added to the HTTPRoute.
                     type: object
                   hostname:
                     description: |-
@@ -2301,14 +2293,13 @@ spec:
                         minLength: 1
                         type: string
                       namespace:
-                        description: |-
-                          namespace is the Gateway's namespace. Unset stands for the namespace of the
-                          Cinder.
+                        description: namespace is the Gateway's namespace. Defaults
+                          to the namespace of the Cinder.
                         type: string
                       sectionName:
                         description: |-
-                          sectionName is the listener's name. Unset attaches the route to every
-                          listener that admits it.
+                          sectionName is the listener's name. By default the route attaches to every
+                          listener that allows it.
                         type: string
                     required:
                     - name
@@ -2323,10 +2314,9 @@ spec:
                   requestTimeoutSeconds:
                     description: |-
                       requestTimeoutSeconds is how long the Gateway waits for a response of the API.
-                      An attachment takes longer than most other requests. With 0, the route has no
-                      timeout of its own, so that of the Gateway applies. At most 86400. Defaults
-                      to 300, and to 0 where the Gateway or the installed Gateway API does not
-                      support timeouts.
+                      An attachment takes longer than most other requests. With 0, the route sets no
+                      timeout, and the Gateway's timeout applies. At most 86400. Defaults to 300, and
+                      to 0 where the Gateway or the installed Gateway API does not support timeouts.
                     format: int32
                     maximum: 86400
                     minimum: 0
@@ -2337,8 +2327,8 @@ spec:
                 type: object
               glanceEndpoint:
                 description: |-
-                  glanceEndpoint is the URL of Glance. Unset lets the services look it up in
-                  the catalog.
+                  glanceEndpoint is the URL of Glance. Defaults to the endpoint in Keystone's
+                  catalog.
                 pattern: ^\s*https?://
                 type: string
                 x-kubernetes-validations:
@@ -2359,9 +2349,9 @@ spec:
                       rule: self.matches(r'^sha256:[a-f0-9]{64}$')
                   pullPolicy:
                     description: |-
-                      pullPolicy says when a node pulls the image. Unset stands for the operator's
-                      flag --default-image-pull-policy, and without that for IfNotPresent with a
-                      digest and for Always with a tag alone, which may be pushed again.
+                      pullPolicy is the image pull policy. Defaults to the operator's flag
+                      --default-image-pull-policy. Without that flag, it defaults to IfNotPresent if
+                      digest is set, and otherwise to Always.
                     enum:
                     - Always
                     - IfNotPresent
@@ -2380,9 +2370,8 @@ spec:
                       rule: self.matches(r'^[a-z0-9]+([._:/-][a-z0-9]+)*$')
                   tag:
                     description: |-
-                      tag pins the image by tag. A tag that names an OpenStack release must name
-                      the one in spec.openStackRelease; a patch suffix such as 2026.1-p1 is
-                      allowed.
+                      tag pins the image by tag. If the tag is an OpenStack release, it must match
+                      spec.openStackRelease. A patch suffix such as 2026.1-p1 is allowed.
                     pattern: ^[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}$
                     type: string
                     x-kubernetes-validations:
@@ -2401,12 +2390,12 @@ spec:
                   rule: has(self.digest) || !self.repository.matches(':[^/]*$')
               imagePullSecrets:
                 description: |-
-                  imagePullSecrets name the Secrets with which a node pulls the image. They are
-                  in the namespace of the Cinder, on the cluster the pods run on. At most 16.
+                  imagePullSecrets name the Secrets for pulling the image. They must be in the
+                  namespace of the Cinder, on the cluster where the pods run. At most 16.
                 items:
                   description: |-
-                    SecretNameRefSpec names a Secret whose data keys are fixed, in the namespace
-                    of the resource that refers to it, on the cluster the pods run on.
+                    SecretNameRefSpec names a Secret whose data keys are fixed, in the namespace of
+                    the resource that refers to it, on the cluster where the pods run.
                   properties:
                     name:
                       description: name is the Secret's name.
@@ -2442,13 +2431,13 @@ spec:
                 - userID
                 type: object
               jobs:
-                description: jobs shapes the migration, purge and service-remove Jobs.
+                description: jobs configures the migration, purge and service-remove
+                  Jobs.
                 properties:
                   affinity:
                     description: |-
-                      affinity are the scheduling constraints. If they are left out, the node
-                      affinity of spec.api.deployment is used, but not its pod affinities; {} means
-                      none.
+                      affinity has the scheduling constraints of the pods. Defaults to the node
+                      affinity of spec.api.deployment, without its pod affinities. {} means none.
                     properties:
                       nodeAffinity:
                         properties:
@@ -2891,14 +2880,14 @@ spec:
                     additionalProperties:
                       type: string
                     description: |-
-                      nodeSelector are the labels a node must carry. If it is left out, that of
-                      spec.api.deployment is used; {} means none.
+                      nodeSelector has the labels that a node must have to run the pods. Defaults to
+                      spec.api.deployment.nodeSelector. {} means none.
                     type: object
                   podAnnotations:
                     additionalProperties:
                       type: string
                     description: |-
-                      podAnnotations are added to the pods, by the same rules as podLabels. At most
+                      podAnnotations are added to the pods, with the same rules as podLabels. At most
                       32.
                     maxProperties: 32
                     type: object
@@ -2912,9 +2901,9 @@ spec:
                     additionalProperties:
                       type: string
                     description: |-
-                      podLabels are added to the pods. Labels of a single service or of the Jobs
-                      win over those of the whole Cinder. The keys that the operator and Kubernetes
-                      set are refused. At most 32.
+                      podLabels are added to the pods. Labels of a single service or of the Jobs take
+                      precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                      not allowed. At most 32.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
@@ -2925,14 +2914,14 @@ spec:
                       rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
                   priorityClassName:
                     description: |-
-                      priorityClassName is the priority class of the pods. If it is left out, that
-                      of spec.api.deployment is used; "" means none.
+                      priorityClassName is the PriorityClass of the pods. Defaults to
+                      spec.api.deployment.priorityClassName. "" means none.
                     type: string
                   resources:
                     description: |-
-                      resources are the container's requests and limits. Without CPU in both, the
-                      request is 70m, and there is no limit. Without memory in both, request and
-                      limit are 368Mi.
+                      resources are the container's requests and limits. If neither sets CPU, the
+                      request defaults to 70m, with no limit. If neither sets memory, both default to
+                      368Mi.
                     properties:
                       claims:
                         description: |-
@@ -3005,8 +2994,8 @@ spec:
                         self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
                   tolerations:
                     description: |-
-                      tolerations are the taints the pods tolerate. If they are left out, those of
-                      spec.api.deployment are used; [] means none.
+                      tolerations let the pods run on nodes with matching taints. Defaults to
+                      spec.api.deployment.tolerations. [] means none.
                     items:
                       properties:
                         effect:
@@ -3026,12 +3015,12 @@ spec:
                 type: object
               keyManager:
                 description: |-
-                  keyManager says where the keys of encrypted volumes are kept. It needs
-                  keystoneEndpoint.
+                  keyManager configures the service that stores the keys of encrypted volumes. It
+                  requires keystoneEndpoint.
                 properties:
                   barbican:
-                    description: barbican says where Barbican is. It is needed with
-                      type Barbican.
+                    description: barbican configures the connection to Barbican. Required
+                      if type is Barbican.
                     properties:
                       endpoint:
                         description: endpoint is Barbican's URL.
@@ -3056,7 +3045,7 @@ spec:
                   rule: (self.type == 'Barbican') == has(self.barbican)
               keystoneEndpoint:
                 description: |-
-                  keystoneEndpoint is the URL of Keystone that the services use. Without it
+                  keystoneEndpoint is the URL of Keystone that the services use. If it is not set,
                   the API runs without authentication (auth_strategy = noauth).
                 pattern: ^\s*https?://
                 type: string
@@ -3065,29 +3054,29 @@ spec:
                   rule: self.matches(r'^\s*https?://')
               keystonePublicEndpoint:
                 description: |-
-                  keystonePublicEndpoint is the URL of Keystone that clients are referred to
-                  (www_authenticate_uri). Unset stands for keystoneEndpoint.
+                  keystonePublicEndpoint is the URL of Keystone that the API announces to its
+                  clients (www_authenticate_uri). Defaults to keystoneEndpoint.
                 pattern: ^\s*https?://
                 type: string
                 x-kubernetes-validations:
                 - message: must be a URL that starts with http:// or https://
                   rule: self.matches(r'^\s*https?://')
               logging:
-                description: logging shapes the logs.
+                description: logging configures the logs.
                 properties:
                   debug:
-                    description: debug turns on Cinder's own debug option. Unset stands
-                      for false.
+                    description: debug enables Cinder's debug option. Defaults to
+                      false.
                     type: boolean
                   format:
-                    description: format is text or json. Unset stands for text.
+                    description: format is text or json. Defaults to text.
                     enum:
                     - text
                     - json
                     type: string
                   level:
-                    description: level is the level of the root logger. Unset stands
-                      for INFO.
+                    description: level is the level of the root logger. Defaults to
+                      INFO.
                     enum:
                     - DEBUG
                     - INFO
@@ -3097,7 +3086,7 @@ spec:
                     type: string
                   perLoggerLevels:
                     additionalProperties:
-                      description: LogLevel is the least severity that is logged.
+                      description: LogLevel is the lowest severity that is logged.
                       enum:
                       - DEBUG
                       - INFO
@@ -3106,7 +3095,7 @@ spec:
                       - CRITICAL
                       type: string
                     description: |-
-                      perLoggerLevels sets the level of single loggers by name, such as
+                      perLoggerLevels sets the level of individual loggers by name, such as
                       oslo.messaging: WARNING. At most 64.
                     maxProperties: 64
                     type: object
@@ -3115,12 +3104,12 @@ spec:
                       rule: self.all(k, size(k) > 0)
                 type: object
               messaging:
-                description: messaging says where the message bus is.
+                description: messaging configures the connection to the message bus.
                 properties:
                   clusterRef:
                     description: |-
-                      clusterRef names a RabbitmqCluster. The transport URL is made from the
-                      Secret of its default user.
+                      clusterRef names a RabbitmqCluster. The operator builds the transport URL from
+                      the Secret of its default user.
                     properties:
                       name:
                         description: name is the name of the resource that describes
@@ -3144,9 +3133,8 @@ spec:
                       rabbit://user:password@host:5672/cinder. The key defaults to transport_url.
                     properties:
                       key:
-                        description: |-
-                          key is the data key that is read. When it is unset, the field that holds the
-                          reference says which key that is.
+                        description: key is the data key to read. See the parent field
+                          for the default.
                         type: string
                       name:
                         description: name is the Secret's name.
@@ -3164,8 +3152,8 @@ spec:
                     type: object
                   tls:
                     description: |-
-                      tls turns on TLS towards the broker. Unset leaves the connection in plain
-                      text.
+                      tls enables TLS for the connection to the broker. By default it is not
+                      encrypted.
                     properties:
                       caBundleSecretRef:
                         description: |-
@@ -3173,9 +3161,8 @@ spec:
                           defaults to ca.crt.
                         properties:
                           key:
-                            description: |-
-                              key is the data key that is read. When it is unset, the field that holds the
-                              reference says which key that is.
+                            description: key is the data key to read. See the parent
+                              field for the default.
                             type: string
                           name:
                             description: name is the Secret's name.
@@ -3200,14 +3187,14 @@ spec:
                   rule: has(self.clusterRef) != has(self.secretRef)
               networkPolicy:
                 description: |-
-                  networkPolicy limits the connections to and from the pods. Unset means no
-                  limit. A port that the spec no longer asks for stays open until the last pod
-                  that may need it is gone.
+                  networkPolicy limits the connections to and from the pods. By default all
+                  connections are allowed. If a change of the spec removes a port, the port stays
+                  open until all pods that may use it are gone.
                 properties:
                   additionalEgress:
                     description: |-
-                      additionalEgress are rules that are appended to the derived ones as they
-                      are.
+                      additionalEgress are egress rules that the operator adds to its own rules,
+                      unchanged.
                     items:
                       description: |-
                         NetworkPolicyEgressRule describes a particular set of traffic that is allowed out of pods
@@ -3399,15 +3386,15 @@ spec:
                     x-kubernetes-list-type: atomic
                   ingress:
                     description: |-
-                      ingress are the sources that may reach the API's port. At least one is
-                      needed. If you remove one, it can no longer reach the API.
+                      ingress are the sources that may reach the API's port. At least one is required.
+                      All other sources are denied.
                     items:
                       description: NetworkPolicyIngressSource selects pods that may
                         reach the API.
                       properties:
                         namespaceSelector:
-                          description: namespaceSelector selects the namespaces the
-                            pods are in. {} selects all.
+                          description: namespaceSelector selects the namespaces of
+                            the pods. {} selects all.
                           properties:
                             matchExpressions:
                               description: matchExpressions is a list of label selector
@@ -3454,7 +3441,7 @@ spec:
                           x-kubernetes-map-type: atomic
                         podSelector:
                           description: podSelector selects pods in those namespaces.
-                            Unset selects all.
+                            Defaults to all pods.
                           properties:
                             matchExpressions:
                               description: matchExpressions is a list of label selector
@@ -3510,19 +3497,20 @@ spec:
                   rule: has(self.ingress) && size(self.ingress) > 0
               openStackRelease:
                 description: |-
-                  openStackRelease is the OpenStack release that runs, such as 2026.1. Raising
-                  it to the next release, together with the image, starts an upgrade. It is
-                  a field of its own because the digest of an image does not tell its release.
+                  openStackRelease is the OpenStack release of the image, such as 2026.1. To start
+                  an upgrade, set the next release here and change the image. The operator needs
+                  this field because it cannot read the release from an image digest.
                 pattern: ^\d{4}\.[12]$
                 type: string
                 x-kubernetes-validations:
-                - message: must be a year and 1 or 2, such as 2026.1
+                - message: must be an OpenStack release in the form YYYY.1 or YYYY.2,
+                    such as 2026.1
                   rule: self.matches(r'^\d{4}\.[12]$')
               podAnnotations:
                 additionalProperties:
                   type: string
                 description: |-
-                  podAnnotations are added to the pods, by the same rules as podLabels. At most
+                  podAnnotations are added to the pods, with the same rules as podLabels. At most
                   32.
                 maxProperties: 32
                 type: object
@@ -3534,16 +3522,16 @@ spec:
                   rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
               podDisruptionBudget:
                 description: |-
-                  podDisruptionBudget says how many API pods may be evicted at once. Unset
-                  keeps one pod available, and lets a single one be evicted.
+                  podDisruptionBudget limits how many API pods may be evicted at once. By default
+                  one pod stays available, unless the API has only one pod.
                 properties:
                   maxUnavailable:
                     anyOf:
                     - type: integer
                     - type: string
                     description: |-
-                      maxUnavailable is how many API pods may be missing after an eviction, as a
-                      number or a percentage such as 50%. It must be above zero.
+                      maxUnavailable is how many API pods may be unavailable after an eviction, as a
+                      number or a percentage such as 50%. It must be greater than 0.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number that is not negative, or a percentage
@@ -3554,8 +3542,8 @@ spec:
                     - type: integer
                     - type: string
                     description: |-
-                      minAvailable is how many API pods an eviction must leave, as a number or a
-                      percentage such as 50%. It must be less than the number of API pods.
+                      minAvailable is how many API pods must stay available after an eviction, as a
+                      number or a percentage such as 50%. It must be less than the number of API pods.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number that is not negative, or a percentage
@@ -3569,9 +3557,9 @@ spec:
                 additionalProperties:
                   type: string
                 description: |-
-                  podLabels are added to the pods. Labels of a single service or of the Jobs
-                  win over those of the whole Cinder. The keys that the operator and Kubernetes
-                  set are refused. At most 32.
+                  podLabels are added to the pods. Labels of a single service or of the Jobs take
+                  precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                  not allowed. At most 32.
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -3584,9 +3572,8 @@ spec:
                 description: policyOverrides overrides Cinder's policy.
                 properties:
                   configMapRef:
-                    description: |-
-                      configMapRef names a ConfigMap that carries further rules under the key
-                      policy.yaml.
+                    description: configMapRef names a ConfigMap with more rules under
+                      the key policy.yaml.
                     properties:
                       name:
                         description: name is the ConfigMap's name.
@@ -3621,13 +3608,13 @@ spec:
                   catalog.
                 type: string
               scheduler:
-                description: scheduler shapes the scheduler.
+                description: scheduler configures the scheduler.
                 properties:
                   deployment:
-                    description: deployment shapes the Deployment.
+                    description: deployment configures the Deployment.
                     properties:
                       affinity:
-                        description: affinity are the scheduling constraints of the
+                        description: affinity has the scheduling constraints of the
                           pods.
                         properties:
                           nodeAffinity:
@@ -4070,14 +4057,14 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: nodeSelector are the labels a node must carry
-                          to run the pods.
+                        description: nodeSelector has the labels that a node must
+                          have to run the pods.
                         type: object
                       podAnnotations:
                         additionalProperties:
                           type: string
                         description: |-
-                          podAnnotations are added to the pods, by the same rules as podLabels. At most
+                          podAnnotations are added to the pods, with the same rules as podLabels. At most
                           32.
                         maxProperties: 32
                         type: object
@@ -4091,9 +4078,9 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          podLabels are added to the pods. Labels of a single service or of the Jobs
-                          win over those of the whole Cinder. The keys that the operator and Kubernetes
-                          set are refused. At most 32.
+                          podLabels are added to the pods. Labels of a single service or of the Jobs take
+                          precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                          not allowed. At most 32.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -4104,31 +4091,31 @@ spec:
                           rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
                       preStopSleepSeconds:
                         description: |-
-                          preStopSleepSeconds is how long a stopping pod goes on serving, so that it
-                          leaves the endpoints before it stops listening. Unset stands for 5.
+                          preStopSleepSeconds is how long a terminating pod continues to serve, so that
+                          Kubernetes can remove it from the endpoints before it stops listening. Defaults
+                          to 5.
                         format: int64
                         minimum: 0
                         type: integer
                       priorityClassName:
                         description: |-
-                          priorityClassName is the priority class of the pods, on the cluster they run
-                          on.
+                          priorityClassName is the PriorityClass of the pods. It must exist on the cluster
+                          where they run.
                         type: string
                       replicas:
                         description: |-
-                          replicas is the number of pods. Unset stands for 3 for the API and for 1
-                          elsewhere; volume and backup services allow only 1. With autoscaling this is
-                          the lower limit.
+                          replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
+                          other services. Volume and backup services allow only 1. With autoscaling, this
+                          is the default minimum.
                         format: int32
                         minimum: 1
                         type: integer
                       resources:
                         description: |-
-                          resources are the container's requests and limits. Without CPU in both, the
-                          request is 70m, and there is no limit. Without memory in both, request and
-                          limit are the same: 368Mi for the scheduler and the volume services, 2Gi for
-                          the backup service, and for the API 224Mi plus, for each process, 248Mi and
-                          32Mi for each thread after the first.
+                          resources are the container's requests and limits. If neither sets CPU, the
+                          request defaults to 70m, with no limit. If neither sets memory, both default to
+                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
                             description: |-
@@ -4201,8 +4188,8 @@ spec:
                             || self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
                       strategy:
                         description: |-
-                          strategy is how pods are replaced. Unset stands for RollingUpdate for the API
-                          and the scheduler; volume and backup services allow only Recreate.
+                          strategy is how pods are replaced. Defaults to RollingUpdate for the API and the
+                          scheduler. Volume and backup services allow only Recreate.
                         properties:
                           rollingUpdate:
                             description: |-
@@ -4250,16 +4237,16 @@ spec:
                         type: object
                       terminationGracePeriodSeconds:
                         description: |-
-                          terminationGracePeriodSeconds is how long a pod may take to stop, the preStop
-                          sleep included; at least 10. A pod without work stops within seconds; a
-                          backup or a clone that takes longer than this is stopped and ends in error.
-                          Unset stands for 3600 for the backup service, for 900 for volume services,
-                          and for 30 elsewhere.
+                          terminationGracePeriodSeconds is how long a pod may take to stop, including the
+                          preStop sleep. At least 10. An idle pod stops within seconds. A backup or clone
+                          that still runs after this period fails. Defaults to 3600 for the backup
+                          service, 900 for volume services, and 30 for the other services.
                         format: int64
                         minimum: 10
                         type: integer
                       tolerations:
-                        description: tolerations are the taints the pods tolerate.
+                        description: tolerations let the pods run on nodes with matching
+                          taints.
                         items:
                           properties:
                             effect:
@@ -4280,8 +4267,8 @@ spec:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
                           field and without affinity.podAntiAffinity, API pods prefer different nodes and
-                          zones; an empty list switches that off. Volume and backup services allow only
-                          an empty list, because each has one pod.
+                          zones; an empty list disables this default. Volume and backup services allow
+                          only an empty list, because each has one pod.
                         items:
                           properties:
                             labelSelector:
@@ -4338,10 +4325,10 @@ spec:
                         x-kubernetes-list-type: atomic
                       verticalAutoscaling:
                         description: |-
-                          verticalAutoscaling lets a VerticalPodAutoscaler size the container. It never
-                          lowers the memory limit. It needs the VerticalPodAutoscaler's API on the
-                          cluster the pods run on; without it VPAReady is False. It cannot be combined
-                          with spec.autoscaling on the API.
+                          verticalAutoscaling lets a VerticalPodAutoscaler set the container's resources.
+                          It never lowers the memory limit. The VerticalPodAutoscaler must be installed on
+                          the cluster where the pods run, or VPAReady is False. For the API, it cannot be
+                          combined with spec.autoscaling.
                         properties:
                           maxAllowed:
                             additionalProperties:
@@ -4350,8 +4337,8 @@ spec:
                               - type: string
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
-                            description: maxAllowed is the most the autoscaler may
-                              recommend, for cpu and memory.
+                            description: maxAllowed is the maximum cpu and memory
+                              that the autoscaler may recommend.
                             maxProperties: 2
                             type: object
                             x-kubernetes-validations:
@@ -4369,7 +4356,7 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             description: |-
-                              minAllowed is the least the autoscaler may recommend, for cpu and memory. It
+                              minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
                               must not exceed maxAllowed.
                             maxProperties: 2
                             type: object
@@ -4382,8 +4369,8 @@ spec:
                                 || isQuantity(self[k]))
                           minReplicas:
                             description: |-
-                              minReplicas is how many pods must be running before the autoscaler evicts
-                              one. Unset leaves the autoscaler's own default.
+                              minReplicas is how many pods must be running before the autoscaler evicts one.
+                              Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
                             type: integer
@@ -4391,8 +4378,8 @@ spec:
                             description: |-
                               updateMode is Off (only recommend), Initial (set requests when a pod is
                               created), Recreate (also evict pods to apply a new recommendation),
-                              InPlaceOrRecreate (resize a running pod where the cluster can, else evict it)
-                              or Auto (the choice of the installed autoscaler).
+                              InPlaceOrRecreate (resize a running pod if possible, otherwise evict it) or Auto
+                              (the choice of the installed autoscaler).
                             enum:
                             - "Off"
                             - Initial
@@ -4416,12 +4403,11 @@ spec:
                   additionalProperties:
                     description: |-
                       KeyRefSpec names one key of a Secret or a ConfigMap in the namespace of the
-                      resource that refers to it, on the cluster the pods run on.
+                      resource that refers to it, on the cluster where the pods run.
                     properties:
                       key:
-                        description: |-
-                          key is the data key that is read. The field that holds the reference says
-                          what the default is.
+                        description: key is the data key to read. See the parent field
+                          for the default.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9._-]*$
                         type: string
@@ -4449,18 +4435,17 @@ spec:
                   maxProperties: 32
                   type: object
                 description: |-
-                  secretConfig are options of cinder.conf by section and name, whose values are
-                  in Secrets. Cinder gets each value exactly as it is. An option replaces the
-                  same one of extraConfig. A new value restarts the pods that read it. The
-                  options that extraConfig cannot set are refused here, too. At most 16 sections
-                  with 32 options each.
+                  secretConfig sets options of cinder.conf from Secrets, by section and name.
+                  Cinder gets each value unchanged. It takes precedence over extraConfig. A new
+                  value restarts the pods that read it. Options that are forbidden in extraConfig
+                  are also forbidden here. At most 16 sections with 32 options each.
                 maxProperties: 16
                 type: object
               secretStoreRef:
                 description: |-
-                  secretStoreRef names the secret store that has to be ready before
-                  credentials are read. Defaults to the ClusterSecretStore
-                  openbao-cluster-store where that store exists, and to no store elsewhere.
+                  secretStoreRef names the secret store that must be ready before the operator
+                  reads credentials. Defaults to the ClusterSecretStore openbao-cluster-store if
+                  it exists, and otherwise to no store.
                 properties:
                   kind:
                     default: ClusterSecretStore
@@ -4482,9 +4467,9 @@ spec:
                 type: object
               serviceAccountName:
                 description: |-
-                  serviceAccountName is the ServiceAccount of all pods, also those of Jobs. You
-                  create it. It needs no rights, and the pods do not get its token. Defaults to
-                  the ServiceAccount default.
+                  serviceAccountName is the ServiceAccount of all pods, including Job pods. You
+                  must create it. It needs no permissions, and its token is not mounted. Defaults
+                  to "default".
                 maxLength: 253
                 pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$
                 type: string
@@ -4494,27 +4479,24 @@ spec:
                   rule: self.matches(r'^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')
               serviceUser:
                 description: |-
-                  serviceUser is the identity of the services in Keystone. It goes together
+                  serviceUser is the identity of the services in Keystone. It must be set together
                   with keystoneEndpoint.
                 properties:
                   projectDomainName:
-                    description: |-
-                      projectDomainName is the name of the project's domain. Unset stands for
-                      Default.
+                    description: projectDomainName is the name of the project's domain.
+                      Defaults to Default.
                     type: string
                   projectName:
-                    description: |-
-                      projectName is the name of the project the user acts in. Unset stands for
-                      service.
+                    description: projectName is the name of the user's project. Defaults
+                      to service.
                     type: string
                   secretRef:
                     description: secretRef names the Secret with the password. The
                       key defaults to password.
                     properties:
                       key:
-                        description: |-
-                          key is the data key that is read. When it is unset, the field that holds the
-                          reference says which key that is.
+                        description: key is the data key to read. See the parent field
+                          for the default.
                         type: string
                       name:
                         description: name is the Secret's name.
@@ -4532,10 +4514,10 @@ spec:
                     type: object
                   userDomainName:
                     description: userDomainName is the name of the user's domain.
-                      Unset stands for Default.
+                      Defaults to Default.
                     type: string
                   username:
-                    description: username is the user's name. Unset stands for cinder.
+                    description: username is the user's name. Defaults to cinder.
                     type: string
                 required:
                 - secretRef
@@ -4543,8 +4525,9 @@ spec:
               targetClusterRef:
                 description: |-
                   targetClusterRef names the registered cluster that this Cinder runs on. The
-                  Secrets and other objects that the spec names have to be there, too. Unset
-                  stands for the hub. You cannot add, change or remove it later.
+                  Secrets and other objects that the spec refers to must exist on that cluster.
+                  Defaults to the hub. This field is immutable: you cannot add, change or remove
+                  it later.
                 properties:
                   name:
                     description: |-
@@ -4563,24 +4546,23 @@ spec:
                 type: object
               userAndGroupIDs:
                 description: |-
-                  userAndGroupIDs says who chooses the user ID and the group ID of all pods.
-                  With Fixed, both are 42424. With FromCluster, the pods set no runAsUser,
-                  runAsGroup and fsGroup, so the cluster or the image sets them. The user must
-                  not be root, and must be able to read and write the files on NFS exports.
-                  Defaults to Fixed.
+                  userAndGroupIDs selects the source of the user ID and group ID of all pods. With
+                  Fixed, both are 42424. With FromCluster, the pods set no runAsUser, runAsGroup
+                  and fsGroup, so the cluster or the image sets them. The user must not be root,
+                  and must be able to read and write the files on NFS exports. Defaults to Fixed.
                 enum:
                 - Fixed
                 - FromCluster
                 type: string
               volume:
-                description: volume shapes the volume services, of which there is
-                  one for each backend.
+                description: volume configures the volume services. Each CinderBackend
+                  gets one.
                 properties:
                   deployment:
-                    description: deployment shapes the Deployment of every backend.
+                    description: deployment configures the Deployment of every backend.
                     properties:
                       affinity:
-                        description: affinity are the scheduling constraints of the
+                        description: affinity has the scheduling constraints of the
                           pods.
                         properties:
                           nodeAffinity:
@@ -5023,14 +5005,14 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: nodeSelector are the labels a node must carry
-                          to run the pods.
+                        description: nodeSelector has the labels that a node must
+                          have to run the pods.
                         type: object
                       podAnnotations:
                         additionalProperties:
                           type: string
                         description: |-
-                          podAnnotations are added to the pods, by the same rules as podLabels. At most
+                          podAnnotations are added to the pods, with the same rules as podLabels. At most
                           32.
                         maxProperties: 32
                         type: object
@@ -5044,9 +5026,9 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          podLabels are added to the pods. Labels of a single service or of the Jobs
-                          win over those of the whole Cinder. The keys that the operator and Kubernetes
-                          set are refused. At most 32.
+                          podLabels are added to the pods. Labels of a single service or of the Jobs take
+                          precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                          not allowed. At most 32.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
@@ -5057,31 +5039,31 @@ spec:
                           rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
                       preStopSleepSeconds:
                         description: |-
-                          preStopSleepSeconds is how long a stopping pod goes on serving, so that it
-                          leaves the endpoints before it stops listening. Unset stands for 5.
+                          preStopSleepSeconds is how long a terminating pod continues to serve, so that
+                          Kubernetes can remove it from the endpoints before it stops listening. Defaults
+                          to 5.
                         format: int64
                         minimum: 0
                         type: integer
                       priorityClassName:
                         description: |-
-                          priorityClassName is the priority class of the pods, on the cluster they run
-                          on.
+                          priorityClassName is the PriorityClass of the pods. It must exist on the cluster
+                          where they run.
                         type: string
                       replicas:
                         description: |-
-                          replicas is the number of pods. Unset stands for 3 for the API and for 1
-                          elsewhere; volume and backup services allow only 1. With autoscaling this is
-                          the lower limit.
+                          replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
+                          other services. Volume and backup services allow only 1. With autoscaling, this
+                          is the default minimum.
                         format: int32
                         minimum: 1
                         type: integer
                       resources:
                         description: |-
-                          resources are the container's requests and limits. Without CPU in both, the
-                          request is 70m, and there is no limit. Without memory in both, request and
-                          limit are the same: 368Mi for the scheduler and the volume services, 2Gi for
-                          the backup service, and for the API 224Mi plus, for each process, 248Mi and
-                          32Mi for each thread after the first.
+                          resources are the container's requests and limits. If neither sets CPU, the
+                          request defaults to 70m, with no limit. If neither sets memory, both default to
+                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
                             description: |-
@@ -5154,8 +5136,8 @@ spec:
                             || self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
                       strategy:
                         description: |-
-                          strategy is how pods are replaced. Unset stands for RollingUpdate for the API
-                          and the scheduler; volume and backup services allow only Recreate.
+                          strategy is how pods are replaced. Defaults to RollingUpdate for the API and the
+                          scheduler. Volume and backup services allow only Recreate.
                         properties:
                           rollingUpdate:
                             description: |-
@@ -5203,16 +5185,16 @@ spec:
                         type: object
                       terminationGracePeriodSeconds:
                         description: |-
-                          terminationGracePeriodSeconds is how long a pod may take to stop, the preStop
-                          sleep included; at least 10. A pod without work stops within seconds; a
-                          backup or a clone that takes longer than this is stopped and ends in error.
-                          Unset stands for 3600 for the backup service, for 900 for volume services,
-                          and for 30 elsewhere.
+                          terminationGracePeriodSeconds is how long a pod may take to stop, including the
+                          preStop sleep. At least 10. An idle pod stops within seconds. A backup or clone
+                          that still runs after this period fails. Defaults to 3600 for the backup
+                          service, 900 for volume services, and 30 for the other services.
                         format: int64
                         minimum: 10
                         type: integer
                       tolerations:
-                        description: tolerations are the taints the pods tolerate.
+                        description: tolerations let the pods run on nodes with matching
+                          taints.
                         items:
                           properties:
                             effect:
@@ -5233,8 +5215,8 @@ spec:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
                           field and without affinity.podAntiAffinity, API pods prefer different nodes and
-                          zones; an empty list switches that off. Volume and backup services allow only
-                          an empty list, because each has one pod.
+                          zones; an empty list disables this default. Volume and backup services allow
+                          only an empty list, because each has one pod.
                         items:
                           properties:
                             labelSelector:
@@ -5291,10 +5273,10 @@ spec:
                         x-kubernetes-list-type: atomic
                       verticalAutoscaling:
                         description: |-
-                          verticalAutoscaling lets a VerticalPodAutoscaler size the container. It never
-                          lowers the memory limit. It needs the VerticalPodAutoscaler's API on the
-                          cluster the pods run on; without it VPAReady is False. It cannot be combined
-                          with spec.autoscaling on the API.
+                          verticalAutoscaling lets a VerticalPodAutoscaler set the container's resources.
+                          It never lowers the memory limit. The VerticalPodAutoscaler must be installed on
+                          the cluster where the pods run, or VPAReady is False. For the API, it cannot be
+                          combined with spec.autoscaling.
                         properties:
                           maxAllowed:
                             additionalProperties:
@@ -5303,8 +5285,8 @@ spec:
                               - type: string
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
-                            description: maxAllowed is the most the autoscaler may
-                              recommend, for cpu and memory.
+                            description: maxAllowed is the maximum cpu and memory
+                              that the autoscaler may recommend.
                             maxProperties: 2
                             type: object
                             x-kubernetes-validations:
@@ -5322,7 +5304,7 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             description: |-
-                              minAllowed is the least the autoscaler may recommend, for cpu and memory. It
+                              minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
                               must not exceed maxAllowed.
                             maxProperties: 2
                             type: object
@@ -5335,8 +5317,8 @@ spec:
                                 || isQuantity(self[k]))
                           minReplicas:
                             description: |-
-                              minReplicas is how many pods must be running before the autoscaler evicts
-                              one. Unset leaves the autoscaler's own default.
+                              minReplicas is how many pods must be running before the autoscaler evicts one.
+                              Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
                             type: integer
@@ -5344,8 +5326,8 @@ spec:
                             description: |-
                               updateMode is Off (only recommend), Initial (set requests when a pod is
                               created), Recreate (also evict pods to apply a new recommendation),
-                              InPlaceOrRecreate (resize a running pod where the cluster can, else evict it)
-                              or Auto (the choice of the installed autoscaler).
+                              InPlaceOrRecreate (resize a running pod if possible, otherwise evict it) or Auto
+                              (the choice of the installed autoscaler).
                             enum:
                             - "Off"
                             - Initial
@@ -5360,7 +5342,8 @@ spec:
                   imageConversion:
                     description: |-
                       imageConversion gives each volume service a volume for the images that it
-                      downloads and converts. Without it, they are on the disk of the node.
+                      downloads and converts. By default the images are stored on the disk of the
+                      node.
                     properties:
                       size:
                         anyOf:
@@ -5440,7 +5423,7 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the Cinder is.
+            description: status is the observed state of the Cinder.
             properties:
               causes:
                 description: |-
@@ -5468,8 +5451,8 @@ spec:
                 x-kubernetes-list-type: map
               conditions:
                 description: |-
-                  conditions are the states of the parts. Ready is True when all others are,
-                  except ExtraConfigHealthy and DeletionProtected.
+                  conditions describe the state of each part. Ready is True when all other
+                  conditions are True, except ExtraConfigHealthy and DeletionProtected.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -5530,8 +5513,8 @@ spec:
                 x-kubernetes-list-type: map
               connections:
                 description: |-
-                  connections are digests of the database and of the virtual hosts of the
-                  message bus that the services use. Two Cinders must not have one in common.
+                  connections are digests of the database and of the virtual hosts of the message
+                  bus that the services use. Two Cinders must not share any of them.
                 items:
                   type: string
                 type: array
@@ -5541,8 +5524,8 @@ spec:
                 type: string
               installedRelease:
                 description: |-
-                  installedRelease is the OpenStack release that the database schema and the
-                  services are at.
+                  installedRelease is the OpenStack release of the database schema and the
+                  services.
                 type: string
               observedGeneration:
                 description: observedGeneration is the generation of the spec that
@@ -5551,9 +5534,9 @@ spec:
                 type: integer
               reason:
                 description: |-
-                  reason is that of the first condition that keeps this resource from being
-                  ready, in the order in which they depend on each other. It is empty while
-                  Ready is True, and Deleting once the Cinder is deleted.
+                  reason explains why the Cinder is not ready. It is the reason of the first
+                  failing condition, in dependency order. It is empty while Ready is True, and
+                  Deleting while the Cinder is being deleted.
                 type: string
               schema:
                 description: |-
@@ -5569,29 +5552,27 @@ spec:
                   release:
                     description: |-
                       release is the newest OpenStack release that has changed the schema. After an
-                      upgrade that was aborted it is newer than installedRelease, and no image of
-                      an older release migrates the schema.
+                      aborted upgrade it is newer than installedRelease. The operator then runs no
+                      schema migration with an image of an older release.
                     type: string
                 required:
                 - database
                 type: object
               targetCluster:
                 description: |-
-                  targetCluster is the cluster that has the objects of this Cinder. By its UID
-                  the operator notices when the registration leads to another cluster.
+                  targetCluster is the cluster that has the objects of this Cinder. The operator
+                  compares its UID to detect that the registration points to another cluster.
                 properties:
                   name:
-                    description: |-
-                      name is the name the cluster is registered under. It is empty for the
-                      cluster this resource lives on.
+                    description: name is the registered name of the cluster. It is
+                      empty for the hub.
                     type: string
                   uid:
                     description: uid is the UID of the cluster's kube-system namespace.
                     type: string
                 type: object
               targetRelease:
-                description: targetRelease is the release that a running upgrade leads
-                  to.
+                description: targetRelease is the release that a running upgrade installs.
                 type: string
               upgradePhase:
                 description: |-

@@ -127,7 +127,7 @@ func New(opts Options) (*Cache, error) {
 		}
 	})
 	if err := errors.Join(errs[:]...); err != nil {
-		return nil, fmt.Errorf("make the clients: %w", err)
+		return nil, fmt.Errorf("create the clients: %w", err)
 	}
 	return c, nil
 }

@@ -30,7 +30,7 @@ const maxVersions, maxKinds, maxNames = 2000, 10000, 1000
 
 var (
 	// ErrOldCluster says that the cluster does not know acceptDiscovery.
-	ErrOldCluster  = errors.New("its Kubernetes is older than 1.30")
+	ErrOldCluster  = errors.New("its Kubernetes version is older than 1.30")
 	errTooManyAPIs = fmt.Errorf("it serves more than %d versions of API groups, or %d kinds", maxVersions, maxKinds)
 )
 
@@ -157,7 +157,7 @@ func (s *ServedKinds) add(m *meta.RESTMapping, singular string) {
 func (s *ServedKinds) serves(gvk schema.GroupVersionKind) (bool, error) {
 	switch {
 	case s == nil:
-		return false, errors.New("the cluster was not asked yet what it serves")
+		return false, errors.New("API discovery has not run yet")
 	case s.kinds[gvk] == nil && s.stale[gvk.GroupVersion()]:
 		return false, fmt.Errorf("discover %s: its API server does not answer", gvk.GroupVersion())
 	}

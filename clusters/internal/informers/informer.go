@@ -40,7 +40,7 @@ const (
 
 var (
 	errNotServed = errors.New("the cluster does not serve it")
-	errNotSynced = errors.New("it is being synchronised")
+	errNotSynced = errors.New("its cache is not synced yet")
 )
 
 // role says why the operator watches a kind. It decides which fields stay in memory.

@@ -58,7 +58,7 @@ func parseKubeconfig(data rawRegistration, opts ParseOptions) (*Registration, *R
 	doc := map[string]any{}
 	// The refusal omits the parser's error, which may quote a credential from the document.
 	if err := yaml.UnmarshalStrict(data.Kubeconfig, &doc); err != nil {
-		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is not valid YAML, or has a key twice; "+exportHint)
+		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is not valid YAML, or has a duplicate key; "+exportHint)
 	}
 	p := &kubeconfigParser{opts: opts, out: &Registration{}}
 	if refusal := p.parseDocument(doc); refusal != nil {
@@ -128,7 +128,7 @@ func findEntry(doc map[string]any, list, key, name, missingMessage string) (map[
 			continue
 		}
 		if found != nil {
-			return nil, "", invalid(list, "has two entries of the same name; remove one")
+			return nil, "", invalid(list, "has two entries with the same name; remove one")
 		}
 		at = fmt.Sprintf("%s[%d].%s", list, i, key)
 		if found, ok = fields[key].(map[string]any); !ok {
@@ -179,7 +179,7 @@ func (p *kubeconfigParser) parseClusterField(key, field string, value any) *Refu
 			return invalid(field, "is not a boolean; write true or false without quotes")
 		}
 		if !p.opts.AllowInsecure {
-			return insecure(field, "is refused: the server has to be verified; give its CA in certificate-authority-data")
+			return insecure(field, "is refused: the operator must verify the server; put its CA into certificate-authority-data")
 		}
 		p.out.Insecure = true
 		return nil
@@ -222,7 +222,7 @@ func unsupportedField(field string) *Refusal {
 }
 
 func fileReference(field, instead string) *Refusal {
-	return &Refusal{v1alpha1.ReasonFileReferenceRefused, field, "is refused: it would read a file of the operator's pod; give the content in " + instead}
+	return &Refusal{v1alpha1.ReasonFileReferenceRefused, field, "is refused: it would read a file of the operator's pod; put the content into " + instead}
 }
 
 func parseString(field string, value any, to *string) *Refusal {
@@ -259,13 +259,13 @@ func (p *kubeconfigParser) parseServer(field string, value any) (refusal *Refusa
 	case refusal != nil:
 		return refusal
 	case u.Scheme == "http":
-		return insecure(field, "is refused: plain http would send the credential in the clear; use https")
+		return insecure(field, "is refused: plain http would send the credential unencrypted; use https")
 	case u.Scheme != "https":
 		return invalid(field, "is not an https address; write it as https://HOST:PORT")
 	case u.User != nil:
-		return insecure(field, "is refused: it carries user information; use a token or a client certificate")
+		return insecure(field, "is refused: the URL contains a user name or password; use a token or a client certificate")
 	case u.RawQuery != "" || u.Fragment != "":
-		return invalid(field, "carries a query or a fragment; remove the part that starts with ? or #")
+		return invalid(field, "has a query or a fragment; remove the part that starts with ? or #")
 	}
 	return p.checkLocalAddress(field, p.out.Server)
 }

@@ -27,7 +27,7 @@ func SplitList(value string) []string {
 	return out
 }
 
-const separators = "separated by commas or one in each line"
+const separators = "separated by commas or one per line"
 
 // parseLists parses the optional lists. It refuses a list without any entry, which is probably a
 // mistake: read as "all namespaces", the list would widen the access that the author wanted to limit.

@@ -219,7 +219,7 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 	if initialized, _, _ := unstructured.NestedBool(cluster.Object, "status", "initialization", "controlPlaneInitialized"); initialized {
 		raw.Kubeconfig, err = capikubeconfig.FromSecret(ctx, r.opts.Hub.GetAPIReader(), client.ObjectKeyFromObject(cluster))
 	} else {
-		raw.Missing = "is not there yet: the control plane of the Cluster is not initialised"
+		raw.Missing = "is not available yet: the control plane of the Cluster is not initialized"
 	}
 	switch {
 	case apierrors.IsNotFound(err):

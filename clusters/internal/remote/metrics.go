@@ -36,7 +36,7 @@ func NewMetrics(to prometheus.Registerer) (*Metrics, error) {
 		}, []string{"cluster"}),
 		reconnects: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "cinder_operator_target_cluster_reconnects_total",
-			Help: "Connections made after the first one, by why they were made.",
+			Help: "Reconnections to the cluster, by reason.",
 		}, []string{"cluster", "reason"}),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "cinder_operator_target_cluster_requests_total",
@@ -44,7 +44,7 @@ func NewMetrics(to prometheus.Registerer) (*Metrics, error) {
 		}, []string{"cluster", "verb", "code"}),
 		cached: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "cinder_operator_target_cluster_cached_objects",
-			Help: "Objects of the cluster in memory, as of the last good probe, by kind; kinds cached only as metadata have the suffix Metadata, such as SecretMetadata.",
+			Help: "Objects of the cluster in memory, as of the last successful probe, by kind; kinds cached only as metadata have the suffix Metadata, such as SecretMetadata.",
 		}, []string{"cluster", "kind"}),
 	}
 	if to == nil {

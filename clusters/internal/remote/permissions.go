@@ -60,7 +60,7 @@ func (c *Connection) reviewPermissions(ctx context.Context) bool {
 	missing, err := MissingPermissions(ctx, c.Cluster.GetClient(), c.Served().Mapper, c.opts.Permissions, namespaces)
 	if err != nil {
 		if ctx.Err() == nil {
-			c.log.Info("The cluster does not say what its account may do", "cause", transport.Describe(err))
+			c.log.Info("Cannot review the permissions of the registered account", "cause", transport.Describe(err))
 		}
 		return false
 	}

@@ -206,11 +206,11 @@ func permittedCondition(info *ClusterInfo) metav1.Condition {
 	const remedy = ". Grant them on the cluster; the operator notices this automatically"
 	switch {
 	case info == nil || info.permissions == nil:
-		return condition(metav1.ConditionUnknown, v1alpha1.ReasonPending, "The cluster has not said yet what the registered account may do")
+		return condition(metav1.ConditionUnknown, v1alpha1.ReasonPending, "The operator has not checked the permissions of the registered account yet")
 	case info.permissions.truncated:
 		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks permissions: status.missingPermissions shows some of them"+remedy)
 	case len(info.permissions.missing) > 0:
 		return condition(metav1.ConditionFalse, v1alpha1.ReasonPermissionsMissing, "The registered account lacks permissions: see status.missingPermissions"+remedy)
 	}
-	return condition(metav1.ConditionTrue, v1alpha1.ReasonPermitted, "The registered account may do what the operator needs")
+	return condition(metav1.ConditionTrue, v1alpha1.ReasonPermitted, "The registered account has all required permissions")
 }

@@ -23,9 +23,9 @@ var (
 	// call already waits for the same cluster.
 	ErrUnresponsive = errors.New("the cluster has not answered for a while")
 	// ErrAnotherCluster says that the server address now leads to a cluster with another UID.
-	ErrAnotherCluster = errors.New("another cluster answers there now")
+	ErrAnotherCluster = errors.New("the server address now points to another cluster")
 	// ErrSync marks an attempt to connect that reached the cluster but could not fill its caches.
-	ErrSync = errors.New("the caches did not synchronise")
+	ErrSync = errors.New("the caches did not sync")
 	// ErrClosed says that the operator has closed the connection.
 	ErrClosed = errors.New("the connection was closed")
 	// ErrRefused says that nobody listens at the address.

@@ -72,7 +72,7 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	if len(at.Cert) > 0 {
 		pair, err := tls.X509KeyPair(at.Cert, at.Key)
 		if err != nil {
-			return nil, errors.New("the client certificate and its key do not fit")
+			return nil, errors.New("the client certificate and its key do not match")
 		}
 		tlsConfig.Certificates = []tls.Certificate{pair}
 	}

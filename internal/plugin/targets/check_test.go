@@ -89,7 +89,7 @@ func TestFindProblems_NamesANamespaceThatTheClusterLacks(t *testing.T) {
 	}
 	const (
 		missing = `namespace "openstack" does not exist on target cluster "edge-1": create it there`
-		deleted = `target cluster "edge-1" is deleting the namespace "volumes": create it anew once it is gone`
+		deleted = `target cluster "edge-1" is deleting the namespace "volumes": create it again after the deletion has finished`
 	)
 	want := []problem{
 		{"the cluster has no namespace openstack, which these Cinders need: openstack/a, openstack/b", "kubectl create namespace openstack   # on edge-1"},

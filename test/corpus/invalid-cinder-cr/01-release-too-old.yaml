@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: oldest-release
-# expect: spec.openStackRelease: must be 2026.1 or later: the configuration this operator renders is not that of an earlier release
+# expect: spec.openStackRelease: must be 2026.1 or later: this operator does not support older releases
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: database-reserved
-# expect: spec.database.database: MariaDB keeps its own data in this database; choose another name
+# expect: spec.database.database: MariaDB reserves this database for its own data; choose another name
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

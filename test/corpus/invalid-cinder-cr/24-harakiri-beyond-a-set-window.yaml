@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: harakiri
-# expect: spec.api.uwsgi.harakiri: harakiri must be strictly less than the drain window of 10 seconds (terminationGracePeriodSeconds without preStopSleepSeconds)
+# expect: spec.api.uwsgi.harakiri: harakiri must be strictly less than the drain window of 10 seconds (terminationGracePeriodSeconds minus preStopSleepSeconds)
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

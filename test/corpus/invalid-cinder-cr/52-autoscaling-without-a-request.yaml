@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: autoscaling-request
-# expect: spec.autoscaling.targetCPUUtilization: needs a cpu request above zero on the API
+# expect: spec.autoscaling.targetCPUUtilization: requires a cpu request greater than 0 in spec.api.deployment.resources
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

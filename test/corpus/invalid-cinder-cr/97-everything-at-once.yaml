@@ -4,7 +4,7 @@
 # rule: all-at-once
 # expect: spec.openStackRelease: must be 2026.1 or later: 
 # expect: spec.glanceEndpoint: must be a URL with a host
-# expect: spec.api.uwsgi.harakiri: harakiri must be strictly less than the drain window of 25 seconds (terminationGracePeriodSeconds without preStopSleepSeconds)
+# expect: spec.api.uwsgi.harakiri: harakiri must be strictly less than the drain window of 25 seconds (terminationGracePeriodSeconds minus preStopSleepSeconds)
 # expect: spec.api.deployment.priorityClassName: PriorityClass "nobody-has-it" does not exist
 # expect: spec.dbPurge.schedule: invalid cron expression
 # expect: spec.extraConfig[database][connection]: [database] connection is set by the operator and cannot be overridden

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: disruption-budget
-# expect: spec.podDisruptionBudget.minAvailable: minAvailable 3 lets none of the 3 API pods be evicted
+# expect: spec.podDisruptionBudget.minAvailable: minAvailable 3 blocks the eviction of all 3 API pods
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.openStackRelease: should match '^\d{4}\.[12]$'
-# expect: spec.openStackRelease: must be a year and 1 or 2, such as 2026.1
+# expect: spec.openStackRelease: must be an OpenStack release in the form YYYY.1 or YYYY.2, such as 2026.1
 # valid: {spec: {openStackRelease: "2027.2"}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder

@@ -60,7 +60,7 @@ func TestDeletion_EndlessPagesBlockNoWorker(t *testing.T) {
 			return err
 		}
 		c := meta.FindStatusCondition(doomed.Status.Conditions, v1alpha1.ConditionSecretsReady)
-		if c == nil || !strings.Contains(c.Message, "the cluster returns longer lists than the operator reads") {
+		if c == nil || !strings.Contains(c.Message, "the lists of the cluster exceed the operator's limits") {
 			return fmt.Errorf("%s is %+v", v1alpha1.ConditionSecretsReady, c)
 		}
 		return nil
