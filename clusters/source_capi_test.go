@@ -143,6 +143,23 @@ func TestClusterAPI_RegistersOnceTheControlPlaneIsReady(t *testing.T) {
 	f.unavailable("edge", CauseNotRegistered)
 }
 
+func TestClusterAPI_NamesTheMissingKeyOfTheSecret(t *testing.T) {
+	clusterCRD(t)
+	f := newFleet(t)
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "edge-kubeconfig"}}
+	if err := hubAdmin.Create(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	f.initialize(f.cluster("edge", nil))
+	eventually(t, 20*time.Second, func(context.Context) error {
+		const want = `Secret edge-kubeconfig has no data under the key "value"`
+		if message := f.unavailable("edge", CauseRefused); !strings.Contains(message, want) {
+			return fmt.Errorf("message %q, want %q", message, want)
+		}
+		return nil
+	})
+}
+
 func TestClusterAPI_SecretOfTheSameNameTakesPrecedence(t *testing.T) {
 	clusterCRD(t)
 	f := newFleet(t)

@@ -24,7 +24,7 @@ import (
 	"k8s.io/client-go/metadata/metadatainformer"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
-	capikubeconfig "sigs.k8s.io/cluster-api/util/kubeconfig"
+	capisecret "sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
@@ -206,7 +206,7 @@ func (r *Reconciler) fromSecret(from *unstructured.Unstructured) (*Parsed, error
 func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.Unstructured) (*Parsed, error) {
 	ctx, cancel := context.WithTimeout(ctx, r.opts.Timing.CallTimeout)
 	defer cancel()
-	annotations, secret := cluster.GetAnnotations(), cluster.GetName()+capiKubeconfigSuffix
+	annotations, secretName := cluster.GetAnnotations(), cluster.GetName()+capiKubeconfigSuffix
 	raw := rawRegistration{
 		Namespaces:         optionalValue(annotations, v1alpha1.AnnotationNamespaces),
 		AllowedNamespaces:  optionalValue(annotations, v1alpha1.AnnotationAllowedNamespaces),
@@ -215,18 +215,18 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 	}
 	// A Cluster that was moved from another hub may have lost its status. It is registered in any
 	// case, because the operator would otherwise take the cluster for deregistered.
-	var err error
-	if initialized, _, _ := unstructured.NestedBool(cluster.Object, "status", "initialization", "controlPlaneInitialized"); initialized {
-		raw.Kubeconfig, err = capikubeconfig.FromSecret(ctx, r.opts.Hub.GetAPIReader(), client.ObjectKeyFromObject(cluster))
-	} else {
+	if initialized, _, _ := unstructured.NestedBool(cluster.Object, "status", "initialization", "controlPlaneInitialized"); !initialized {
 		raw.Missing = "is not available yet: the control plane of the Cluster is not initialized"
+		return r.parse(v1alpha1.TargetClusterSourceClusterAPI, cluster, raw), nil
 	}
+	secret, err := capisecret.Get(ctx, r.opts.Hub.GetAPIReader(), client.ObjectKeyFromObject(cluster), capisecret.Kubeconfig)
 	switch {
+	case err == nil:
+		raw.Kubeconfig = secret.Data[capisecret.KubeconfigDataName]
+		raw.Missing = fmt.Sprintf("is missing: Secret %s has no data under the key %q", secretName, capisecret.KubeconfigDataName)
 	case apierrors.IsNotFound(err):
-		raw.Missing, err = "is missing: there is no Secret "+secret, nil
-	case err != nil && strings.HasPrefix(err.Error(), "missing key"): // capikubeconfig has no error type for this case
-		raw.Missing, err = "is missing: the Secret "+secret+` has no key "value"`, nil
-	case err != nil:
+		raw.Missing, err = "is missing: there is no Secret "+secretName, nil
+	default:
 		raw.Missing = "cannot be read from the hub; the operator tries again: " + transport.Describe(err)
 		err = fmt.Errorf("read the kubeconfig of Cluster %s: %w", client.ObjectKeyFromObject(cluster), err)
 	}
