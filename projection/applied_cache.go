@@ -4,11 +4,11 @@
 package projection
 
 import (
-	"container/list"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/lru"
 )
 
 // objectKey identifies an object on a cluster. It contains the UID of the cluster, not its name, so
@@ -34,45 +34,36 @@ type applied struct {
 // call to a cluster may be made while mu is held.
 type appliedCache struct {
 	mu      sync.Mutex
-	max     int
-	order   *list.List // of *appliedEntry, most recently used first
-	entries map[objectKey]*list.Element
+	entries *lru.Cache // objectKey to applied
 	owners  map[types.UID]map[objectKey]struct{}
 }
 
-type appliedEntry struct {
-	key   objectKey
-	value applied
-}
-
 func newAppliedCache(limit int) *appliedCache {
-	return &appliedCache{
-		max:     limit,
-		order:   list.New(),
-		entries: map[objectKey]*list.Element{},
-		owners:  map[types.UID]map[objectKey]struct{}{},
-	}
+	c := &appliedCache{owners: map[types.UID]map[objectKey]struct{}{}}
+	// The function runs for each entry that is evicted or removed, while the caller holds mu.
+	c.entries = lru.NewWithEvictionFunc(limit, func(k lru.Key, v any) {
+		owner := v.(applied).owner.UID
+		delete(c.owners[owner], k.(objectKey))
+		if len(c.owners[owner]) == 0 {
+			delete(c.owners, owner)
+		}
+	})
+	return c
 }
 
 func (c *appliedCache) get(k objectKey) (applied, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	e, ok := c.entries[k]
-	if !ok {
-		return applied{}, false
-	}
-	c.order.MoveToFront(e)
-	return e.Value.(*appliedEntry).value, true
+	v, _ := c.entries.Get(k)
+	last, ok := v.(applied)
+	return last, ok
 }
 
 func (c *appliedCache) put(k objectKey, v applied) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.removeLocked(k)
-	for len(c.entries) >= c.max {
-		c.removeLocked(c.order.Back().Value.(*appliedEntry).key)
-	}
-	c.entries[k] = c.order.PushFront(&appliedEntry{key: k, value: v})
+	c.entries.Remove(k) // the old entry may have another owner
+	c.entries.Add(k, v)
 	if c.owners[v.owner.UID] == nil {
 		c.owners[v.owner.UID] = map[objectKey]struct{}{}
 	}
@@ -82,33 +73,13 @@ func (c *appliedCache) put(k objectKey, v applied) {
 func (c *appliedCache) remove(k objectKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.removeLocked(k)
+	c.entries.Remove(k)
 }
 
 func (c *appliedCache) dropOwner(owner types.UID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for k := range c.owners[owner] {
-		c.removeLocked(k)
-	}
-}
-
-func (c *appliedCache) len() int {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return len(c.entries)
-}
-
-func (c *appliedCache) removeLocked(k objectKey) {
-	e, ok := c.entries[k]
-	if !ok {
-		return
-	}
-	owner := e.Value.(*appliedEntry).value.owner.UID
-	c.order.Remove(e)
-	delete(c.entries, k)
-	delete(c.owners[owner], k)
-	if len(c.owners[owner]) == 0 {
-		delete(c.owners, owner)
+		c.entries.Remove(k)
 	}
 }

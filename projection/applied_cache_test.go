@@ -35,8 +35,8 @@ func TestAppliedCache_EvictsTheLeastRecentlyUsedEntry(t *testing.T) {
 			t.Errorf("%s is gone", n)
 		}
 	}
-	if c.len() != 3 {
-		t.Errorf("%d entries", c.len())
+	if c.entries.Len() != 3 {
+		t.Errorf("%d entries", c.entries.Len())
 	}
 }
 
@@ -46,12 +46,12 @@ func TestAppliedCache_DropOwnerRemovesAllEntriesOfTheOwner(t *testing.T) {
 	c.put(keyOf("t", "b"), ownedBy("one"))
 	c.put(keyOf("t", "c"), ownedBy("two"))
 	c.dropOwner("one")
-	if _, ok := c.get(keyOf("t", "a")); ok || c.len() != 1 {
-		t.Errorf("an entry of the dropped owner remains (%d entries)", c.len())
+	if _, ok := c.get(keyOf("t", "a")); ok || c.entries.Len() != 1 {
+		t.Errorf("an entry of the dropped owner remains (%d entries)", c.entries.Len())
 	}
 	c.remove(keyOf("t", "c"))
-	if c.len() != 0 || len(c.owners) != 0 || c.order.Len() != 0 {
-		t.Errorf("left: %d entries, %d owners, %d in order", c.len(), len(c.owners), c.order.Len())
+	if c.entries.Len() != 0 || len(c.owners) != 0 {
+		t.Errorf("left: %d entries, %d owners", c.entries.Len(), len(c.owners))
 	}
 }
 
@@ -89,7 +89,7 @@ func TestAppliedCache_IsSafeForConcurrentUse(t *testing.T) {
 		})
 	}
 	all.Wait()
-	if c.len() > 50 {
-		t.Errorf("%d entries over the bound of 50", c.len())
+	if c.entries.Len() > 50 {
+		t.Errorf("%d entries over the bound of 50", c.entries.Len())
 	}
 }

@@ -173,7 +173,7 @@ func (s *Scope) create(ctx context.Context, in *intent) (client.Object, error) {
 	if err := s.checkSpace(in, 0); err != nil {
 		return nil, err
 	}
-	out, err := s.patch(ctx, in, "", false)
+	out, err := s.patch(ctx, in, "")
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (s *Scope) update(ctx context.Context, in *intent, current client.Object) (
 	if err := s.checkSpace(in, size); err != nil {
 		return nil, err
 	}
-	out, err := s.patch(ctx, in, current.GetUID(), true)
+	out, err := s.patch(ctx, in, current.GetUID(), client.ForceOwnership)
 	if err != nil {
 		return nil, err
 	}
@@ -228,22 +228,20 @@ func encodedSize(obj client.Object) int {
 	return len(data)
 }
 
-func (s *Scope) patch(ctx context.Context, in *intent, uid types.UID, force bool) (client.Object, error) {
+func (s *Scope) patch(ctx context.Context, in *intent, uid types.UID, opts ...client.PatchOption) (client.Object, error) {
 	patch, err := in.patch(uid)
 	if err != nil {
 		return nil, err
 	}
-	opts := []client.PatchOption{client.FieldOwner(s.p.manager)}
-	if force {
-		opts = append(opts, client.ForceOwnership)
-	}
+	return s.send(ctx, in, patch, opts...)
+}
+
+// send patches the object of the intent, and returns the result.
+func (s *Scope) send(ctx context.Context, in *intent, patch client.Patch, opts ...client.PatchOption) (client.Object, error) {
 	out := in.newObject()
 	out.SetNamespace(in.ref.Namespace)
 	out.SetName(in.ref.Name)
-	if err := s.target.Client().Patch(ctx, out, patch, opts...); err != nil {
-		return nil, err
-	}
-	return out, nil
+	return out, s.target.Client().Patch(ctx, out, patch, append(opts, client.FieldOwner(s.p.manager))...)
 }
 
 // takeOver makes this operator the manager of all fields of the previous managers. The apply that
@@ -254,10 +252,8 @@ func (s *Scope) takeOver(ctx context.Context, in *intent, current client.Object)
 	if err != nil {
 		return nil, err
 	}
-	out := in.newObject()
-	out.SetNamespace(in.ref.Namespace)
-	out.SetName(in.ref.Name)
-	if err := s.target.Client().Patch(ctx, out, patch, client.FieldOwner(s.p.manager)); err != nil {
+	out, err := s.send(ctx, in, patch)
+	if err != nil {
 		return nil, err
 	}
 	s.countWrite(in.ref, opAdopt)

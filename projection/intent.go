@@ -7,8 +7,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 
@@ -18,7 +18,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
 // intent is the desired state of one object. Its fields are enough to find out that nothing has
@@ -57,27 +56,22 @@ func (in *intent) basedOn(current client.Object) (*intent, error) {
 
 // newIntent adds the ownership to an object that a caller wants.
 func (s *Scope) newIntent(obj client.Object) (*intent, error) {
-	gvk, err := apiutil.GVKForObject(obj, s.p.scheme)
+	ref, err := s.refOf(obj, obj.GetName())
 	if err != nil {
-		return nil, fmt.Errorf("kind of %T: %w", obj, err)
+		return nil, err
 	}
 	if secret, ok := obj.(*corev1.Secret); ok {
 		obj = foldStringData(secret)
 	}
-	in := &intent{
-		ref:    Ref{GroupVersionKind: gvk, Namespace: s.owner.Namespace, Name: obj.GetName()},
-		object: obj,
-		labels: merged(obj.GetLabels(), s.labels),
-	}
+	in := &intent{ref: ref, object: obj, labels: merged(obj.GetLabels(), s.labels)}
 	if in.ref.Name == "" {
-		return nil, fmt.Errorf("apply %s: %w", in.ref, errors.New("it has no name"))
+		return nil, fmt.Errorf("apply %s: it has no name", in.ref)
 	}
 	if ns := obj.GetNamespace(); ns != "" && ns != s.owner.Namespace {
-		return nil, fmt.Errorf("apply %s %s/%s: %w", gvk.Kind, ns, in.ref.Name,
-			errors.New("a child must be in its owner's namespace "+s.owner.Namespace))
+		return nil, fmt.Errorf("apply %s %s/%s: a child must be in its owner's namespace %s", ref.GroupVersionKind.Kind, ns, in.ref.Name, s.owner.Namespace)
 	}
-	if ref, ok := s.ownerReference(); ok {
-		in.owner = &ref
+	if owner, ok := s.ownerReference(); ok {
+		in.owner = &owner
 	}
 	if in.hash, in.size, err = in.hashOf(obj); err != nil {
 		return nil, fmt.Errorf("apply %s: %w", in.ref, err)
@@ -273,12 +267,8 @@ func (in *intent) newObject() client.Object {
 // merged returns the union of two maps. Values of b take precedence.
 func merged(a, b map[string]string) map[string]string {
 	out := make(map[string]string, len(a)+len(b))
-	for k, v := range a {
-		out[k] = v
-	}
-	for k, v := range b {
-		out[k] = v
-	}
+	maps.Copy(out, a)
+	maps.Copy(out, b)
 	return out
 }
 

@@ -6,9 +6,11 @@ package projection
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -32,26 +34,15 @@ func readManagers(o metav1.Object, apiVersion string) managers {
 
 // applied reports whether this manager has applied the object.
 func (m managers) applied(manager string) bool {
-	for _, e := range m.entries {
-		if e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationApply {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.entries, func(e metav1.ManagedFieldsEntry) bool {
+		return e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationApply
+	})
 }
 
 // others reports whether anybody except this manager has written the object.
 func (m managers) others(manager string) bool {
-	for _, e := range m.entries {
-		if e.Manager != manager {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.entries, func(e metav1.ManagedFieldsEntry) bool { return e.Manager != manager })
 }
-
-// anyHub reports whether the operator of any hub has applied the object.
-func (m managers) anyHub() bool { return m.hub() != "" }
 
 // hub returns the identity of the hub whose operator applied the object, or "".
 func (m managers) hub() string {
@@ -77,8 +68,7 @@ func (m managers) hubOwnsLabel(key string) bool {
 		if _, ok := hubOf(e); !ok {
 			continue
 		}
-		labels, _ := nested(fieldsOf(e), "f:metadata", "f:labels").(map[string]any)
-		if _, owned := labels["f:"+key]; owned {
+		if _, owned, _ := unstructured.NestedFieldNoCopy(fieldsOf(e), "f:metadata", "f:labels", "f:"+key); owned {
 			return true
 		}
 	}
@@ -140,7 +130,7 @@ func (m managers) takeoverPatch(o metav1.Object, manager string) (client.Patch, 
 
 // finalizersOnly returns the entry reduced to its finalizers; ok is false if it has none.
 func finalizersOnly(e metav1.ManagedFieldsEntry) (metav1.ManagedFieldsEntry, bool) {
-	finalizers := nested(fieldsOf(e), "f:metadata", "f:finalizers")
+	finalizers, _, _ := unstructured.NestedFieldNoCopy(fieldsOf(e), "f:metadata", "f:finalizers")
 	if finalizers == nil {
 		return e, false
 	}
@@ -173,19 +163,4 @@ func mergeFields(into, from map[string]any) {
 		}
 		into[k] = v
 	}
-}
-
-func nested(m map[string]any, path ...string) any {
-	var at any = m
-	for _, p := range path {
-		next, ok := at.(map[string]any)
-		if !ok {
-			return nil
-		}
-		at, ok = next[p]
-		if !ok {
-			return nil
-		}
-	}
-	return at
 }

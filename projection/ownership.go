@@ -32,13 +32,7 @@ func (s *Scope) oursByLabels(o metav1.Object) bool {
 }
 
 func (s *Scope) labelsMatch(o metav1.Object) bool {
-	have := o.GetLabels()
-	for _, k := range ownerLabels {
-		if have[k] != s.labels[k] {
-			return false
-		}
-	}
-	return true
+	return s.ownerNamed(o.GetLabels()) && o.GetLabels()[LabelOwnerHub] == s.p.hubUID
 }
 
 // controls reports whether an object on the hub has a controller owner reference to this owner.
@@ -66,7 +60,7 @@ func (s *Scope) ownershipOf(ref Ref, o metav1.Object) ownership {
 	if s.ownerNamed(have) && have[LabelOwnerHub] == "" {
 		// Either an operator that did not set the hub label wrote the object, or somebody removed
 		// the label. In the second case the field manager names the hub.
-		if managers.applied(s.p.manager) || !managers.anyHub() {
+		if managers.applied(s.p.manager) || managers.hub() == "" {
 			return ours
 		}
 		return foreign
@@ -131,11 +125,7 @@ func (s *Scope) describeOwner(o metav1.Object, managers managers) string {
 			// see them.
 			owner = "a " + have[LabelOwnerKind] + " of another namespace"
 		}
-		hub := have[LabelOwnerHub]
-		if hub == "" {
-			hub = managers.hub()
-		}
-		if hub != "" && hub != s.p.hubUID {
+		if hub := cmp.Or(have[LabelOwnerHub], managers.hub()); hub != "" && hub != s.p.hubUID {
 			owner += " of the hub " + hub
 		}
 		return strings.TrimSpace(owner)

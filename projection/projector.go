@@ -6,6 +6,7 @@ package projection
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"sync"
 	"time"
@@ -169,13 +170,7 @@ func (p *Projector) Scope(t clusters.Target, owner client.Object) (*Scope, error
 func (s *Scope) Target() clusters.Target { return s.target }
 
 // Labels returns the ownership labels of this scope's children. The caller may change the map.
-func (s *Scope) Labels() map[string]string {
-	out := make(map[string]string, len(s.labels))
-	for k, v := range s.labels {
-		out[k] = v
-	}
-	return out
-}
+func (s *Scope) Labels() map[string]string { return maps.Clone(s.labels) }
 
 // ownerReference returns the owner reference for a child on the hub, with which the garbage
 // collector deletes the child together with its owner. A child on another cluster must not have
@@ -184,13 +179,12 @@ func (s *Scope) ownerReference() (metav1.OwnerReference, bool) {
 	if !s.target.IsHub() {
 		return metav1.OwnerReference{}, false
 	}
-	yes := true
 	return metav1.OwnerReference{
 		APIVersion:         s.owner.APIVersion,
 		Kind:               s.owner.Kind,
 		Name:               s.owner.Name,
 		UID:                s.owner.UID,
-		Controller:         &yes,
-		BlockOwnerDeletion: &yes,
+		Controller:         new(true),
+		BlockOwnerDeletion: new(true),
 	}, true
 }

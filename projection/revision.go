@@ -12,6 +12,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -68,7 +69,6 @@ func (s *Scope) ApplyRevision(ctx context.Context, base string, intent client.Ob
 
 // asRevision returns an immutable copy of an object, named after its content.
 func (s *Scope) asRevision(ctx context.Context, base string, intent client.Object) (client.Object, error) {
-	yes := true
 	content := struct {
 		Kind, Type string
 		Text       map[string]string
@@ -78,12 +78,12 @@ func (s *Scope) asRevision(ctx context.Context, base string, intent client.Objec
 	switch o := intent.(type) {
 	case *corev1.Secret:
 		o = foldStringData(o).DeepCopy()
-		o.Immutable = &yes
+		o.Immutable = new(true)
 		content.Kind, content.Type, content.Data = "Secret", string(o.Type), o.Data
 		out = o
 	case *corev1.ConfigMap:
 		o = o.DeepCopy()
-		o.Immutable = &yes
+		o.Immutable = new(true)
 		content.Kind, content.Text, content.Data = "ConfigMap", o.Data, o.BinaryData
 		out = o
 	default:
@@ -132,25 +132,12 @@ func sameContent(live, want client.Object) bool {
 	switch w := want.(type) {
 	case *corev1.Secret:
 		l, ok := live.(*corev1.Secret)
-		return ok && equalBytes(l.Data, w.Data)
+		return ok && maps.EqualFunc(l.Data, w.Data, bytes.Equal)
 	case *corev1.ConfigMap:
 		l, ok := live.(*corev1.ConfigMap)
-		return ok && len(l.Data) == len(w.Data) && contains(l.Data, w.Data) && equalBytes(l.BinaryData, w.BinaryData)
+		return ok && maps.Equal(l.Data, w.Data) && maps.EqualFunc(l.BinaryData, w.BinaryData, bytes.Equal)
 	}
 	return false
-}
-
-func equalBytes(a, b map[string][]byte) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for k, v := range a {
-		w, ok := b[k]
-		if !ok || !bytes.Equal(v, w) {
-			return false
-		}
-	}
-	return true
 }
 
 // RevisionBases returns the sorted names of all bases of which the owner has revisions. kind is an

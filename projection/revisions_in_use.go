@@ -15,6 +15,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -126,41 +127,33 @@ func (s *Scope) referencesInNamespace(ctx context.Context) (*podReferences, erro
 	ctx, r, cancel := s.p.newExclusiveListPager(ctx, s.target)
 	defer cancel()
 	out := &podReferences{names: map[[2]string]struct{}{}}
-	return out, errors.Join(
-		listAll(ctx, s, r, &appsv1.DeploymentList{}, func(l *appsv1.DeploymentList) error {
-			for i := range l.Items {
-				out.addPod(&l.Items[i].Spec.Template.Spec)
-			}
-			return checkKept(out.size)
-		}),
-		listAll(ctx, s, r, &batchv1.CronJobList{}, func(l *batchv1.CronJobList) error {
-			for i := range l.Items {
-				out.addPod(&l.Items[i].Spec.JobTemplate.Spec.Template.Spec)
-			}
-			return checkKept(out.size)
-		}),
-		listAll(ctx, s, r, &batchv1.JobList{}, func(l *batchv1.JobList) error {
-			for i := range l.Items {
-				out.addPod(&l.Items[i].Spec.Template.Spec)
-			}
-			return checkKept(out.size)
-		}),
-		listAll(ctx, s, r, &appsv1.ReplicaSetList{}, func(l *appsv1.ReplicaSetList) error {
-			for i := range l.Items {
-				rs := &l.Items[i]
-				if rs.Status.Replicas > 0 || rs.Spec.Replicas == nil || *rs.Spec.Replicas > 0 {
-					out.addPod(&rs.Spec.Template.Spec)
-				}
-			}
-			return checkKept(out.size)
-		}),
-	)
+	addPage := func(page client.ObjectList) error {
+		return errors.Join(meta.EachListItem(page, out.addWorkload), checkKept(out.size))
+	}
+	var errs []error
+	for _, empty := range []client.ObjectList{&appsv1.DeploymentList{}, &batchv1.CronJobList{}, &batchv1.JobList{}, &appsv1.ReplicaSetList{}} {
+		if err := eachPage(ctx, r, s.target, empty, addPage, client.InNamespace(s.owner.Namespace)); err != nil {
+			errs = append(errs, fmt.Errorf("list %T in %s on %s: %w", empty, s.owner.Namespace, s.target, err))
+		}
+	}
+	return out, errors.Join(errs...)
 }
 
-// listAll reads all objects of a kind in the owner's namespace live, page by page.
-func listAll[L client.ObjectList](ctx context.Context, s *Scope, r *listPager, empty L, each func(L) error) error {
-	if err := eachPage(ctx, r, s.target, empty, each, client.InNamespace(s.owner.Namespace)); err != nil {
-		return fmt.Errorf("list %T in %s on %s: %w", empty, s.owner.Namespace, s.target, err)
+// addWorkload adds the references of a pod template. It skips a ReplicaSet without pods.
+func (n *podReferences) addWorkload(obj runtime.Object) error {
+	switch w := obj.(type) {
+	case *appsv1.Deployment:
+		n.addPod(&w.Spec.Template.Spec)
+	case *batchv1.CronJob:
+		n.addPod(&w.Spec.JobTemplate.Spec.Template.Spec)
+	case *batchv1.Job:
+		n.addPod(&w.Spec.Template.Spec)
+	case *appsv1.ReplicaSet:
+		if w.Status.Replicas > 0 || w.Spec.Replicas == nil || *w.Spec.Replicas > 0 {
+			n.addPod(&w.Spec.Template.Spec)
+		}
+	default:
+		return fmt.Errorf("%T is not a workload", obj)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ package admission
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -80,12 +81,9 @@ func enum[T ~string](c *check, path *field.Path, value T, must bool, values ...T
 		}
 		return
 	}
-	for _, v := range values {
-		if v == value {
-			return
-		}
+	if !slices.Contains(values, value) {
+		c.errs = append(c.errs, field.NotSupported(path, value, values))
 	}
-	c.errs = append(c.errs, field.NotSupported(path, value, values))
 }
 
 // atLeast rejects a value below the bound. Nil is valid.

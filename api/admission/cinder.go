@@ -23,6 +23,9 @@ const OldestRelease = "2026.1"
 // has at most 52 characters, and the longest suffix takes 9 of them.
 const MaxCinderName = 43
 
+// components are the services that have a Deployment.
+var components = []v1alpha1.Component{v1alpha1.ComponentAPI, v1alpha1.ComponentScheduler, v1alpha1.ComponentVolume, v1alpha1.ComponentBackup}
+
 // CinderFacts has the input of the rules for a Cinder that is not in the object.
 type CinderFacts struct {
 	// MissingPriorityClasses names the priority classes that the spec uses and that do not exist.
@@ -99,9 +102,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.cache(path.Child("cache"), spec.Cache)
 	c.messaging(path.Child("messaging"), spec.Messaging)
 	c.pods(path, spec)
-	for _, component := range []v1alpha1.Component{
-		v1alpha1.ComponentAPI, v1alpha1.ComponentScheduler, v1alpha1.ComponentVolume, v1alpha1.ComponentBackup,
-	} {
+	for _, component := range components {
 		c.deployment(deploymentPath(component), obj, component)
 	}
 	if spec.Volume != nil {
@@ -234,9 +235,7 @@ func priorityClassesOf(spec *v1alpha1.CinderSpec) []priorityClass {
 			out = append(out, priorityClass{path.Child("priorityClassName"), name})
 		}
 	}
-	for _, component := range []v1alpha1.Component{
-		v1alpha1.ComponentAPI, v1alpha1.ComponentScheduler, v1alpha1.ComponentVolume, v1alpha1.ComponentBackup,
-	} {
+	for _, component := range components {
 		if d := spec.DeploymentSpecOf(component); d != nil {
 			add(deploymentPath(component), d.PriorityClassName)
 		}

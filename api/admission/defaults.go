@@ -20,18 +20,10 @@ func DefaultCinder(obj *v1alpha1.Cinder) {
 	}
 	fill(&spec.Cache.Backend, v1alpha1.DefaultCacheBackend)
 
-	if spec.API == nil {
-		spec.API = &v1alpha1.APISpec{}
-	}
-	if spec.Scheduler == nil {
-		spec.Scheduler = &v1alpha1.SchedulerSpec{}
-	}
-	if spec.Volume == nil {
-		spec.Volume = &v1alpha1.VolumeSpec{}
-	}
-	if spec.Backup == nil {
-		spec.Backup = &v1alpha1.BackupSpec{}
-	}
+	ensure(&spec.API)
+	ensure(&spec.Scheduler)
+	ensure(&spec.Volume)
+	ensure(&spec.Backup)
 	defaultReplicas(&spec.API.Deployment, v1alpha1.DefaultAPIReplicas)
 	defaultReplicas(&spec.Scheduler.Deployment, v1alpha1.DefaultReplicas)
 	for _, d := range []**v1alpha1.DeploymentSpec{&spec.Volume.Deployment, &spec.Backup.Deployment} {
@@ -41,17 +33,13 @@ func DefaultCinder(obj *v1alpha1.Cinder) {
 		}
 	}
 
-	if spec.API.UWSGI == nil {
-		spec.API.UWSGI = &v1alpha1.UWSGISpec{}
-	}
+	ensure(&spec.API.UWSGI)
 	uwsgi := spec.EffectiveUWSGI()
 	spec.API.UWSGI.Processes = ptr.To(uwsgi.Processes)
 	spec.API.UWSGI.Threads = ptr.To(uwsgi.Threads)
 	spec.API.UWSGI.HTTPKeepAlive = ptr.To(uwsgi.HTTPKeepAlive)
 
-	if spec.Logging == nil {
-		spec.Logging = &v1alpha1.LoggingSpec{}
-	}
+	ensure(&spec.Logging)
 	logging := spec.EffectiveLogging()
 	spec.Logging.Format, spec.Logging.Level, spec.Logging.Debug = logging.Format, logging.Level, ptr.To(logging.Debug)
 
@@ -94,11 +82,16 @@ func DefaultCinderBackupBackend(obj *v1alpha1.CinderBackupBackend) {
 }
 
 func defaultReplicas(d **v1alpha1.DeploymentSpec, replicas int32) {
-	if *d == nil {
-		*d = &v1alpha1.DeploymentSpec{}
-	}
+	ensure(d)
 	if (*d).Replicas == nil {
 		(*d).Replicas = ptr.To(replicas)
+	}
+}
+
+// ensure replaces a missing block with an empty one.
+func ensure[T any](block **T) {
+	if *block == nil {
+		*block = new(T)
 	}
 }
 

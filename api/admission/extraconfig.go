@@ -150,9 +150,7 @@ var extraOptionName = regexp.MustCompile(`^[A-Za-z0-9_]+$`)
 
 // extraOptions checks the additional options for the section of a backend.
 func (c *check) extraOptions(path *field.Path, options map[string]string, denied []string) {
-	if len(options) > 32 {
-		c.errs = append(c.errs, field.TooMany(path, len(options), 32))
-	}
+	c.count(path, len(options), 0, 32)
 	tooLong := false
 	for _, key := range slices.Sorted(maps.Keys(options)) {
 		value, at := options[key], path.Key(key)

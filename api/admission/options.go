@@ -6,7 +6,6 @@ package admission
 import (
 	"maps"
 	"slices"
-	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -52,9 +51,7 @@ func (c *check) policy(path *field.Path, p *v1alpha1.PolicySpec) {
 		if rule == "" {
 			c.invalid(rules, name, "policy rule values must not be empty")
 		}
-		if utf8.RuneCountInString(string(rule)) > 1024 { // the schema counts characters, not bytes
-			c.errs = append(c.errs, field.TooLong(rules.Key(name), rule, 1024))
-		}
+		c.optional(rules.Key(name), string(rule), 1024, nil)
 	}
 	if p.ConfigMapRef != nil {
 		c.reference(path.Child("configMapRef"), p.ConfigMapRef.Name)

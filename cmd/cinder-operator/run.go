@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -107,7 +108,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		Recorder:            recorder,
 		ClustersNamespace:   o.ClustersNamespace,
 		WithoutHubWorkloads: !o.HubWorkloads,
-		OperatorNamespaces:  operatorNamespaces(o, h),
+		OperatorNamespaces:  []string{h.namespace, o.WebhookNamespace},
 		OnDeregistered:      projector.ForgetCluster,
 		Metrics:             crmetrics.Registry,
 	})
@@ -190,18 +191,6 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	return nil
 }
 
-// operatorNamespaces returns the namespaces with Secrets of the operator itself: the namespace of
-// its pod, and the namespace with the key of its webhooks.
-func operatorNamespaces(o options, h hub) []string {
-	var out []string
-	for _, namespace := range []string{h.namespace, o.WebhookNamespace} {
-		if namespace != "" {
-			out = append(out, namespace)
-		}
-	}
-	return out
-}
-
 // missingKinds adds the remedy to an error that is caused by missing CRDs on the hub.
 func missingKinds(err error) error {
 	if meta.IsNoMatchError(err) {
@@ -226,8 +215,9 @@ func managerOptions(o options, scheme *runtime.Scheme, log logr.Logger) mcmanage
 		// replica takes over without waiting for the Lease to expire.
 		LeaderElectionReleaseOnCancel: true,
 
-		Metrics:                 metricsserver.Options{BindAddress: address(o.MetricsBindAddress)},
-		HealthProbeBindAddress:  address(o.HealthProbeBindAddress),
+		// For the manager, only "0" disables a server.
+		Metrics:                 metricsserver.Options{BindAddress: cmp.Or(o.MetricsBindAddress, "0")},
+		HealthProbeBindAddress:  cmp.Or(o.HealthProbeBindAddress, "0"),
 		GracefulShutdownTimeout: ptr.To(shutdownGrace),
 	}
 	if o.Namespace != "" {
@@ -245,12 +235,4 @@ func managerOptions(o options, scheme *runtime.Scheme, log logr.Logger) mcmanage
 		opts.Metrics.FilterProvider = filters.WithAuthenticationAndAuthorization
 	}
 	return opts
-}
-
-// address returns the bind address in the manager's notation, where "0" switches a server off.
-func address(flag string) string {
-	if off(flag) {
-		return "0"
-	}
-	return flag
 }

@@ -16,14 +16,9 @@ import (
 // newScheme returns a scheme with all kinds that the operator reads or writes as Go types.
 func newScheme() (*runtime.Scheme, error) {
 	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{
-		clientgoscheme.AddToScheme,
-		v1alpha1.AddToScheme,
-		gatewayv1.Install,
-	} {
-		if err := add(scheme); err != nil {
-			return nil, fmt.Errorf("build the scheme: %w", err)
-		}
+	builder := runtime.NewSchemeBuilder(clientgoscheme.AddToScheme, v1alpha1.AddToScheme, gatewayv1.Install)
+	if err := builder.AddToScheme(scheme); err != nil {
+		return nil, fmt.Errorf("build the scheme: %w", err)
 	}
 	return scheme, nil
 }

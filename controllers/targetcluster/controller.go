@@ -87,10 +87,8 @@ type reconciler struct{ Options }
 func (r *reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
 	registered, err := r.reconcile(ctx, req.NamespacedName)
 	switch {
-	case errors.Is(err, clusters.ErrNotKnownYet):
-		return reconcile.Result{RequeueAfter: min(r.Refresh, time.Second)}, nil
-	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
-		// The cache has not received the last write yet.
+	case errors.Is(err, clusters.ErrNotKnownYet), apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
+		// The registry has not connected yet, or the cache has not received the last write.
 		return reconcile.Result{RequeueAfter: min(r.Refresh, time.Second)}, nil
 	case err != nil, !registered:
 		return reconcile.Result{}, err
