@@ -24,6 +24,8 @@ const (
 	CauseChildMissing Cause = "ChildMissing"
 	// CauseDatabaseUnreachable means that a Job could not connect to the database.
 	CauseDatabaseUnreachable Cause = "DatabaseUnreachable"
+	// CauseDatabaseTerminating means that a deleted Cinder waits for the deletion of its MariaDB objects.
+	CauseDatabaseTerminating Cause = "DatabaseTerminating"
 )
 
 // ConditionCause is the cause of a condition that is not True.
@@ -33,7 +35,7 @@ type ConditionCause struct {
 	Condition string `json:"condition"`
 
 	// cause is NamespaceMissing, NamespaceTerminating, AnotherCluster,
-	// SecretMissing, ChildMissing or DatabaseUnreachable.
+	// SecretMissing, ChildMissing, DatabaseUnreachable or DatabaseTerminating.
 	// +required
 	Cause Cause `json:"cause"`
 }

@@ -5436,7 +5436,7 @@ spec:
                     cause:
                       description: |-
                         cause is NamespaceMissing, NamespaceTerminating, AnotherCluster,
-                        SecretMissing, ChildMissing or DatabaseUnreachable.
+                        SecretMissing, ChildMissing, DatabaseUnreachable or DatabaseTerminating.
                       type: string
                     condition:
                       description: condition is the type of the condition.

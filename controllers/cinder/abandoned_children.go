@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -24,18 +25,18 @@ func (r *Reconciler) abandonedChildrenNote(ctx context.Context, cr *v1alpha1.Cin
 		names = expectedChildren(cr, r.backupTargets(ctx, cr))
 	}
 	log.FromContext(ctx).Info("children abandoned", "where", v.abandonedOn, "children", names)
-	if clusterName(cr) == "" && v.abandoned == nil {
+	if pass.ClusterName(cr) == "" && v.abandoned == nil {
 		// They have an owner reference to the Cinder.
-		return listNote(fmt.Sprintf("the operator did not delete the children in namespace %s on the hub; the garbage collector of Kubernetes deletes them:", cr.Namespace), names)
+		return pass.ListNote(fmt.Sprintf("the operator did not delete the children in namespace %s on the hub; the garbage collector of Kubernetes deletes them:", cr.Namespace), names)
 	}
-	return listNote(fmt.Sprintf("the operator did not delete these children in namespace %s on %s; delete them there if nobody needs them:", cr.Namespace, v.abandonedOn), names)
+	return pass.ListNote(fmt.Sprintf("the operator did not delete these children in namespace %s on %s; delete them there if nobody needs them:", cr.Namespace, v.abandonedOn), names)
 }
 
 // listBackupTargets returns the names of the backup targets of a Cinder, or "*" if they cannot be
 // read. They are only used in names of abandoned Secrets.
 func (r *Reconciler) listBackupTargets(ctx context.Context, cr *v1alpha1.Cinder) []string {
 	list := &v1alpha1.CinderBackupBackendList{}
-	err := r.hub.List(ctx, list, client.InNamespace(cr.Namespace), client.MatchingFields{IndexCinderRef: cr.Name})
+	err := r.env.Hub.List(ctx, list, client.InNamespace(cr.Namespace), client.MatchingFields{IndexCinderRef: cr.Name})
 	if err != nil || len(list.Items) == 0 {
 		return []string{"*"}
 	}

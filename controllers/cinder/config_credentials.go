@@ -12,6 +12,8 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -19,7 +21,7 @@ import (
 
 // pruneSecretConfig deletes old revisions of secret.conf. It keeps no history after the last credential
 // has left the spec.
-func pruneSecretConfig(ctx context.Context, p *Pass) error {
+func pruneSecretConfig(ctx context.Context, p *pass.Pass) error {
 	base := render.SecretConfigBase(p.Cinder.Name)
 	if p.Facts.SecretConfigName == "" {
 		return p.Scope.DeleteUnusedRevisions(ctx, &corev1.Secret{}, base)
@@ -30,7 +32,7 @@ func pruneSecretConfig(ctx context.Context, p *Pass) error {
 // deleteConfigWithCredentials deletes the revisions into which an earlier version of the operator wrote
 // credentials of spec.extraConfig. As history they would stay until three more changes of the
 // configuration. It waits until no pod can need them.
-func deleteConfigWithCredentials(ctx context.Context, p *Pass) error {
+func deleteConfigWithCredentials(ctx context.Context, p *pass.Pass) error {
 	if p.Facts.SecretConf == "" {
 		return nil
 	}
@@ -43,10 +45,10 @@ func deleteConfigWithCredentials(ctx context.Context, p *Pass) error {
 		if !conf.HasCredential(old.Data[render.KeyCinderConf], p.Facts.Config[render.KeyCinderConf]) {
 			continue
 		}
-		if needed, err := p.mayMount(ctx, old.Name); err != nil || needed {
+		if needed, err := mayMount(ctx, p, old.Name); err != nil || needed {
 			return err
 		}
-		if err := deleteChild(ctx, p, old); err != nil {
+		if err := p.DeleteChild(ctx, old); err != nil {
 			return err
 		}
 	}
@@ -54,21 +56,20 @@ func deleteConfigWithCredentials(ctx context.Context, p *Pass) error {
 }
 
 // mayMount reports whether a pod of the Cinder mounts a ConfigMap, or may still start with it.
-func (p *Pass) mayMount(ctx context.Context, configMap string) (bool, error) {
+func mayMount(ctx context.Context, p *pass.Pass, configMap string) (bool, error) {
 	mounts := func(template corev1.PodTemplateSpec) bool {
 		name, _ := workload.MountedConfig(template)
 		return name == configMap
 	}
 	var deployments appsv1.DeploymentList
-	var jobs batchv1.JobList
+	var jobList batchv1.JobList
 	var cronJobs batchv1.CronJobList
-	if err := errors.Join(p.Scope.List(ctx, &deployments, nil), p.Scope.List(ctx, &jobs, nil), p.Scope.List(ctx, &cronJobs, nil)); err != nil {
+	if err := errors.Join(p.Scope.List(ctx, &deployments, nil), p.Scope.List(ctx, &jobList, nil), p.Scope.List(ctx, &cronJobs, nil)); err != nil {
 		return false, err
 	}
 	return slices.ContainsFunc(deployments.Items, func(d appsv1.Deployment) bool {
 		return mounts(d.Spec.Template) || d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas < d.Status.Replicas
-	}) || slices.ContainsFunc(jobs.Items, func(j batchv1.Job) bool {
-		outcome, _, _ := jobResult(&j)
-		return outcome == jobRunning && mounts(j.Spec.Template)
+	}) || slices.ContainsFunc(jobList.Items, func(j batchv1.Job) bool {
+		return !jobs.Ended(&j) && mounts(j.Spec.Template)
 	}) || slices.ContainsFunc(cronJobs.Items, func(j batchv1.CronJob) bool { return mounts(j.Spec.JobTemplate.Spec.Template) }), nil
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 )
@@ -29,7 +30,7 @@ type configInput struct {
 	name, key string
 }
 
-func (in configInput) describe(p *Pass) string {
+func (in configInput) describe(p *pass.Pass) string {
 	kind := "ConfigMap"
 	if in.secret {
 		kind = "Secret"
@@ -38,7 +39,7 @@ func (in configInput) describe(p *Pass) string {
 }
 
 // read returns the value from the cluster of the children.
-func (in configInput) read(ctx context.Context, p *Pass) (string, error) {
+func (in configInput) read(ctx context.Context, p *pass.Pass) (string, error) {
 	value, found, err := in.get(ctx, p)
 	switch {
 	case apierrors.IsNotFound(err):
@@ -53,7 +54,7 @@ func (in configInput) read(ctx context.Context, p *Pass) (string, error) {
 	return value, nil
 }
 
-func (in configInput) get(ctx context.Context, p *Pass) (value string, found bool, err error) {
+func (in configInput) get(ctx context.Context, p *pass.Pass) (value string, found bool, err error) {
 	name := types.NamespacedName{Namespace: p.Cinder.Namespace, Name: in.name}
 	if in.secret {
 		secret, err := p.Target.Inputs().Secret(ctx, name)
@@ -73,7 +74,7 @@ func (in configInput) get(ctx context.Context, p *Pass) (value string, found boo
 }
 
 // readPolicyFile reads the policy file from the ConfigMap of spec.policyOverrides.
-func readPolicyFile(ctx context.Context, p *Pass) (string, error) {
+func readPolicyFile(ctx context.Context, p *pass.Pass) (string, error) {
 	overrides := p.Cinder.Spec.PolicyOverrides
 	if overrides == nil || overrides.ConfigMapRef == nil {
 		return "", nil
@@ -82,7 +83,7 @@ func readPolicyFile(ctx context.Context, p *Pass) (string, error) {
 }
 
 // readCABundle reads the certificates of spec.caBundle.
-func readCABundle(ctx context.Context, p *Pass) (string, error) {
+func readCABundle(ctx context.Context, p *pass.Pass) (string, error) {
 	spec := p.Cinder.Spec.CABundle
 	if spec == nil {
 		return "", nil
@@ -104,7 +105,7 @@ func readCABundle(ctx context.Context, p *Pass) (string, error) {
 }
 
 // readSecretOptions reads the values of spec.secretConfig.
-func readSecretOptions(ctx context.Context, p *Pass) (map[conf.SecretOption]string, error) {
+func readSecretOptions(ctx context.Context, p *pass.Pass) (map[conf.SecretOption]string, error) {
 	values := map[conf.SecretOption]string{}
 	for _, option := range conf.SecretOptions(&p.Cinder.Spec) {
 		value, err := configInput{field: option.Field(), secret: true, name: option.Ref.Name, key: option.Ref.Key}.read(ctx, p)

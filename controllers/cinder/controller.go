@@ -7,16 +7,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/lru"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -24,10 +23,13 @@ import (
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
+	"c5c3.io/cinder-operator/controllers/orphans"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -42,6 +44,9 @@ const (
 	// would notice a repaired cluster too late.
 	retryBase = 500 * time.Millisecond
 	retryMax  = time.Minute
+
+	// maxCached is the size of the caches that have an entry for each Cinder or Job.
+	maxCached = 10000
 )
 
 // Registry is the part of clusters.Registry that the reconciler uses.
@@ -91,23 +96,18 @@ type Options struct {
 type Reconciler struct {
 	Options
 
-	hub           client.Client
-	apiReader     client.Reader // of the hub, past the cache
-	cinders       *pipeline.Store
-	steps         *pipeline.Engine[*Pass]
-	metrics       *metrics
-	health        *healthProbes
+	env        *pass.Env
+	cinders    *pipeline.Store
+	steps      *pipeline.Engine[*pass.Pass]
+	backends   *backends.Reconciler
+	database   *database.Reconciler
+	probes     *probes.Prober
+	conditions conditionMetric
+
 	unregistered  *unregisteredSince
 	brokerSecrets *brokerSecrets
-	eventDedup    *eventDedup
-	// deferredNotes prevents repeated events about Jobs whose end could not be recorded.
-	deferredNotes *deferredNotes
-	// jobFailures caches why Jobs failed, by UID.
-	jobFailures *lru.Cache
 	// protectedAt has the time at which a probe found the deletion protection of a Cinder, by UID.
 	protectedAt *lru.Cache
-	http        *http.Client
-	now         func() time.Time
 	// backupTargets is listBackupTargets; tests replace it.
 	backupTargets func(context.Context, *v1alpha1.Cinder) []string
 }
@@ -131,12 +131,12 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 			pipeline.StatusChanged(func(c *v1alpha1.Cinder) v1alpha1.UpgradePhase { return c.Status.UpgradePhase }))).
 		Watches(&v1alpha1.Cinder{}, r.enqueueSharingCinders, onHub[0], onHub[1]).
 		Watches(&v1alpha1.CinderBackend{}, mapToParents(parentOfBackend), onHub[0], onHub[1], mcbuilder.WithPredicates(
-			pipeline.StatusChanged(func(b *v1alpha1.CinderBackend) string { return credentialsText(b.Status.Conditions) }))).
+			pipeline.StatusChanged(func(b *v1alpha1.CinderBackend) string { return backends.CredentialsText(b.Status.Conditions) }))).
 		Watches(&v1alpha1.CinderBackupBackend{}, mapToParents(parentOfBackupBackend), onHub[0], onHub[1], mcbuilder.WithPredicates(
-			pipeline.StatusChanged(func(b *v1alpha1.CinderBackupBackend) string { return credentialsText(b.Status.Conditions) }))).
+			pipeline.StatusChanged(func(b *v1alpha1.CinderBackupBackend) string { return backends.CredentialsText(b.Status.Conditions) }))).
 		WatchesRawSource(r.Registry.ClusterSource(r.cindersOfCluster)).
 		WatchesRawSource(r.Registry.ObjectSource(r.cindersOfObject)).
-		WatchesRawSource(r.health.changes()).
+		WatchesRawSource(r.probes.Changes()).
 		// By default the builder drops errors that wrap ErrClusterNotFound.
 		WithClusterNotFoundWrapper(false).
 		WithOptions(controller.TypedOptions[mcreconcile.Request]{
@@ -151,23 +151,23 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the Cinder controller: %w", err)
 	}
-	if err := local.Add(r.health); err != nil {
+	if err := local.Add(r.probes); err != nil {
 		return fmt.Errorf("set up the health probes: %w", err)
 	}
-	if err := registerStateMetrics(r.Registerer, r.hub, local.Elected(), !r.WithoutTargetClusters); err != nil {
+	if err := registerStateMetrics(r.Registerer, r.env.Hub, local.Elected(), !r.WithoutTargetClusters); err != nil {
 		return err
 	}
 	if r.WithoutTargetClusters {
 		return nil
 	}
-	return setupOrphans(mgr, r.Options)
+	return orphans.SetupWithManager(mgr, orphans.Options{Registry: r.Registry, Projector: r.Projector, Registerer: r.Registerer, Namespace: r.Namespace})
 }
 
 // clusterForKey returns the name of the cluster that has the children of a Cinder.
 func (r *Reconciler) clusterForKey(key types.NamespacedName) (string, bool) {
 	cr := &v1alpha1.Cinder{}
-	err := r.hub.Get(context.Background(), key, cr) // reads the cache
-	return clusterName(cr), err == nil
+	err := r.env.Hub.Get(context.Background(), key, cr) // reads the cache
+	return pass.ClusterName(cr), err == nil
 }
 
 func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
@@ -184,32 +184,29 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		opts.Recorder = mgr.GetLocalManager().GetEventRecorder("cinder-operator")
 	}
 	opts.Intervals = opts.Intervals.withDefaults()
-	m, err := newMetrics(opts.Registerer)
-	if err != nil {
-		return nil, err
-	}
-	if opts.Pipeline == nil {
-		if opts.Pipeline, err = pipeline.NewMetrics(opts.Registerer); err != nil {
-			return nil, err
-		}
-	}
+	local := mgr.GetLocalManager()
 	r := &Reconciler{
-		Options:       opts,
-		hub:           mgr.GetLocalManager().GetClient(),
-		apiReader:     mgr.GetLocalManager().GetAPIReader(),
-		metrics:       m,
+		Options: opts,
+		env: &pass.Env{
+			Hub: local.GetClient(), HubReader: local.GetAPIReader(), Recorder: opts.Recorder,
+			Intervals: pass.Intervals(opts.Intervals), Now: time.Now, JobFailures: lru.New(maxCached),
+		},
+		cinders:       pipeline.NewStore(local.GetClient(), local.GetAPIReader()),
+		probes:        probes.New(pass.Intervals(opts.Intervals), opts.InCluster),
+		conditions:    newConditionMetric(),
 		unregistered:  newUnregisteredSince(),
 		brokerSecrets: newBrokerSecrets(),
-		eventDedup:    newEventDedup(),
-		deferredNotes: newDeferredNotes(),
-		jobFailures:   lru.New(maxJobFailures),
-		protectedAt:   lru.New(maxProtected),
-		http:          newProbeClient(),
-		now:           time.Now,
+		protectedAt:   lru.New(maxCached),
 	}
-	r.cinders = pipeline.NewStore(r.hub, r.apiReader)
-	r.backupTargets = r.listBackupTargets
-	r.health = newHealthProbes(r.probeAPI, opts.Intervals)
-	r.steps = r.newEngine(opts.Pipeline)
+	var backendsErr, databaseErr, pipelineErr error
+	r.backends, backendsErr = backends.New(opts.Registerer)
+	r.database, databaseErr = database.New(opts.Registerer)
+	if r.Pipeline == nil {
+		r.Pipeline, pipelineErr = pipeline.NewMetrics(opts.Registerer)
+	}
+	if err := errors.Join(backendsErr, databaseErr, pipelineErr, opts.Registerer.Register(r.conditions)); err != nil {
+		return nil, fmt.Errorf("register the Cinder metrics: %w", err)
+	}
+	r.steps, r.backupTargets = r.newEngine(r.Pipeline), r.listBackupTargets
 	return r, nil
 }

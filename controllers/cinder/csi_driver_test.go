@@ -4,6 +4,7 @@
 package cinder_test
 
 import (
+	"strings"
 	"testing"
 
 	storagev1 "k8s.io/api/storage/v1"
@@ -11,7 +12,9 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/podstatus"
 )
 
 // readBy is a target whose account reads through the given client.
@@ -28,8 +31,12 @@ func TestCSIDriver_MissingNFSSupportIsReported(t *testing.T) {
 	const remedy = `, so no pod with an NFS export starts: install csi-driver-nfs there with feature.enableInlineVolume=true`
 	expect := func(when string, reader client.Client, want string) {
 		t.Helper()
-		if got := cinder.NFSDriverFault(t.Context(), &cinder.Pass{Target: readBy{reader: reader}}); got != want {
-			t.Errorf("%s: got %q, want %q", when, got, want)
+		// The most likely cause comes first.
+		for kind, want := range map[podstatus.Kind]string{"": want + " pod", podstatus.MountFailed: want + " pod", podstatus.Unschedulable: "pod " + want} {
+			got := backends.WithNFSDriverHint(t.Context(), &pass.Pass{Target: readBy{reader: reader}}, []string{"pod"}, podstatus.Cause{Kind: kind})
+			if strings.Join(got, " ") != strings.TrimSpace(want) {
+				t.Errorf("%s, with the cause %q: got %q, want %q", when, kind, got, want)
+			}
 		}
 	}
 	expect("without a driver", suite.full, "the CSI driver nfs.csi.k8s.io is not installed on the hub"+remedy)

@@ -18,14 +18,16 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 	"c5c3.io/cinder-operator/projection"
 )
 
 // reconcileDelete deletes the children of a deleted Cinder and then removes the finalizers.
 // released reports that the finalizers are gone: there is no status left to write.
-func (r *Reconciler) reconcileDelete(ctx context.Context, p *Pass, resolveErr error) (released bool, res ctrl.Result, err error) {
-	r.health.forget(client.ObjectKeyFromObject(p.Cinder))
+func (r *Reconciler) reconcileDelete(ctx context.Context, p *pass.Pass, resolveErr error) (released bool, res ctrl.Result, err error) {
+	r.probes.Forget(client.ObjectKeyFromObject(p.Cinder))
 	why := resolveErr
 	var held []string
 	if why == nil {
@@ -35,9 +37,9 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, p *Pass, resolveErr er
 		return false, ctrl.Result{}, nil
 	}
 	if why == nil {
-		held, why = r.finalizeDatabase(ctx, p)
+		held, why = database.Finalize(ctx, p)
 	}
-	if why == nil && len(held) > 0 && !abandonRequested(p.Cinder) {
+	if why == nil && len(held) > 0 && !pass.AbandonRequested(p.Cinder) {
 		pipeline.LogEarlyEnd(ctx, "", "the deletion waits for "+strings.Join(held, ", "))
 		return false, ctrl.Result{RequeueAfter: r.Intervals.DatabaseWait}, nil
 	}
@@ -62,14 +64,14 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, p *Pass, resolveErr er
 	case v.release:
 		return r.releaseCinder(ctx, p, v)
 	case away:
-		p.deletionBlocker = v.message
-		p.setFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonTargetClusterUnavailable, "%s", v.message)
+		p.Facts.DeletionBlocker = v.message
+		setUnavailable(p, why, v.message)
 		return false, ctrl.Result{RequeueAfter: r.Intervals.SecretPolling}, nil
 	}
 	// The cluster answers but rejects the deletion: a permission is missing, or an admission
 	// webhook denies it.
-	p.deletionBlocker = v.message
-	pipeline.SetUnknown(p.Conditions(), p.Cinder.Generation, v1alpha1.ConditionSecretsReady, v1alpha1.ReasonReconcileError, v.message)
+	p.Facts.DeletionBlocker = v.message
+	p.SetUnknown(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonReconcileError, v.message)
 	if errors.Is(why, projection.ErrBusy) || errors.Is(why, projection.ErrListTooLong) {
 		// The next attempt takes as long as this one, so retry at a fixed interval and not with a
 		// backoff.
@@ -80,20 +82,23 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, p *Pass, resolveErr er
 
 // setReadyDeleting makes Ready say that the Cinder is being deleted, and what the deletion waits
 // for. If this pass does not know that, the last message stays.
-func (p *Pass) setReadyDeleting() {
+func setReadyDeleting(p *pass.Pass) {
 	message := "this Cinder is being deleted"
-	if p.deletionBlocker != "" {
-		message += ": " + p.deletionBlocker
-	} else if p.Cinder.Status.Reason == v1alpha1.StatusReasonDeleting && !p.hadReason(v1alpha1.ConditionReady, v1alpha1.ReasonPaused) {
+	if p.Cinder.Paused() {
+		p.Facts.DeletionBlocker = "nothing is deleted while it is paused; " + resumeHint(p.Cinder)
+	}
+	if p.Facts.DeletionBlocker != "" {
+		message += ": " + p.Facts.DeletionBlocker
+	} else if p.Cinder.Status.Reason == v1alpha1.StatusReasonDeleting && !p.HadReason(v1alpha1.ConditionReady, v1alpha1.ReasonPaused) {
 		return
 	}
 	p.Cinder.Status.Reason = v1alpha1.StatusReasonDeleting
-	p.setFalse(v1alpha1.ConditionReady, v1alpha1.ReasonNotAllReady, "%s", message)
+	p.SetFalse(v1alpha1.ConditionReady, v1alpha1.ReasonNotAllReady, "%s", message)
 }
 
 // releaseCinder removes the finalizers and records an event about the result.
-func (r *Reconciler) releaseCinder(ctx context.Context, p *Pass, v deletionDecision) (bool, ctrl.Result, error) {
-	held, err := r.removeFinalizers(ctx, p.Cinder)
+func (r *Reconciler) releaseCinder(ctx context.Context, p *pass.Pass, v deletionDecision) (bool, ctrl.Result, error) {
+	held, err := r.removeFinalizers(ctx, p)
 	switch {
 	case err != nil:
 		return false, ctrl.Result{}, err
@@ -102,35 +107,30 @@ func (r *Reconciler) releaseCinder(ctx context.Context, p *Pass, v deletionDecis
 		return true, ctrl.Result{}, nil
 	}
 	// No status write follows, so record the buffered events now.
-	p.events.flush(r.Recorder, p.Cinder)
+	p.FlushEvents(true)
 	if v.abandonedOn != "" {
-		record(r.Recorder, p.Cinder, corev1.EventTypeWarning, EventRemoteChildrenAbandoned, r.abandonedChildrenNote(ctx, p.Cinder, v))
+		p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventRemoteChildrenAbandoned, "%s", r.abandonedChildrenNote(ctx, p.Cinder, v))
 		return true, ctrl.Result{}, nil
 	}
-	record(r.Recorder, p.Cinder, corev1.EventTypeNormal, EventDatabaseFinalized, databaseFinalizedNote(p.Cinder))
+	p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseFinalized, "%s", database.FinalizedNote(p.Cinder))
 	return true, ctrl.Result{}, nil
 }
 
-// abandonRequested reports whether the user asked by annotation to abandon the children.
-func abandonRequested(cr *v1alpha1.Cinder) bool {
-	return cr.Annotations[v1alpha1.AnnotationAbandonChildren] == "true"
-}
-
-func (r *Reconciler) deletionInput(p *Pass, why error) deletionInput {
-	cr, now := p.Cinder, r.now()
+func (r *Reconciler) deletionInput(p *pass.Pass, why error) deletionInput {
+	cr, now := p.Cinder, r.env.Now()
 	pl := deletionInput{
 		err:              why,
-		cluster:          clusterName(cr),
-		abandonRequested: abandonRequested(cr),
+		cluster:          pass.ClusterName(cr),
+		abandonRequested: pass.AbandonRequested(cr),
 		deletedFor:       now.Sub(cr.DeletionTimestamp.Time),
-		unregisteredFor:  r.unregistered.age(clusterName(cr), now),
+		unregisteredFor:  r.unregistered.age(pass.ClusterName(cr), now),
 		window:           r.AbandonAfter,
 	}
 	switch {
 	case isAnotherCluster(why):
 		pl.formerCluster = cr.Status.TargetCluster
 	case p.Target != nil:
-		pl.formerCluster = p.formerCluster()
+		pl.formerCluster = formerCluster(p)
 	}
 	return pl
 }
@@ -138,27 +138,18 @@ func (r *Reconciler) deletionInput(p *Pass, why error) deletionInput {
 // sweepChildren deletes the children on the target cluster. It does not wait for finalizers of
 // other controllers. It ends with a check of the cluster's identity. On another cluster behind the
 // same address, the sweep would find no children and report a false success.
-func (r *Reconciler) sweepChildren(ctx context.Context, p *Pass) error {
+func (r *Reconciler) sweepChildren(ctx context.Context, p *pass.Pass) error {
 	if _, err := p.Scope.Sweep(ctx); err != nil {
 		return fmt.Errorf("sweep the children of Cinder %s/%s on %s: %w", p.Cinder.Namespace, p.Cinder.Name, p.Target, err)
 	}
 	return p.Target.CheckIdentity(ctx)
 }
 
-func databaseFinalizedNote(cr *v1alpha1.Cinder) string {
-	if cr.Spec.Database.ClusterRef == nil {
-		return "the finalizer is released; the database is not managed by this operator and stays as it is"
-	}
-	if retainsDatabase(cr) {
-		return "the finalizer is released; no MariaDB resource of this Cinder remains, and the database " + cr.Spec.Database.Database + " is kept"
-	}
-	return "the finalizer is released; no MariaDB resource of this Cinder remains"
-}
-
 // removeFinalizers removes our finalizers, and all state that this process keeps for the Cinder.
 // held is false if the Cinder was already gone.
-func (r *Reconciler) removeFinalizers(ctx context.Context, cr *v1alpha1.Cinder) (held bool, err error) {
-	err = r.patchMetadata(ctx, cr, "finalizers", func(obj client.Object) {
+func (r *Reconciler) removeFinalizers(ctx context.Context, p *pass.Pass) (held bool, err error) {
+	cr := p.Cinder
+	err = p.PatchMetadata(ctx, cr, "finalizers", func(obj client.Object) {
 		for _, f := range ownFinalizers(cr) {
 			controllerutil.RemoveFinalizer(obj, f)
 		}
@@ -173,9 +164,9 @@ func (r *Reconciler) removeFinalizers(ctx context.Context, cr *v1alpha1.Cinder) 
 
 // forget deletes the metrics and all state that this process keeps for a Cinder.
 func (r *Reconciler) forget(key types.NamespacedName) {
-	r.metrics.forget(key)
-	r.health.forget(key)
+	r.conditions.forget(key)
+	r.probes.Forget(key)
 	r.brokerSecrets.forget(key)
-	r.eventDedup.forget(key)
-	r.deferredNotes.forget(key)
+	r.database.Forget(key)
+	r.backends.Forget(key)
 }

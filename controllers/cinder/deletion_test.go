@@ -14,6 +14,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
 func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
@@ -41,7 +42,7 @@ func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &Reconciler{Options: Options{AbandonAfter: 5 * time.Minute}, unregistered: newUnregisteredSince(), now: func() time.Time { return at(c.now) }}
+			r := &Reconciler{Options: Options{AbandonAfter: 5 * time.Minute}, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return at(c.now) }}}
 			r.unregistered.add("edge", at(c.missing))
 			deleted := metav1.NewTime(at(c.deleted))
 			cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &deleted}}
@@ -49,7 +50,7 @@ func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
 			if c.annotated {
 				cr.Annotations = map[string]string{v1alpha1.AnnotationAbandonChildren: "true"}
 			}
-			v := decideDeletion(r.deletionInput(&Pass{Cinder: cr}, &clusters.UnavailableError{Cluster: "edge", Cause: c.cause, Message: "why"}))
+			v := decideDeletion(r.deletionInput((&pass.Env{}).NewPass(cr, nil), &clusters.UnavailableError{Cluster: "edge", Cause: c.cause, Message: "why"}))
 			if v.release != c.abandon {
 				t.Fatalf("abandon is %v (%s)", v.release, v.message)
 			}
@@ -118,8 +119,8 @@ func TestLostCluster_StepErrorsBecomeOneCondition(t *testing.T) {
 	t.Parallel()
 	r := &Reconciler{Options: Options{Intervals: Intervals{}.withDefaults()}}
 	lost := &clusters.UnavailableError{Cause: clusters.CauseUnreachable, Message: `target cluster "edge" is unreachable`}
-	p := &Pass{Cinder: &v1alpha1.Cinder{}}
-	res, handled := r.handleStepError(p, stepScheduler, errors.Join(errors.New("apply Deployment"), lost))
+	p := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, nil)
+	res, handled := r.handleStepError(p, "Scheduler", errors.Join(errors.New("apply Deployment"), lost))
 	if !handled || res.RequeueAfter != RequeueSecretPolling {
 		t.Errorf("handled is %v, requeue after %s", handled, res.RequeueAfter)
 	}
@@ -129,21 +130,21 @@ func TestLostCluster_StepErrorsBecomeOneCondition(t *testing.T) {
 	}
 
 	// A connection that was replaced during the pass does not count as lost.
-	r.Registry, r.unregistered, r.now = answering{target: named{uid: "1"}}, newUnregisteredSince(), time.Now
-	swapped := &Pass{Cinder: &v1alpha1.Cinder{}, Target: named{uid: "1", connection: 1}}
-	if res, handled := r.handleStepError(swapped, stepScheduler, lost); !handled || res.RequeueAfter != RequeueNextPass || len(*swapped.Conditions()) != 0 {
+	r.Registry, r.unregistered, r.env = answering{target: named{uid: "1"}}, newUnregisteredSince(), &pass.Env{Now: time.Now}
+	swapped := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, named{uid: "1", connection: 1})
+	if res, handled := r.handleStepError(swapped, "Scheduler", lost); !handled || res.RequeueAfter != RequeueNextPass || len(*swapped.Conditions()) != 0 {
 		t.Errorf("a swapped connection answers %v, %v, %v", res, handled, *swapped.Conditions())
 	}
-	same := &Pass{Cinder: &v1alpha1.Cinder{}, Target: named{uid: "1"}}
-	if _, handled := r.handleStepError(same, stepScheduler, lost); !handled || len(*same.Conditions()) != 1 {
+	same := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, named{uid: "1"})
+	if _, handled := r.handleStepError(same, "Scheduler", lost); !handled || len(*same.Conditions()) != 1 {
 		t.Errorf("the same connection answers %v, %v", handled, *same.Conditions())
 	}
 
-	quiet := &Pass{Cinder: &v1alpha1.Cinder{}}
-	if res, handled := r.handleStepError(quiet, stepScheduler, &clusters.UnavailableError{Cause: clusters.CauseNotKnownYet}); !handled || !res.IsZero() || len(*quiet.Conditions()) != 0 {
+	quiet := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, nil)
+	if res, handled := r.handleStepError(quiet, "Scheduler", &clusters.UnavailableError{Cause: clusters.CauseNotKnownYet}); !handled || !res.IsZero() || len(*quiet.Conditions()) != 0 {
 		t.Errorf("a starting registry answers %v, %v, %v", res, handled, *quiet.Conditions())
 	}
-	if _, handled := r.handleStepError(quiet, stepScheduler, errors.New("some other error")); handled {
+	if _, handled := r.handleStepError(quiet, "Scheduler", errors.New("some other error")); handled {
 		t.Error("any other error is the engine's")
 	}
 }

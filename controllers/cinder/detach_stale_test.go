@@ -9,15 +9,18 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
@@ -65,17 +68,18 @@ func (f *fixture) removeBackend(b *v1alpha1.CinderBackend) {
 }
 
 // onPass returns a pass over the current Cinder.
-func (d *detaching) onPass() *cinder.Pass { return d.onPassWith(suite.hub) }
+func (d *detaching) onPass() *pass.Pass { return d.onPassWith(suite.hub) }
 
 // onPassWith is a pass that reads the children from the given cache.
-func (d *detaching) onPassWith(cached client.Client) *cinder.Pass {
+func (d *detaching) onPassWith(cached client.Client) *pass.Pass {
 	d.Helper()
 	target, cr := lagging{cached: cached}, d.get()
 	scope, err := projection.New(projection.Options{Scheme: suite.scheme, HubUID: "another-hub"}).Scope(target, cr)
 	if err != nil {
 		d.Fatal(err)
 	}
-	p := &cinder.Pass{Cinder: cr, Target: target, Scope: scope}
+	p := (&pass.Env{Hub: suite.hub, HubReader: suite.hub, Recorder: d.recorder, Now: time.Now, JobFailures: lru.New(1)}).NewPass(cr, target)
+	p.Scope = scope
 	p.Facts.ConfigMapName = "config"
 	return p
 }
@@ -83,8 +87,9 @@ func (d *detaching) onPassWith(cached client.Client) *cinder.Pass {
 // pass runs a detach with the old copy of the backend.
 func (d *detaching) pass() (stale bool) {
 	d.Helper()
-	stale, err := cinder.Detach(d.Context(), suite.hub, d.recorder, d.onPass(), d.old.DeepCopy())
-	if err != nil {
+	err := d.run(d.onPass(), pass.Detach)
+	stale = pass.IsStale(err)
+	if err != nil && !stale {
 		d.Fatal(err)
 	}
 	return stale
@@ -164,7 +169,7 @@ func TestDetach_KeepsACountThatTheCacheDoesNotShowYet(t *testing.T) {
 	d := newDetaching(t)
 	count := func(cached client.Client) {
 		t.Helper()
-		if err := cinder.CountVolumes(t.Context(), suite.hub, d.onPassWith(cached), d.old.DeepCopy()); err != nil {
+		if err := d.run(d.onPassWith(cached), pass.Wait); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -181,4 +186,15 @@ func TestDetach_KeepsACountThatTheCacheDoesNotShowYet(t *testing.T) {
 		t.Errorf("the pass wrote the Job that it did not see: its rerun key was %q and is %q",
 			second.Annotations[render.AnnotationRerunKey], now.Annotations[render.AnnotationRerunKey])
 	}
+}
+
+// run runs the step VolumeServices with a decision about the old copy of the backend.
+func (d *detaching) run(p *pass.Pass, action pass.Action) error {
+	r, err := backends.New(prometheus.NewRegistry())
+	if err != nil {
+		return err
+	}
+	p.Facts.VolumeBackends = []pass.Backend{{CinderBackend: d.old.DeepCopy(), Action: action}}
+	_, err = r.RunVolumeServices(d.Context(), p)
+	return err
 }

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
 const backendUIDAnnotation = "cinder.c5c3.io/backend-uid"
@@ -351,7 +351,8 @@ func TestDetach_IsSkippedForADeletedCinder(t *testing.T) {
 	old := cr.DeepCopy()
 	expect := func(state string, want bool) {
 		t.Helper()
-		if got, err := cinder.CinderIsDeleted(t.Context(), suite.hub, old); err != nil || got != want {
+		err := (&pass.Env{HubReader: suite.hub}).NewPass(old, nil).CheckNotDeleted(t.Context())
+		if got := pass.IsStale(err); got != want || !got && err != nil {
 			t.Errorf("a Cinder that %s holds back: %t (%v), want %t", state, got, err, want)
 		}
 	}

@@ -6,10 +6,13 @@ package cinder
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/render/conf"
 )
 
@@ -21,11 +24,11 @@ const (
 	// IndexConfigMapRefs finds Cinders by the ConfigMaps that they name.
 	IndexConfigMapRefs = "spec.configMapRefs.name"
 	// IndexCinderRef finds backends by their Cinder.
-	IndexCinderRef = "spec.cinderRef.name"
+	IndexCinderRef = pass.IndexCinderRef
 	// IndexTargetCluster finds Cinders by their target cluster.
-	IndexTargetCluster = "spec.targetClusterRef.name"
+	IndexTargetCluster = pass.IndexTargetCluster
 	// IndexConnections finds Cinders by the databases and virtual hosts that they use.
-	IndexConnections = "status.connections"
+	IndexConnections = pass.IndexConnections
 )
 
 // addIndexes registers all indexes with the hub's cache.
@@ -38,7 +41,7 @@ func addIndexes(indexer client.FieldIndexer) error {
 		{&v1alpha1.Cinder{}, IndexSecretRefs, indexerFunc(secretsOfCinder)},
 		{&v1alpha1.Cinder{}, IndexConfigMapRefs, indexerFunc(configMapsOfCinder)},
 		{&v1alpha1.Cinder{}, IndexTargetCluster, indexerFunc(clusterOfCinder)},
-		{&v1alpha1.Cinder{}, IndexConnections, indexerFunc(activeConnections)},
+		{&v1alpha1.Cinder{}, IndexConnections, indexerFunc(sharing.Active)},
 		{&v1alpha1.CinderBackend{}, IndexSecretRefs, indexerFunc(secretsOfBackend)},
 		{&v1alpha1.CinderBackend{}, IndexCinderRef, indexerFunc(singleValue(parentOfBackend))},
 		{&v1alpha1.CinderBackupBackend{}, IndexSecretRefs, indexerFunc(secretsOfBackupBackend)},
@@ -125,13 +128,6 @@ func singleValue[T client.Object](fn func(T) string) func(T) []string {
 }
 
 func uniqueNames(names []string) []string {
-	seen := map[string]bool{"": true}
-	var out []string
-	for _, name := range names {
-		if !seen[name] {
-			seen[name] = true
-			out = append(out, name)
-		}
-	}
-	return out
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return name == "" })
 }

@@ -17,7 +17,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -68,16 +69,16 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 	const old, now = "registry.example.org/old:1", "registry.example.org/new:1"
 	for name, c := range map[string]struct {
 		// since changes the Job after the cache has read it.
-		since func(f *fixture, p *cinder.Pass, job *batchv1.Job)
+		since func(f *fixture, p *pass.Pass, job *batchv1.Job)
 		// kept: the Job remains. answered: EnsureJob returns a Job.
 		kept, answered bool
 	}{
 		"nothing happened": {
-			since:    func(*fixture, *cinder.Pass, *batchv1.Job) {},
+			since:    func(*fixture, *pass.Pass, *batchv1.Job) {},
 			answered: true,
 		},
 		"a pod of it has started": {
-			since: func(f *fixture, _ *cinder.Pass, job *batchv1.Job) {
+			since: func(f *fixture, _ *pass.Pass, job *batchv1.Job) {
 				job.Status.StartTime, job.Status.Active, job.Status.Ready = ptr.To(metav1.Now()), 1, ptr.To[int32](1)
 				if err := suite.hub.Status().Update(f.Context(), job); err != nil {
 					f.Fatal(err)
@@ -86,7 +87,7 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 			kept: true,
 		},
 		"it is on its way out": {
-			since: func(f *fixture, _ *cinder.Pass, job *batchv1.Job) {
+			since: func(f *fixture, _ *pass.Pass, job *batchv1.Job) {
 				job.Finalizers = []string{"example.org/hold"}
 				if err := suite.hub.Update(f.Context(), job); err != nil {
 					f.Fatal(err)
@@ -99,7 +100,7 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 			kept: true,
 		},
 		"it is the new one already": {
-			since: func(f *fixture, p *cinder.Pass, job *batchv1.Job) {
+			since: func(f *fixture, p *pass.Pass, job *batchv1.Job) {
 				if err := suite.hub.Delete(f.Context(), job.DeepCopy(), client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
 					f.Fatal(err)
 				}
@@ -123,7 +124,7 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 			seen := job.DeepCopy()
 			c.since(f, fresh, job)
 
-			got, err := cinder.EnsureJob(t.Context(), f.passOver(remembering{Client: suite.hub, job: seen}), guardedJob(f.ns, now))
+			got, err := jobs.Ensure(t.Context(), f.passOver(remembering{Client: suite.hub, job: seen}), guardedJob(f.ns, now))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -145,7 +146,7 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 }
 
 // passOver returns a pass that reads from the given cache.
-func (f *fixture) passOver(cached client.Client) *cinder.Pass {
+func (f *fixture) passOver(cached client.Client) *pass.Pass {
 	f.Helper()
 	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: cinderName, UID: types.UID("of-" + f.ns)}}
 	target := lagging{cached: cached}
@@ -155,7 +156,7 @@ func (f *fixture) passOver(cached client.Client) *cinder.Pass {
 	if err != nil {
 		f.Fatal(err)
 	}
-	return &cinder.Pass{Cinder: cr, Target: target, Scope: scope}
+	return &pass.Pass{Cinder: cr, Target: target, Scope: scope}
 }
 
 // unaware reads from a cache that contains no Jobs.
@@ -180,7 +181,7 @@ func TestEnsureJob_WaitsForAJobMissingFromTheCache(t *testing.T) {
 	if err := suite.hub.Delete(t.Context(), job.DeepCopy()); err != nil {
 		t.Fatal(err)
 	}
-	got, err := cinder.EnsureJob(t.Context(), f.passOver(unaware{suite.hub}), guardedJob(f.ns, "registry.example.org/new:1"))
+	got, err := jobs.Ensure(t.Context(), f.passOver(unaware{suite.hub}), guardedJob(f.ns, "registry.example.org/new:1"))
 	if err != nil || got != nil {
 		t.Errorf("got %v (%v), want that the old one is awaited", got, err)
 	}

@@ -12,6 +12,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
 // memcached has the fields of a Memcached that the operator reads.
@@ -28,12 +30,12 @@ var serverName = regexp.MustCompile(`^[A-Za-z0-9._:-]+$`)
 
 // memcachedServers returns the servers in the status of the Memcached that spec.cache.clusterRef
 // names, sorted. Without any, the configuration uses the Service of the Memcached.
-func memcachedServers(ctx context.Context, p *Pass) ([]string, error) {
+func memcachedServers(ctx context.Context, p *pass.Pass) ([]string, error) {
 	ref := p.Cinder.Spec.Cache.ClusterRef
 	if ref == nil {
 		return nil, nil
 	}
-	obj, message, err := getReference(ctx, p, memcachedKind, types.NamespacedName{Namespace: p.Cinder.Namespace, Name: ref.Name})
+	obj, message, err := p.GetReference(ctx, pass.MemcachedKind, types.NamespacedName{Namespace: p.Cinder.Namespace, Name: ref.Name})
 	if err != nil || message != "" {
 		return nil, err
 	}

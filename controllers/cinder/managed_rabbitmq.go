@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
@@ -25,9 +26,9 @@ const (
 
 // managedTransportURL builds the transport URL from the Secret of the RabbitmqCluster's default
 // user. If there is none, the message says what is missing.
-func (r *Reconciler) managedTransportURL(ctx context.Context, p *Pass) (raw, message string, err error) {
+func (r *Reconciler) managedTransportURL(ctx context.Context, p *pass.Pass) (raw, message string, err error) {
 	ref := types.NamespacedName{Namespace: p.Cinder.Namespace, Name: p.Cinder.Spec.Messaging.ClusterRef.Name}
-	broker, message, err := getReference(ctx, p, rabbitMQKind, ref)
+	broker, message, err := p.GetReference(ctx, pass.RabbitMQKind, ref)
 	if err != nil || message != "" {
 		return "", message, err
 	}
@@ -42,7 +43,7 @@ func (r *Reconciler) managedTransportURL(ctx context.Context, p *Pass) (raw, mes
 	// Register the Secret before it is read. Otherwise a change right after the read would start no
 	// pass.
 	r.brokerSecrets.set(client.ObjectKeyFromObject(p.Cinder), name)
-	secret, message, err := r.readCredentials(ctx, p, name, keyUsername, keyPassword, keyHost, keyPort)
+	secret, message, err := p.ReadCredentials(ctx, name, pass.KeyUsername, pass.KeyPassword, keyHost, keyPort)
 	if err != nil || message != "" {
 		return "", message, err
 	}
@@ -52,23 +53,23 @@ func (r *Reconciler) managedTransportURL(ctx context.Context, p *Pass) (raw, mes
 	if port == 0 {
 		return "", fmt.Sprintf("%s has no port from 1 to 65535 under the key %q", at, keyPort), nil
 	}
-	login := urls.Broker{Host: trimmed(keyHost), Username: trimmed(keyUsername), Password: string(secret.Data[keyPassword])}
+	login := urls.Broker{Host: trimmed(keyHost), Username: trimmed(pass.KeyUsername), Password: string(secret.Data[pass.KeyPassword])}
 	var mismatch string
 	login.Port, mismatch = listenersOf(broker).choosePort(port, usesBrokerTLS(&p.Cinder.Spec))
 	if raw, err = login.URL(); err != nil {
 		return "", fmt.Sprintf("%s: %s", at, err), nil
 	}
-	r.warnOfLineBreak(p, userPassword{of: messageBus, secret: name, key: keyPassword, value: login.Password})
+	p.WarnOfLineBreak(pass.UserPassword{Of: messageBus, Secret: name, Key: pass.KeyPassword, Value: login.Password})
 	if mismatch == "" {
 		return raw, "", nil
 	}
 	mismatch = fmt.Sprintf("RabbitmqCluster %s on %s %s", ref, p.Target, mismatch)
 	// Only services that already use this address can stay there. For all others, the pass ends, so
 	// that they do not get a configuration that does not fit their URL.
-	if stays, err := p.usesBrokerAddress(ctx, raw); err != nil || !stays {
+	if stays, err := usesBrokerAddress(ctx, p, raw); err != nil || !stays {
 		return "", mismatch, err
 	}
-	p.heldBrokerChange = fmt.Sprintf("%s; until then, the services stay on port %d", mismatch, login.Port)
+	p.Facts.HeldBrokerChange = fmt.Sprintf("%s; until then, the services stay on port %d", mismatch, login.Port)
 	return raw, "", nil
 }
 

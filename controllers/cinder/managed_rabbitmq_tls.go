@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -75,7 +76,7 @@ func usesBrokerTLS(spec *v1alpha1.CinderSpec) bool {
 
 // usesBrokerAddress reports whether the services have a transport URL with the same host and port
 // as raw.
-func (p *Pass) usesBrokerAddress(ctx context.Context, raw string) (bool, error) {
+func usesBrokerAddress(ctx context.Context, p *pass.Pass, raw string) (bool, error) {
 	var live corev1.Secret
 	if err := p.Scope.Get(ctx, render.TransportURLName(p.Cinder.Name), &live); err != nil {
 		return false, client.IgnoreNotFound(err)

@@ -11,9 +11,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
 // The model has one Cinder, one registered name, and two clusters that may be behind this name. The
@@ -154,7 +156,7 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 	}
 	cr := w.cinder()
 	r := &Reconciler{
-		Options: Options{Registry: registryOf{w: w}, AbandonAfter: window}, unregistered: newUnregisteredSince(), now: func() time.Time { return modelNow },
+		Options: Options{Registry: registryOf{w: w}, AbandonAfter: window}, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return modelNow }},
 		backupTargets: func(context.Context, *v1alpha1.Cinder) []string { return nil },
 	}
 	if w.missingFor != never {
@@ -171,7 +173,7 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 	if isNotKnownYet(err) {
 		return "", nil
 	}
-	p := &Pass{Cinder: cr, Target: target, events: &eventBuffer{}}
+	p := (&pass.Env{}).NewPass(cr, target)
 	if w.deleted {
 		return w.deletion(r, p, err, killed)
 	}
@@ -186,7 +188,7 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 		w.finalizers = true // a write of its own, before the pass ends
 		return "", nil
 	}
-	if r.acceptCluster(context.Background(), p) || p.setCluster() {
+	if r.acceptCluster(context.Background(), p) || p.SetCluster() {
 		if !killed {
 			w.store(p)
 		}
@@ -198,15 +200,17 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 }
 
 // store writes the status at the end of a pass, and then sends the events.
-func (w *world) store(p *Pass) {
-	for range p.events.list {
+func (w *world) store(p *pass.Pass) {
+	recorder := events.NewFakeRecorder(1)
+	p.Recorder = recorder
+	if p.FlushEvents(true); len(recorder.Events) > 0 {
 		w.reported[w.pinned] = true
 	}
 	w.pinned = placeOf(p.Cinder.Status.TargetCluster.UID)
 	w.reported[w.pinned] = false
 }
 
-func (w *world) deletion(r *Reconciler, p *Pass, err error, killed bool) (reportedMessage string, broken error) {
+func (w *world) deletion(r *Reconciler, p *pass.Pass, err error, killed bool) (reportedMessage string, broken error) {
 	before := *w
 	if err == nil {
 		w.children[w.registered] = false

@@ -53,7 +53,7 @@ func older(age *int8) {
 	}
 }
 
-func pass(killed bool) func(w *world) (bool, error) {
+func runPass(killed bool) func(w *world) (bool, error) {
 	return func(w *world) (bool, error) {
 		if w.gone {
 			return false, nil
@@ -126,8 +126,8 @@ func steps() []step {
 			older(&w.reallyFor)
 			return true
 		}),
-		{"pass", pass(false)},
-		{"pass, killed before its status", pass(true)},
+		{"pass", runPass(false)},
+		{"pass, killed before its status", runPass(true)},
 	}
 }
 

@@ -12,58 +12,44 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
-// reconcilePaused updates the status of a Cinder with the annotation paused. It reads the children
-// and writes nothing to their cluster. resolveErr is the error of the registry, or nil.
-//
-// It does not run the steps, because each of them depends on what the step before it wrote.
-// Conditions that only a step can update, such as the phase of an upgrade, keep their last status.
-func (r *Reconciler) reconcilePaused(ctx context.Context, p *Pass, resolveErr error) (ctrl.Result, error) {
-	if !p.Cinder.DeletionTimestamp.IsZero() {
-		p.deletionBlocker = "nothing is deleted while it is paused; " + resumeHint(p.Cinder)
+// checkCredentials runs the steps of the credentials for a paused Cinder. They write nothing then.
+// The later steps cannot run, because each depends on what the step before it wrote.
+func (r *Reconciler) checkCredentials(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	const typ = v1alpha1.ConditionSecretsReady
+	if p.HadReason(typ, v1alpha1.ReasonConfigError, v1alpha1.ReasonReconcileError) {
+		return ctrl.Result{}, nil // only the step Config can end these
 	}
-	res, err := r.observePaused(ctx, p, resolveErr)
-	for i := range *p.Conditions() {
-		// The children match the generation of the last normal pass.
-		c := &(*p.Conditions())[i]
-		if was := meta.FindStatusCondition(p.storedConditions, c.Type); was != nil {
+	for _, step := range r.steps.Sequential[:credentialSteps] {
+		if res, err := step.Run(ctx, p); err != nil || !res.IsZero() {
+			return r.endPass(ctx, p, err)
+		}
+	}
+	if p.Facts.HeldBrokerChange != "" || !p.HadReason(typ, v1alpha1.ReasonSecretsAvailable) {
+		reportSecrets(p, "the credentials are in place")
+	}
+	return ctrl.Result{}, nil
+}
+
+// keepObservedGenerations undoes the generation of a paused pass in the conditions: the children match
+// that of the last normal pass.
+func keepObservedGenerations(p *pass.Pass) {
+	for _, was := range p.Stored {
+		if c := meta.FindStatusCondition(*p.Conditions(), was.Type); c != nil {
 			c.ObservedGeneration = was.ObservedGeneration
 		}
 	}
-	return res, err
-}
-
-func (r *Reconciler) observePaused(ctx context.Context, p *Pass, resolveErr error) (ctrl.Result, error) {
-	if len(ownFinalizers(p.Cinder)) == 0 {
-		// The Cinder was paused before any child was created.
-		return ctrl.Result{}, nil
-	}
-	if resolveErr != nil {
-		if res, handled := r.handleStepError(p, "", resolveErr); handled {
-			return res, nil
-		}
-		return ctrl.Result{}, resolveErr
-	}
-	scope, err := r.Projector.Scope(p.Target, p.Cinder)
-	if err != nil {
-		return ctrl.Result{}, err
-	}
-	p.Scope = scope
-	err = r.observeCredentials(ctx, p)
-	if res, handled := r.handleStepError(p, "", err); handled {
-		return res, nil
-	}
-	return r.observeAfter(ctx, p, ctrl.Result{}, err)
 }
 
 // setReadyPaused adds to the message of Ready that the Cinder is paused, and how to resume it. The
 // status of Ready still follows from the conditions: a healthy Cinder is Ready while it is paused.
-func (p *Pass) setReadyPaused() {
+func setReadyPaused(p *pass.Pass) {
 	ready := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionReady)
 	where, status := "the hub", &p.Cinder.Status
-	if name := clusterName(p.Cinder); name != "" {
+	if name := pass.ClusterName(p.Cinder); name != "" {
 		where = fmt.Sprintf("target cluster %q", name)
 	}
 	why := ""

@@ -16,15 +16,16 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/network"
 )
 
 // applyRoute applies the HTTPRoute. Timeouts are an optional feature of the Gateway API, so it
 // leaves out the default timeout where the API would not be published with it. It never leaves out
 // a timeout of the spec.
-func applyRoute(ctx context.Context, p *Pass) (*gatewayv1.HTTPRoute, error) {
+func applyRoute(ctx context.Context, p *pass.Pass) (*gatewayv1.HTTPRoute, error) {
 	spec := p.Cinder.Spec.Gateway
-	live, err := applyFrom(ctx, p, func(live *gatewayv1.HTTPRoute) *gatewayv1.HTTPRoute {
+	live, err := pass.ApplyFrom(ctx, p, func(live *gatewayv1.HTTPRoute) *gatewayv1.HTTPRoute {
 		if network.TimeoutWasRefused(p.Cinder, live) {
 			return network.HTTPRouteWithoutTimeout(p.Cinder)
 		}
@@ -40,13 +41,13 @@ func applyRoute(ctx context.Context, p *Pass) (*gatewayv1.HTTPRoute, error) {
 	case spec.RequestTimeoutSeconds != nil:
 		return nil, fmt.Errorf("the HTTPRoutes of %s have no timeouts; update its Gateway API to 1.2 or later, or remove spec.gateway.requestTimeoutSeconds: %w", p.Target, err)
 	}
-	return applyFrom(ctx, p, func(*gatewayv1.HTTPRoute) *gatewayv1.HTTPRoute { return network.HTTPRouteWithoutTimeout(p.Cinder) })
+	return pass.ApplyFrom(ctx, p, func(*gatewayv1.HTTPRoute) *gatewayv1.HTTPRoute { return network.HTTPRouteWithoutTimeout(p.Cinder) })
 }
 
 // schemaLacksTimeouts reports whether an apply has failed because the HTTPRoutes of the cluster have
 // no field timeouts. The API server answers such an apply with status 500 and no details. So this
 // function asks with a dry run of a create, from which the API server drops unknown fields.
-func schemaLacksTimeouts(ctx context.Context, p *Pass, applyErr error) bool {
+func schemaLacksTimeouts(ctx context.Context, p *pass.Pass, applyErr error) bool {
 	var status apierrors.APIStatus
 	probe := network.HTTPRoute(p.Cinder)
 	if !hasTimeout(probe) || !errors.As(applyErr, &status) || status.Status().Code != http.StatusInternalServerError {

@@ -9,27 +9,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
-
-// clusterOfUID is a target that has only an identity.
-type clusterOfUID struct {
-	clusters.Target
-	uid types.UID
-}
-
-func (c clusterOfUID) UID() types.UID { return c.uid }
-
-func passOn(uid types.UID, database v1alpha1.DatabaseSpec) *Pass {
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}}
-	cr.Spec.Database = database
-	return &Pass{Cinder: cr, Target: clusterOfUID{uid: uid}}
-}
 
 func TestSharedConnections_CompareBrokerAndVirtualHost(t *testing.T) {
 	t.Parallel()
@@ -39,7 +23,7 @@ func TestSharedConnections_CompareBrokerAndVirtualHost(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return vhostDigests(passOn(cluster, v1alpha1.DatabaseSpec{}), transport)
+		return vhostDigests(&pass.Pass{Target: named{uid: cluster}, Cinder: &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack"}}}, transport)
 	}
 	const plain = "rabbit://u:p@rabbit.openstack.svc/cinder"
 	for name, c := range map[string]struct {
@@ -69,61 +53,5 @@ func TestSharedConnections_CompareBrokerAndVirtualHost(t *testing.T) {
 	}
 	if a, b := digests(plain, "a"), digests(plain, "b"); slices.Equal(a, b) {
 		t.Error("a Service of one name on two clusters is taken for one")
-	}
-}
-
-func TestSharedConnections_CompareHostPortAndDatabase(t *testing.T) {
-	t.Parallel()
-	plain := v1alpha1.DatabaseSpec{Host: "db.openstack.svc", Database: "cinder"}
-	for name, c := range map[string]struct {
-		one, other v1alpha1.DatabaseSpec
-		elsewhere  bool
-		shared     bool
-	}{
-		"one database":                {one: plain, other: plain, shared: true},
-		"another spelling":            {one: plain, other: v1alpha1.DatabaseSpec{Host: "DB.openstack.svc.cluster.local.", Database: "cinder"}, shared: true},
-		"the Service beside the pods": {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Database: "cinder"}, shared: true},
-		"Service and namespace":       {one: plain, other: v1alpha1.DatabaseSpec{Host: "db.openstack", Database: "cinder"}, shared: true},
-		"a managed one":               {one: plain, other: v1alpha1.DatabaseSpec{ClusterRef: &v1alpha1.ClusterRefSpec{Name: "db"}, Database: "cinder"}, shared: true},
-		"other credentials":           {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Database: "cinder", SecretRef: v1alpha1.SecretRefSpec{Name: "other"}}, shared: true},
-		"another port":                {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Port: ptr.To[int32](3307), Database: "cinder"}},
-		"another name":                {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Database: "cinder_2"}},
-		"one name on two clusters":    {one: plain, other: plain, elsewhere: true},
-		"one host outside of both":    {one: v1alpha1.DatabaseSpec{Host: "db.example.org", Database: "cinder"}, other: v1alpha1.DatabaseSpec{Host: "db.example.org", Database: "cinder"}, elsewhere: true, shared: true},
-		"one address":                 {one: v1alpha1.DatabaseSpec{Host: "fd00::1", Database: "cinder"}, other: v1alpha1.DatabaseSpec{Host: "[fd00:0::1]", Database: "cinder"}, elsewhere: true, shared: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			where := types.UID("a")
-			if c.elsewhere {
-				where = "b"
-			}
-			one, other := databaseDigests(passOn("a", c.one)), databaseDigests(passOn(where, c.other))
-			if got := slices.Equal(one, other); got != c.shared {
-				t.Errorf("%v and %v are one database: %t", one, other, got)
-			}
-		})
-	}
-}
-
-func TestSharedConnections_NameOnlyCindersOfTheSameNamespace(t *testing.T) {
-	t.Parallel()
-	key := func(namespace, name string) client.ObjectKey {
-		return client.ObjectKey{Namespace: namespace, Name: name}
-	}
-	for name, c := range map[string]struct {
-		others []client.ObjectKey
-		want   []string
-	}{
-		"beside it":     {[]client.ObjectKey{key("a", "two"), key("a", "one")}, []string{"Cinder one", "Cinder two"}},
-		"one elsewhere": {[]client.ObjectKey{key("b", "one")}, []string{"1 Cinder of another namespace"}},
-		"some of each":  {[]client.ObjectKey{key("b", "one"), key("a", "two"), key("c", "one")}, []string{"Cinder two", "2 Cinders of other namespaces"}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			if got := describeCinders(c.others, "a"); !slices.Equal(got, c.want) {
-				t.Errorf("got %q, want %q", got, c.want)
-			}
-		})
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
 // stateReadTimeout is the deadline for the reads of one scrape. The cache answers at once, except
@@ -80,7 +81,7 @@ func (s *stateCollector) Collect(to chan<- prometheus.Metric) {
 	clusterOf := map[types.NamespacedName]string{}
 	for i := range cinders.Items {
 		c := &cinders.Items[i]
-		target := clusterName(c)
+		target := pass.ClusterName(c)
 		clusterOf[client.ObjectKeyFromObject(c)] = target
 		for _, cond := range c.Status.Conditions {
 			if cond.Status == metav1.ConditionTrue {

@@ -16,6 +16,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/scripts"
@@ -24,19 +25,18 @@ import (
 
 // reconcileConfig renders the shared configuration. After an error the pods keep their last
 // configuration, so that later steps can still change everything else.
-func (r *Reconciler) reconcileConfig(ctx context.Context, p *Pass) (ctrl.Result, error) {
+func (r *Reconciler) reconcileConfig(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	// The pods and Jobs of all later steps mount the scripts. Without them, new pods could not
 	// start.
 	var detaching []string
-	for _, b := range p.Facts.deletedBackends() {
+	for _, b := range p.Facts.DeletedBackends() {
 		detaching = append(detaching, b.Name)
 	}
-	slices.Sort(detaching)
-	if _, err := apply(ctx, p, scripts.ConfigMap(p.Cinder, detaching...)); err != nil {
+	if _, err := pass.Apply(ctx, p, scripts.ConfigMap(p.Cinder, detaching...)); err != nil {
 		return ctrl.Result{}, err
 	}
 	err := r.renderConfig(ctx, p)
-	if err != nil && p.Facts.ConfigMapName == "" && !endsPass(err) && !p.rolling() {
+	if err != nil && p.Facts.ConfigMapName == "" && !pass.EndsPass(err) && !p.Rolling() {
 		err = errors.Join(err, r.keepMountedConfig(ctx, p))
 	}
 	return ctrl.Result{}, err
@@ -45,10 +45,10 @@ func (r *Reconciler) reconcileConfig(ctx context.Context, p *Pass) (ctrl.Result,
 // renderConfig renders the shared configuration into an immutable ConfigMap, and its credentials into
 // an immutable Secret. If the spec cannot be rendered, the pods keep their last configuration and the
 // pass goes on.
-func (r *Reconciler) renderConfig(ctx context.Context, p *Pass) error {
+func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
 	data, secretConf, err := configFiles(ctx, p)
 	if invalid, ok := errors.AsType[*configError](err); ok {
-		p.setFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", withNote("the configuration is not rendered: "+invalid.Error(), p.sharedVhostNote))
+		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", pass.WithNote("the configuration is not rendered: "+invalid.Error(), p.Facts.SharedVhostNote))
 		return r.keepMountedConfig(ctx, p)
 	}
 	if err != nil {
@@ -56,12 +56,12 @@ func (r *Reconciler) renderConfig(ctx context.Context, p *Pass) error {
 	}
 	base, secretBase, secretName := render.ConfigBase(p.Cinder.Name), render.SecretConfigBase(p.Cinder.Name), ""
 	if secretConf != "" {
-		secret := derivedSecret(p.Cinder, secretBase, map[string][]byte{render.KeySecretConf: []byte(secretConf)})
-		if secretName, err = applyRevision(ctx, p, secretBase, secret); err != nil {
+		secret := pass.DerivedSecret(p.Cinder, secretBase, map[string][]byte{render.KeySecretConf: []byte(secretConf)})
+		if secretName, err = p.ApplyRevision(ctx, secretBase, secret); err != nil {
 			return err
 		}
 	}
-	name, err := applyRevision(ctx, p, base, &corev1.ConfigMap{
+	name, err := p.ApplyRevision(ctx, base, &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Name: base, Namespace: p.Cinder.Namespace, Labels: render.CommonLabels(p.Cinder.Name)},
 		Data:       data,
 	})
@@ -78,12 +78,12 @@ func (r *Reconciler) renderConfig(ctx context.Context, p *Pass) error {
 	); err != nil {
 		return err
 	}
-	p.reportSecrets()
+	reportSecrets(p, "credentials and configuration are in place")
 	return nil
 }
 
 // configFiles returns the data of the ConfigMap, and the text of secret.conf.
-func configFiles(ctx context.Context, p *Pass) (data map[string]string, secretConf string, err error) {
+func configFiles(ctx context.Context, p *pass.Pass) (data map[string]string, secretConf string, err error) {
 	if p.Facts.CacheServers, err = memcachedServers(ctx, p); err != nil {
 		return nil, "", err
 	}
@@ -111,8 +111,8 @@ func configFiles(ctx context.Context, p *Pass) (data map[string]string, secretCo
 
 // keepMountedConfig uses the configuration that the live API pods mount. There is none before the
 // first install.
-func (r *Reconciler) keepMountedConfig(ctx context.Context, p *Pass) error {
-	p.keepsOldConfig = true
+func (r *Reconciler) keepMountedConfig(ctx context.Context, p *pass.Pass) error {
+	p.Facts.KeepsOldConfig = true
 	var live appsv1.Deployment
 	if err := p.Scope.Get(ctx, p.Cinder.Name, &live); err != nil {
 		if apierrors.IsNotFound(err) {

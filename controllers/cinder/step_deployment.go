@@ -12,53 +12,50 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/internal/render/network"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
+var apiService = pass.Service{
+	Condition: v1alpha1.ConditionDeploymentReady, Ready: v1alpha1.ReasonDeploymentReady,
+	Waiting: v1alpha1.ReasonWaitingForDeployment, Message: "the API is available",
+}
+
 // reconcileDeployment applies the API Deployment, its Service and its PodDisruptionBudget. During
 // an upgrade the API rolls out last. So when it is ready, this step checks all Deployments and ends
 // the rollout phase.
-func (r *Reconciler) reconcileDeployment(ctx context.Context, p *Pass) (ctrl.Result, error) {
+func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if err := unpublishBeforeAuthIsOff(ctx, p); err != nil {
 		return ctrl.Result{}, err
 	}
 	live, err := applyAPIDeployment(ctx, p)
-	missing, err := r.appliedRolloutMessage(ctx, p, live, err)
-	_, serviceErr := apply(ctx, p, workload.Service(p.Cinder))
-	_, budgetErr := apply(ctx, p, workload.PDB(p.Cinder))
+	rollout, err := p.AppliedRollout(ctx, live, err)
+	missing := rollout.Message
+	_, serviceErr := pass.Apply(ctx, p, workload.Service(p.Cinder))
+	_, budgetErr := pass.Apply(ctx, p, workload.PDB(p.Cinder))
 	if err := errors.Join(err, serviceErr, budgetErr); err != nil {
 		return ctrl.Result{}, err
 	}
 	if endpoint := network.Endpoint(p.Cinder); endpoint != p.Cinder.Status.Endpoint {
 		p.Cinder.Status.Endpoint = endpoint
-		p.resetHealth()
+		probes.Reset(p)
 	}
-	if missing == "" && p.rolling() {
-		if missing, err = r.incompleteRollout(ctx, p); err != nil {
+	if missing == "" && p.Rolling() {
+		if missing, err = incompleteRollout(ctx, p); err != nil {
 			return ctrl.Result{}, err
 		}
 	}
-	if missing != "" {
-		p.setFalse(v1alpha1.ConditionDeploymentReady, v1alpha1.ReasonWaitingForDeployment, "%s", missing)
-		return r.waitForRollout(p), nil
+	note := ""
+	if _, unused := p.Cinder.Spec.EffectivePodDisruptionBudget(); unused != "" && missing == "" {
+		note = "spec.podDisruptionBudget is not used: " + unused
 	}
-	p.setTrue(v1alpha1.ConditionDeploymentReady, v1alpha1.ReasonDeploymentReady, apiAvailableMessage(p.Cinder))
-	if p.rolling() {
-		p.Cinder.Status.UpgradePhase = v1alpha1.UpgradePhaseContracting
-		p.queueNormalEvent(EventDeploymentRolloutComplete, upgradeName(p)+": all Deployments have rolled out")
-		return ctrl.Result{RequeueAfter: r.Intervals.NextPass}, nil
+	if res := p.Report(apiService, missing, note); missing != "" || !p.Rolling() {
+		return res, nil
 	}
-	return ctrl.Result{}, nil
-}
-
-// apiAvailableMessage is the message of DeploymentReady when it is True. It also says why a
-// PodDisruptionBudget of the spec is not used.
-func apiAvailableMessage(cr *v1alpha1.Cinder) string {
-	if _, unused := cr.Spec.EffectivePodDisruptionBudget(); unused != "" {
-		return "the API is available; spec.podDisruptionBudget is not used: " + unused
-	}
-	return "the API is available"
+	return database.FinishRollout(p), nil
 }
 
 // applyAPIDeployment applies the API Deployment. With autoscaling, it keeps the number of replicas
@@ -66,19 +63,19 @@ func apiAvailableMessage(cr *v1alpha1.Cinder) string {
 //
 // It updates the HorizontalPodAutoscaler first. With the old bounds, the autoscaler would revert
 // the number of replicas, and the rollout would never end.
-func applyAPIDeployment(ctx context.Context, p *Pass) (*appsv1.Deployment, error) {
+func applyAPIDeployment(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, error) {
 	boundsErr := applyHPA(ctx, p)
-	if endsPass(boundsErr) {
+	if pass.EndsPass(boundsErr) {
 		return nil, boundsErr
 	}
-	facts, err := p.factsForDeployment(ctx, v1alpha1.ComponentAPI, p.Cinder.Name)
+	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentAPI, p.Cinder.Name)
 	if err != nil {
 		return nil, err
 	}
 	if p.Cinder.Spec.Autoscaling == nil && boundsErr == nil {
-		return apply(ctx, p, workload.API(p.Cinder, facts))
+		return pass.Apply(ctx, p, workload.API(p.Cinder, facts))
 	}
-	return applyFrom(ctx, p, func(live *appsv1.Deployment) *appsv1.Deployment {
+	return pass.ApplyFrom(ctx, p, func(live *appsv1.Deployment) *appsv1.Deployment {
 		facts := facts
 		if live != nil {
 			facts.LiveReplicas = live.Spec.Replicas
@@ -96,18 +93,15 @@ func applyAPIDeployment(ctx context.Context, p *Pass) (*appsv1.Deployment, error
 // incompleteRollout returns a message about the first Deployment that still has pods of the old
 // release; empty if there is none. A Deployment that is being deleted counts: the contract Job must
 // not run beside a process of the old release.
-func (r *Reconciler) incompleteRollout(ctx context.Context, p *Pass) (string, error) {
-	var list appsv1.DeploymentList
-	if err := p.Scope.List(ctx, &list, nil); err != nil {
-		return "", err
-	}
-	for _, d := range sortedByName(list.Items, func(d *appsv1.Deployment) string { return d.Name }) {
+func incompleteRollout(ctx context.Context, p *pass.Pass) (string, error) {
+	all, err := p.Deployments(ctx)
+	for _, d := range all {
 		if !d.DeletionTimestamp.IsZero() {
 			return fmt.Sprintf("Deployment %s is still on its way out", d.Name), nil
 		}
-		if missing := r.rolloutMessage(ctx, p, &d); missing != "" {
+		if missing := p.Rollout(ctx, &d).Message; missing != "" {
 			return missing, nil
 		}
 	}
-	return "", nil
+	return "", err
 }

@@ -20,22 +20,28 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/network"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 var httpRouteKind = schema.GroupVersionKind{Group: gatewayv1.GroupName, Version: "v1", Kind: "HTTPRoute"}
 
+var routeService = pass.Service{
+	Condition: v1alpha1.ConditionHTTPRouteReady, Ready: v1alpha1.ReasonHTTPRouteAccepted,
+	Waiting: v1alpha1.ReasonHTTPRouteNotAccepted, Message: "the Gateway accepts the route",
+}
+
 // reconcileHTTPRoute publishes the API through a Gateway, or removes the route.
-func (r *Reconciler) reconcileHTTPRoute(ctx context.Context, p *Pass) (ctrl.Result, error) {
+func (r *Reconciler) reconcileHTTPRoute(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionHTTPRouteReady
 	served, err := p.Target.Serves(httpRouteKind)
 	if err != nil {
 		if _, unavailable := clusters.AsUnavailable(err); unavailable {
 			return ctrl.Result{}, err
 		}
-		p.setFalse(typ, v1alpha1.ReasonCapabilityProbeFailed, "the operator cannot find out whether %s serves HTTPRoutes: %s", p.Target, err)
-		p.requeueAfter(r.Intervals.DeploymentPolling)
+		p.SetFalse(typ, v1alpha1.ReasonCapabilityProbeFailed, "the operator cannot find out whether %s serves HTTPRoutes: %s", p.Target, err)
+		p.PollAfter(r.Intervals.DeploymentPolling)
 		return ctrl.Result{}, nil
 	}
 	if spec := &p.Cinder.Spec; served && (spec.Gateway == nil || !spec.KeystoneEnabled()) {
@@ -44,24 +50,24 @@ func (r *Reconciler) reconcileHTTPRoute(ctx context.Context, p *Pass) (ctrl.Resu
 		}
 	}
 	if p.Cinder.Spec.Gateway == nil {
-		p.setTrue(typ, v1alpha1.ReasonHTTPRouteNotRequired, "spec.gateway is not set")
+		p.SetTrue(typ, v1alpha1.ReasonHTTPRouteNotRequired, "spec.gateway is not set")
 		return ctrl.Result{}, nil
 	}
 	if !served {
 		// An event of the registry starts the next pass when the API appears.
-		p.setFalse(typ, v1alpha1.ReasonGatewayAPINotInstalled, "spec.gateway is set, but %s does not serve HTTPRoutes; install the Gateway API there, or remove spec.gateway", p.Target)
+		p.SetFalse(typ, v1alpha1.ReasonGatewayAPINotInstalled, "spec.gateway is set, but %s does not serve HTTPRoutes; install the Gateway API there, or remove spec.gateway", p.Target)
 		return ctrl.Result{}, nil
 	}
 	if !p.Cinder.Spec.KeystoneEnabled() {
 		// The CustomResourceDefinition rejects this, but an older version of it may be installed.
-		p.setFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "the API is not published, as it runs without authentication; set spec.keystoneEndpoint and spec.serviceUser, or remove spec.gateway")
+		p.SetFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "the API is not published, as it runs without authentication; set spec.keystoneEndpoint and spec.serviceUser, or remove spec.gateway")
 		return ctrl.Result{}, nil
 	}
 	if waits, err := mayRunUnauthenticated(ctx, p); err != nil {
 		return ctrl.Result{}, err
 	} else if waits {
-		p.setFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "the route waits until the rollout of the API is complete, because old pods may run without authentication")
-		p.requeueAfter(r.Intervals.DeploymentPolling)
+		p.SetFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "the route waits until the rollout of the API is complete, because old pods may run without authentication")
+		p.PollAfter(r.Intervals.DeploymentPolling)
 		return ctrl.Result{}, nil
 	}
 	live, err := applyRoute(ctx, p)
@@ -69,22 +75,22 @@ func (r *Reconciler) reconcileHTTPRoute(ctx context.Context, p *Pass) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	if ok, message := routeAccepted(live, p.Cinder.Spec.Gateway.ParentRef); !ok {
-		p.setFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "%s%s", message, unsupportedFeatures(live, p.Cinder.Spec.Gateway.ParentRef))
+		p.SetFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "%s%s", message, unsupportedFeatures(live, p.Cinder.Spec.Gateway.ParentRef))
 		return ctrl.Result{}, nil
 	}
-	message := "the Gateway accepts the route"
+	message := routeService.Message
 	if network.TimeoutWasRefused(p.Cinder, live) {
 		message += "; the route has no timeout, because the Gateway or the installed Gateway API does not support one; " +
 			"allow for long requests in the settings of the Gateway, or set spec.gateway.requestTimeoutSeconds to try again"
 	}
-	p.setTrue(typ, v1alpha1.ReasonHTTPRouteAccepted, message)
+	p.SetTrue(typ, v1alpha1.ReasonHTTPRouteAccepted, message)
 	return ctrl.Result{}, nil
 }
 
 // mayRunUnauthenticated reports whether the API has no route yet, but may have pods from before
 // spec.keystoneEndpoint was set. Such pods serve everybody who can connect to them.
-func mayRunUnauthenticated(ctx context.Context, p *Pass) (bool, error) {
-	if p.rolledOut[p.Cinder.Name] && !p.keepsOldConfig {
+func mayRunUnauthenticated(ctx context.Context, p *pass.Pass) (bool, error) {
+	if p.Facts.RolledOut[p.Cinder.Name] && !p.Facts.KeepsOldConfig {
 		return false, nil
 	}
 	err := p.Scope.Get(ctx, p.Cinder.Name, &gatewayv1.HTTPRoute{})
@@ -93,7 +99,7 @@ func mayRunUnauthenticated(ctx context.Context, p *Pass) (bool, error) {
 
 // unpublishBeforeAuthIsOff deletes the route before the API gets pods that run without
 // authentication. The step of the HTTPRoute runs only after the rollout.
-func unpublishBeforeAuthIsOff(ctx context.Context, p *Pass) error {
+func unpublishBeforeAuthIsOff(ctx context.Context, p *pass.Pass) error {
 	if p.Cinder.Spec.KeystoneEnabled() {
 		return nil
 	}
@@ -111,8 +117,8 @@ func unpublishBeforeAuthIsOff(ctx context.Context, p *Pass) error {
 	return deleteRoute(ctx, p)
 }
 
-func deleteRoute(ctx context.Context, p *Pass) error {
-	return deleteChild(ctx, p, &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.Namespace}})
+func deleteRoute(ctx context.Context, p *pass.Pass) error {
+	return p.DeleteChild(ctx, &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.Namespace}})
 }
 
 // routeAccepted reports whether the Gateway of the spec sends the requests of the current generation

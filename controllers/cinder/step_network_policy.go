@@ -19,23 +19,26 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/pipeline"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/network"
 )
 
+const networkPolicyInPlace = "the NetworkPolicy is in place"
+
 // reconcileNetworkPolicy applies or deletes the NetworkPolicy. An egress rule that the spec no
 // longer needs stays until the last pod that may use it is gone.
-func (r *Reconciler) reconcileNetworkPolicy(ctx context.Context, p *Pass) (ctrl.Result, error) {
-	older, err := p.mayHaveOldPods(ctx)
+func (r *Reconciler) reconcileNetworkPolicy(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	older, err := mayHaveOldPods(ctx, p)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	kept, err := r.applyNetworkPolicy(ctx, p, older)
 	if kept {
-		p.requeueAfter(r.Intervals.DeploymentPolling)
+		p.PollAfter(r.Intervals.DeploymentPolling)
 	}
 	// No watch reports a changed address of an API server.
-	p.requeueAfter(r.Intervals.Resync)
+	p.PollAfter(r.Intervals.Resync)
 	return ctrl.Result{}, err
 }
 
@@ -43,9 +46,9 @@ func (r *Reconciler) reconcileNetworkPolicy(ctx context.Context, p *Pass) (ctrl.
 // before the first Job or pod that needs them. An error of the policy is reported in its condition.
 // The pass then goes on if the former policy exists. Otherwise it ends, because nothing would limit
 // a new pod. Pods that already run are left alone.
-func (r *Reconciler) allowNewConnections(ctx context.Context, p *Pass) (ctrl.Result, error) {
+func (r *Reconciler) allowNewConnections(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	_, err := r.applyNetworkPolicy(ctx, p, true)
-	if err == nil || endsPass(err) {
+	if err == nil || pass.EndsPass(err) {
 		return ctrl.Result{}, err
 	}
 	var res ctrl.Result
@@ -59,21 +62,21 @@ func (r *Reconciler) allowNewConnections(ctx context.Context, p *Pass) (ctrl.Res
 		// No watch reports the end of a name conflict, or of a refusal by an admission policy.
 		res.RequeueAfter = r.Intervals.SecretPolling
 	}
-	pipeline.SetUnknown(p.Conditions(), p.Cinder.Generation, v1alpha1.ConditionNetworkPolicyReady, v1alpha1.ReasonReconcileError, message)
+	p.SetUnknown(v1alpha1.ConditionNetworkPolicyReady, v1alpha1.ReasonReconcileError, message)
 	return res, client.IgnoreNotFound(readErr)
 }
 
 // applyNetworkPolicy applies the policy. With keep, the egress rules of the live policy stay beside
 // the new ones; kept reports whether there were any. Ingress rules that the spec no longer has are
 // removed at once.
-func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *Pass, keep bool) (kept bool, err error) {
+func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *pass.Pass, keep bool) (kept bool, err error) {
 	typ := v1alpha1.ConditionNetworkPolicyReady
 	if p.Cinder.Spec.NetworkPolicy == nil {
 		gone := &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.Namespace}}
-		if err := deleteChild(ctx, p, gone); err != nil {
+		if err := p.DeleteChild(ctx, gone); err != nil {
 			return false, err
 		}
-		p.setTrue(typ, v1alpha1.ReasonNetworkPolicyNotRequired, "spec.networkPolicy is not set")
+		p.SetTrue(typ, v1alpha1.ReasonNetworkPolicyNotRequired, "spec.networkPolicy is not set")
 		return false, nil
 	}
 	if len(p.Cinder.Spec.NetworkPolicy.Ingress) == 0 {
@@ -88,7 +91,7 @@ func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *Pass, keep bool)
 	if err != nil {
 		return false, err
 	}
-	_, err = applyFrom(ctx, p, func(live *networkingv1.NetworkPolicy) *networkingv1.NetworkPolicy {
+	_, err = pass.ApplyFrom(ctx, p, func(live *networkingv1.NetworkPolicy) *networkingv1.NetworkPolicy {
 		if !keep || live == nil {
 			return policy
 		}
@@ -99,11 +102,11 @@ func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *Pass, keep bool)
 	if err != nil {
 		return false, withSpecFields(err, p.Cinder, policy)
 	}
-	message := "the NetworkPolicy is in place"
+	message := networkPolicyInPlace
 	if kept {
 		message += "; its former egress rules stay until the old pods have ended"
 	}
-	p.setTrue(typ, v1alpha1.ReasonNetworkPolicyReady, message)
+	p.SetTrue(typ, v1alpha1.ReasonNetworkPolicyReady, message)
 	return kept, nil
 }
 
@@ -129,30 +132,30 @@ func withSpecFields(err error, cr *v1alpha1.Cinder, policy *networkingv1.Network
 // mayHaveOldPods reports whether a pod may still need other connections than this pass rendered: a
 // pod of a Deployment that has not rolled out, was not rendered or is being deleted, or of a
 // running Job.
-func (p *Pass) mayHaveOldPods(ctx context.Context) (bool, error) {
-	if len(p.Facts.FrozenBackends) > 0 || p.Facts.FrozenBackup || p.keepsOldConfig {
+func mayHaveOldPods(ctx context.Context, p *pass.Pass) (bool, error) {
+	if p.Facts.AnyBackend(pass.Freeze, pass.Wait) || p.Facts.FrozenBackup || p.Facts.KeepsOldConfig {
 		return true, nil
 	}
 	var deployments appsv1.DeploymentList
 	if err := p.Scope.List(ctx, &deployments, nil); err != nil {
 		return false, err
 	}
-	var jobs batchv1.JobList
-	if err := p.Scope.List(ctx, &jobs, nil); err != nil {
+	var jobList batchv1.JobList
+	if err := p.Scope.List(ctx, &jobList, nil); err != nil {
 		return false, err
 	}
-	return slices.ContainsFunc(deployments.Items, func(d appsv1.Deployment) bool { return !p.rolledOut[d.Name] }) ||
-		slices.ContainsFunc(jobs.Items, func(j batchv1.Job) bool { outcome, _, _ := jobResult(&j); return outcome == jobRunning }), nil
+	return slices.ContainsFunc(deployments.Items, func(d appsv1.Deployment) bool { return !p.Facts.RolledOut[d.Name] }) ||
+		slices.ContainsFunc(jobList.Items, func(j batchv1.Job) bool { return !jobs.Ended(&j) }), nil
 }
 
 // networkPeers returns where the health probes come from: the operator if it connects directly,
 // else the API servers of the cluster.
-func (r *Reconciler) networkPeers(ctx context.Context, p *Pass) (network.Peers, error) {
+func (r *Reconciler) networkPeers(ctx context.Context, p *pass.Pass) (network.Peers, error) {
 	var peers network.Peers
 	if p.Target.IsHub() {
 		peers.OperatorNamespace = r.OperatorNamespace
 	}
-	if r.probesDirectly(p.Target) {
+	if r.probes.Direct(p.Target) {
 		return peers, nil
 	}
 	var err error

@@ -12,6 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
 // serving is a target that may serve secret stores. It has no client, because the tested decision
@@ -44,7 +45,7 @@ func TestSecretStore_ChecksAPIAndScopeBeforeReading(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := &Reconciler{Options: Options{Namespace: c.namespace}}
-			p := &Pass{Target: serving{stores: c.served}, Cinder: &v1alpha1.Cinder{
+			p := &pass.Pass{Target: serving{stores: c.served}, Cinder: &v1alpha1.Cinder{
 				ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}, Spec: v1alpha1.CinderSpec{SecretStoreRef: c.store},
 			}}
 			reason, message, err := r.checkSecretStore(t.Context(), p)

@@ -6,12 +6,16 @@ package cinder
 import (
 	"context"
 	"fmt"
+	"net"
+	"slices"
 	"strings"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -21,26 +25,26 @@ const messageBus = "the message bus"
 
 // reconcileTransportURLSecret renders the transport URL into a Secret, and finds the ports that the
 // NetworkPolicy must allow. It writes nothing while a part is missing.
-func (r *Reconciler) reconcileTransportURLSecret(ctx context.Context, p *Pass) (ctrl.Result, error) {
+func (r *Reconciler) reconcileTransportURLSecret(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	raw, message, err := r.transportURL(ctx, p)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	if message != "" {
-		return r.waitForSecrets(p, v1alpha1.ReasonWaitingForMessagingCredentials, message)
+		return p.WaitForSecrets(v1alpha1.ReasonWaitingForMessagingCredentials, message)
 	}
 	transport, err := urls.ParseTransport(raw)
 	if err != nil {
-		return r.waitForSecrets(p, v1alpha1.ReasonWaitingForMessagingCredentials, "the URL of the message bus: "+err.Error())
+		return p.WaitForSecrets(v1alpha1.ReasonWaitingForMessagingCredentials, "the URL of the message bus: "+err.Error())
 	}
-	derived := derivedSecret(p.Cinder, render.TransportURLName(p.Cinder.Name), map[string][]byte{render.KeyTransportURL: []byte(urls.EscapeEnv(raw))})
-	if _, err := apply(ctx, p, derived); err != nil {
+	derived := pass.DerivedSecret(p.Cinder, render.TransportURLName(p.Cinder.Name), map[string][]byte{render.KeyTransportURL: []byte(urls.EscapeEnv(raw))})
+	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
 	}
-	if p.sharedVhostNote, err = r.reportSharing(ctx, p, exclusiveVhost, vhostDigests(p, transport)); err != nil {
+	if p.Facts.SharedVhostNote, err = sharing.Vhost.Report(ctx, p, vhostDigests(p, transport)...); err != nil {
 		return ctrl.Result{}, err
 	}
-	if p.Facts.TransportURLHash, err = p.Scope.Digest(ctx, []byte(raw)); err != nil {
+	if p.Facts.TransportURLHash, err = p.Digest(ctx, raw); err != nil {
 		return ctrl.Result{}, err
 	}
 	p.Facts.BrokerPort = transport.Port
@@ -49,7 +53,7 @@ func (r *Reconciler) reconcileTransportURLSecret(ctx context.Context, p *Pass) (
 }
 
 // transportURL returns the URL of the message broker. The message says what is missing.
-func (r *Reconciler) transportURL(ctx context.Context, p *Pass) (raw, message string, err error) {
+func (r *Reconciler) transportURL(ctx context.Context, p *pass.Pass) (raw, message string, err error) {
 	if p.Cinder.Spec.Messaging.ClusterRef != nil {
 		return r.managedTransportURL(ctx, p)
 	}
@@ -58,14 +62,14 @@ func (r *Reconciler) transportURL(ctx context.Context, p *Pass) (raw, message st
 
 // brownfieldTransportURL reads the URL from the Secret of the user, and checks that oslo.messaging
 // would parse it the same way.
-func (r *Reconciler) brownfieldTransportURL(ctx context.Context, p *Pass) (raw, message string, err error) {
+func (r *Reconciler) brownfieldTransportURL(ctx context.Context, p *pass.Pass) (raw, message string, err error) {
 	ref := p.Cinder.Spec.Messaging.SecretRef
 	if ref == nil {
 		return "", "spec.messaging names neither clusterRef nor secretRef", nil
 	}
 	r.brokerSecrets.set(client.ObjectKeyFromObject(p.Cinder), "")
 	key := ref.EffectiveKey(render.KeyTransportURL)
-	secret, message, err := r.readCredentials(ctx, p, ref.Name, key)
+	secret, message, err := p.ReadCredentials(ctx, ref.Name, key)
 	if err != nil || message != "" {
 		return "", message, err
 	}
@@ -73,12 +77,28 @@ func (r *Reconciler) brownfieldTransportURL(ctx context.Context, p *Pass) (raw, 
 	if _, err := urls.ParseTransport(raw); err != nil {
 		return "", fmt.Sprintf("key %q of Secret %s/%s on %s: %s", key, p.Cinder.Namespace, ref.Name, p.Target, err), nil
 	}
-	password := userPassword{of: messageBus, secret: ref.Name, key: key}
+	password := pass.UserPassword{Of: messageBus, Secret: ref.Name, Key: key}
 	for _, value := range urls.TransportPasswords(raw) {
 		if urls.EndsWithLineBreak(value) {
-			password.value = value
+			password.Value = value
 		}
 	}
-	r.warnOfLineBreak(p, password)
+	p.WarnOfLineBreak(password)
 	return raw, "", nil
+}
+
+// vhostDigests returns the hashes of a transport URL, one for each host. Ports are ignored, because
+// a broker can listen on several.
+func vhostDigests(p *pass.Pass, t urls.Transport) []string {
+	var digests []string
+	for _, hostPort := range t.Hosts {
+		host, _, err := net.SplitHostPort(hostPort)
+		if err != nil {
+			host = hostPort
+		}
+		host, local := render.CanonicalHost(host, p.Cinder.Namespace)
+		digests = append(digests, sharing.Vhost.Digest(p, local, host, t.VirtualHost))
+	}
+	slices.Sort(digests)
+	return slices.Compact(digests)
 }

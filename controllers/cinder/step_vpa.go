@@ -12,13 +12,14 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
 
 // reconcileVPA applies the VerticalPodAutoscalers of the workloads, and deletes those that are no
 // longer needed.
-func (r *Reconciler) reconcileVPA(ctx context.Context, p *Pass) (ctrl.Result, error) {
+func (r *Reconciler) reconcileVPA(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionVPAReady
 	field := verticalAutoscalingField(&p.Cinder.Spec)
 	served, err := p.Target.Serves(projection.VerticalPodAutoscaler)
@@ -26,42 +27,42 @@ func (r *Reconciler) reconcileVPA(ctx context.Context, p *Pass) (ctrl.Result, er
 		if _, unavailable := clusters.AsUnavailable(err); unavailable {
 			return ctrl.Result{}, err
 		}
-		p.setFalse(typ, v1alpha1.ReasonCapabilityProbeFailed, "the operator cannot find out whether %s serves VerticalPodAutoscalers: %s", p.Target, err)
-		p.requeueAfter(r.Intervals.DeploymentPolling)
+		p.SetFalse(typ, v1alpha1.ReasonCapabilityProbeFailed, "the operator cannot find out whether %s serves VerticalPodAutoscalers: %s", p.Target, err)
+		p.PollAfter(r.Intervals.DeploymentPolling)
 		return ctrl.Result{}, nil
 	}
 	if !served && field != "" {
 		// An event of the registry starts the next pass when the API appears.
-		p.setFalse(typ, v1alpha1.ReasonVPANotInstalled, "%s is set, but %s does not serve VerticalPodAutoscalers; install them there, or remove the field", field, p.Target)
+		p.SetFalse(typ, v1alpha1.ReasonVPANotInstalled, "%s is set, but %s does not serve VerticalPodAutoscalers; install them there, or remove the field", field, p.Target)
 		return ctrl.Result{}, nil
 	}
 	if served {
-		if err := p.applyVPAs(ctx); err != nil {
+		if err := applyVPAs(ctx, p); err != nil {
 			if _, unavailable := clusters.AsUnavailable(err); unavailable {
 				return ctrl.Result{}, err
 			}
 			// The admission webhook of the autoscaler can reject the object. That must not fail the
 			// whole pass.
-			p.setFalse(typ, v1alpha1.ReasonVPAError, "%s", err)
-			p.requeueAfter(r.Intervals.DeploymentPolling)
+			p.SetFalse(typ, v1alpha1.ReasonVPAError, "%s", err)
+			p.PollAfter(r.Intervals.DeploymentPolling)
 			return ctrl.Result{}, nil
 		}
 	}
 	if field == "" {
-		p.setTrue(typ, v1alpha1.ReasonVPANotRequired, "no workload asks for vertical autoscaling")
+		p.SetTrue(typ, v1alpha1.ReasonVPANotRequired, "no workload asks for vertical autoscaling")
 		return ctrl.Result{}, nil
 	}
-	p.setTrue(typ, v1alpha1.ReasonVPAReady, "the VerticalPodAutoscalers are in place")
+	p.SetTrue(typ, v1alpha1.ReasonVPAReady, "the VerticalPodAutoscalers are in place")
 	return ctrl.Result{}, nil
 }
 
 // applyVPAs applies the VerticalPodAutoscalers. It lists all of them to find those of removed
 // backends.
-func (p *Pass) applyVPAs(ctx context.Context) error {
+func applyVPAs(ctx context.Context, p *pass.Pass) error {
 	keep := map[string]bool{}
 	for _, intent := range workload.VPAs(p.Cinder, p.Facts.Facts) {
 		keep[intent.GetName()] = true
-		if _, err := apply(ctx, p, intent); err != nil {
+		if _, err := pass.Apply(ctx, p, intent); err != nil {
 			return err
 		}
 	}

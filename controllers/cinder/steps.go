@@ -4,9 +4,16 @@
 package cinder
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"time"
 
+	ctrl "sigs.k8s.io/controller-runtime"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
@@ -47,83 +54,81 @@ type Intervals struct {
 }
 
 func (i Intervals) withDefaults() Intervals {
-	for _, f := range []struct {
-		field *time.Duration
-		value time.Duration
-	}{
-		{&i.NextPass, RequeueNextPass},
-		{&i.DeploymentPolling, RequeueDeploymentPolling},
-		{&i.SecretPolling, RequeueSecretPolling},
-		{&i.DatabaseWait, RequeueDatabaseWait},
-		{&i.UpgradeWait, RequeueUpgradeWait},
-		{&i.HealthCheck, RequeueHealthCheck},
-		{&i.BackendUsage, RequeueBackendUsage},
-		{&i.HealthCheckTTL, HealthCheckTTL},
-		{&i.Resync, RequeueResync},
-		{&i.PodReadDelay, PodReadDelay},
-	} {
-		if *f.field == 0 {
-			*f.field = f.value
-		}
+	return Intervals{
+		NextPass:          cmp.Or(i.NextPass, RequeueNextPass),
+		DeploymentPolling: cmp.Or(i.DeploymentPolling, RequeueDeploymentPolling),
+		SecretPolling:     cmp.Or(i.SecretPolling, RequeueSecretPolling),
+		DatabaseWait:      cmp.Or(i.DatabaseWait, RequeueDatabaseWait),
+		UpgradeWait:       cmp.Or(i.UpgradeWait, RequeueUpgradeWait),
+		HealthCheck:       cmp.Or(i.HealthCheck, RequeueHealthCheck),
+		BackendUsage:      cmp.Or(i.BackendUsage, RequeueBackendUsage),
+		HealthCheckTTL:    cmp.Or(i.HealthCheckTTL, HealthCheckTTL),
+		Resync:            cmp.Or(i.Resync, RequeueResync),
+		PodReadDelay:      cmp.Or(i.PodReadDelay, PodReadDelay),
 	}
-	return i
 }
 
-// The names of the steps, which are the values of the metric label sub_reconciler.
-const (
-	stepSecrets            = "Secrets"
-	stepDBConnectionSecret = "DBConnectionSecret"
-	stepTransportURLSecret = "TransportURLSecret"
-	stepBackends           = "Backends"
-	stepBackupBackend      = "BackupBackend"
-	stepConfig             = "Config"
-	stepDatabase           = "Database"
-	stepScheduler          = "Scheduler"
-	stepVolumeServices     = "VolumeServices"
-	stepBackupService      = "BackupService"
-	stepDeployment         = "Deployment"
-	stepDBPurge            = "DBPurge"
-	stepHTTPRoute          = "HTTPRoute"
-	stepHealthCheck        = "HealthCheck"
-	stepHPA                = "HPA"
-	stepVPA                = "VPA"
-	stepNetworkPolicy      = "NetworkPolicy"
-)
+// credentialSteps is the number of steps at the start of the table that read the credentials.
+const credentialSteps = 3
 
 // newEngine returns the pipeline with all steps. The order matters: it is also the order in which
 // the workloads roll out. By default, an error ends the pass. StopsOnError lets the pass go on if later
-// steps do not need the outcome.
-func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*Pass] {
-	type step = pipeline.Step[*Pass]
-	return &pipeline.Engine[*Pass]{
+// steps do not need the outcome. The names are the values of the metric label sub_reconciler.
+func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass.Pass] {
+	type step = pipeline.Step[*pass.Pass]
+	lacksBackends := func(p *pass.Pass) bool { return p.Facts.BackendsUnknown }
+	lacksConfig := func(p *pass.Pass) bool { return p.Rolling() || p.Facts.ConfigMapName == "" }
+	return &pipeline.Engine[*pass.Pass]{
 		Sequential: []step{
-			{Name: stepSecrets, Condition: v1alpha1.ConditionSecretsReady, Run: r.reconcileSecrets},
-			{Name: stepDBConnectionSecret, Condition: v1alpha1.ConditionSecretsReady, Run: r.reconcileDBConnectionSecret},
-			{Name: stepTransportURLSecret, Condition: v1alpha1.ConditionSecretsReady, Run: r.reconcileTransportURLSecret},
-			{
-				Name: stepBackends, Condition: v1alpha1.ConditionBackendsReady, StopsOnError: (*Pass).lacksSatellites,
-				Run: r.withWarningReset(EventCinderBackendSkipped, r.reconcileBackends, r.backendCredentialsUnknown),
-			},
-			{
-				Name: stepBackupBackend, Condition: v1alpha1.ConditionBackupBackendReady, StopsOnError: (*Pass).lacksSatellites,
-				Run: r.withWarningReset(EventCinderBackupBackendSkipped, r.reconcileBackupBackend, r.backupBackendCredentialsUnknown),
-			},
-			{Name: stepConfig, Condition: v1alpha1.ConditionSecretsReady, StopsOnError: (*Pass).lacksConfig, Run: r.reconcileConfig},
-			{Name: stepDatabase, Condition: v1alpha1.ConditionDatabaseReady, Run: r.reconcileDatabase},
-			{Name: stepScheduler, Condition: v1alpha1.ConditionSchedulerReady, StopsOnError: (*Pass).rolling, Run: r.reconcileScheduler},
-			{Name: stepVolumeServices, Condition: v1alpha1.ConditionVolumeServicesReady, StopsOnError: (*Pass).rolling, Run: r.reconcileVolumeServices},
-			{Name: stepBackupService, Condition: v1alpha1.ConditionBackupServiceReady, StopsOnError: (*Pass).rolling, Run: r.reconcileBackupService},
-			{Name: stepDeployment, Condition: v1alpha1.ConditionDeploymentReady, StopsOnError: (*Pass).rolling, Run: r.reconcileDeployment},
-			{Name: stepDBPurge, Condition: v1alpha1.ConditionDBPurgeReady, StopsOnError: (*Pass).rolling, Run: r.reconcileDBPurge},
+			{Name: "Secrets", Condition: v1alpha1.ConditionSecretsReady, Run: r.reconcileSecrets},
+			{Name: "DBConnectionSecret", Condition: v1alpha1.ConditionSecretsReady, Run: r.database.Connect},
+			{Name: "TransportURLSecret", Condition: v1alpha1.ConditionSecretsReady, Run: r.reconcileTransportURLSecret},
+			{Name: "Backends", Condition: v1alpha1.ConditionBackendsReady, StopsOnError: lacksBackends, Run: r.backends.ConfigureBackends},
+			{Name: "BackupBackend", Condition: v1alpha1.ConditionBackupBackendReady, StopsOnError: lacksBackends, Run: r.backends.ConfigureBackupBackend},
+			{Name: "Config", Condition: v1alpha1.ConditionSecretsReady, StopsOnError: lacksConfig, Run: r.reconcileConfig},
+			{Name: "Database", Condition: v1alpha1.ConditionDatabaseReady, Run: r.reconcileDatabase},
+			{Name: "Scheduler", Condition: v1alpha1.ConditionSchedulerReady, StopsOnError: (*pass.Pass).Rolling, Run: r.reconcileScheduler},
+			{Name: "VolumeServices", Condition: v1alpha1.ConditionVolumeServicesReady, StopsOnError: (*pass.Pass).Rolling, Run: r.backends.RunVolumeServices},
+			{Name: "BackupService", Condition: v1alpha1.ConditionBackupServiceReady, StopsOnError: (*pass.Pass).Rolling, Run: r.backends.RunBackupService},
+			{Name: "Deployment", Condition: v1alpha1.ConditionDeploymentReady, StopsOnError: (*pass.Pass).Rolling, Run: r.reconcileDeployment},
+			{Name: "DBPurge", Condition: v1alpha1.ConditionDBPurgeReady, StopsOnError: (*pass.Pass).Rolling, Run: r.database.Purge},
 		},
 		Parallel: []step{
-			{Name: stepHTTPRoute, Condition: v1alpha1.ConditionHTTPRouteReady, Run: r.reconcileHTTPRoute},
-			{Name: stepHealthCheck, Condition: v1alpha1.ConditionCinderAPIReady, Run: r.reconcileHealthCheck},
-			{Name: stepHPA, Condition: v1alpha1.ConditionHPAReady, Run: r.reconcileHPA},
-			{Name: stepVPA, Condition: v1alpha1.ConditionVPAReady, Run: r.reconcileVPA},
-			{Name: stepNetworkPolicy, Condition: v1alpha1.ConditionNetworkPolicyReady, Run: r.reconcileNetworkPolicy},
+			{Name: "HTTPRoute", Condition: v1alpha1.ConditionHTTPRouteReady, Run: r.reconcileHTTPRoute},
+			{Name: "HealthCheck", Condition: v1alpha1.ConditionCinderAPIReady, Run: r.probes.Report},
+			{Name: "HPA", Condition: v1alpha1.ConditionHPAReady, Run: r.reconcileHPA},
+			{Name: "VPA", Condition: v1alpha1.ConditionVPAReady, Run: r.reconcileVPA},
+			{Name: "NetworkPolicy", Condition: v1alpha1.ConditionNetworkPolicyReady, Run: r.reconcileNetworkPolicy},
 		},
 		OnError: r.handleStepError,
 		Metrics: metrics,
 	}
+}
+
+// runSteps runs the pipeline inside the record of the release.
+func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass) (res ctrl.Result, err error) {
+	database.Retain(ctx, p)
+	recordErr := database.WithReleaseRecord(ctx, p, func() { res, err = r.steps.Run(ctx, p) })
+	if recordErr == nil {
+		return res, err
+	}
+	pipeline.LogEarlyEnd(ctx, "", recordErr.Error())
+	res, handled := r.handleStepError(p, "", recordErr)
+	if !handled {
+		p.SetUnknown(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonReconcileError, recordErr.Error())
+		err = errors.Join(err, recordErr)
+	}
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	return res, nil
+}
+
+// reconcileDatabase applies the NetworkPolicy first, because the first Job needs it, and many passes
+// end in this step.
+func (r *Reconciler) reconcileDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	if res, err := r.allowNewConnections(ctx, p); err != nil || !res.IsZero() {
+		return res, err
+	}
+	return r.database.Migrate(ctx, p)
 }

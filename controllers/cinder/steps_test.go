@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
@@ -17,7 +18,7 @@ func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 	r := &Reconciler{}
 	e := r.newEngine(nil)
 	type row struct{ name, condition string }
-	rows := func(steps []pipeline.Step[*Pass]) (out []row) {
+	rows := func(steps []pipeline.Step[*pass.Pass]) (out []row) {
 		for _, s := range steps {
 			if s.Run == nil {
 				t.Errorf("step %s runs nothing", s.Name)
@@ -68,17 +69,5 @@ func TestIntervals_DefaultToTheConstants(t *testing.T) {
 	}
 	if got := (Intervals{NextPass: time.Hour}).withDefaults().NextPass; got != time.Hour {
 		t.Errorf("a given interval became %s", got)
-	}
-}
-
-func TestFork_CopiesEverythingThatAMemberMayChange(t *testing.T) {
-	t.Parallel()
-	p := &Pass{Cinder: &v1alpha1.Cinder{}, events: &eventBuffer{}}
-	p.setTrue(v1alpha1.ConditionHPAReady, v1alpha1.ReasonHPAReady, "before")
-	fork := p.Fork()
-	fork.setFalse(v1alpha1.ConditionHPAReady, v1alpha1.ReasonReconcileError, "after")
-	fork.Cinder.Status.Endpoint = "changed"
-	if got := conditionReason(*p.Conditions(), v1alpha1.ConditionHPAReady); got != v1alpha1.ReasonHPAReady || p.Cinder.Status.Endpoint != "" {
-		t.Errorf("the fork changed the pass: %s, %q", got, p.Cinder.Status.Endpoint)
 	}
 }

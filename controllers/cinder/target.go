@@ -9,10 +9,14 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
@@ -33,7 +37,7 @@ func (r *Reconciler) resolveTarget(ctx context.Context, cr *v1alpha1.Cinder) (cl
 	switch {
 	case ref == nil:
 	case isNotRegistered(err):
-		r.unregistered.add(ref.Name, r.now())
+		r.unregistered.add(ref.Name, r.env.Now())
 	default:
 		// Any other error means that the cluster is registered.
 		r.unregistered.forget(ref.Name)
@@ -87,7 +91,7 @@ func checkClusterIdentity(cr *v1alpha1.Cinder, target clusters.Target) error {
 
 // formerCluster returns the cluster that holds the children if the user accepted another one under
 // its name; else nil.
-func (p *Pass) formerCluster() *v1alpha1.TargetClusterStatusRef {
+func formerCluster(p *pass.Pass) *v1alpha1.TargetClusterStatusRef {
 	known := p.Cinder.Status.TargetCluster
 	if p.Target.IsHub() || known == nil || known.UID == "" || p.Target.HasUID(types.UID(known.UID)) {
 		return nil
@@ -98,14 +102,14 @@ func (p *Pass) formerCluster() *v1alpha1.TargetClusterStatusRef {
 // acceptCluster records the new cluster after the user accepted it by annotation, and warns once
 // about the children on the former one. It returns true if it did: the pass must end then, so that
 // the status names the cluster before any child is created there.
-func (r *Reconciler) acceptCluster(ctx context.Context, p *Pass) bool {
-	left := p.formerCluster()
+func (r *Reconciler) acceptCluster(ctx context.Context, p *pass.Pass) bool {
+	left := formerCluster(p)
 	if left == nil {
 		return false
 	}
-	p.queueWarning(EventRemoteChildrenAbandoned, r.abandonedChildrenNote(ctx, p.Cinder, deletionDecision{abandonedOn: formerClusterName(left)}))
-	p.setCluster()
-	p.resetHealth()
+	p.QueueEvent(corev1.EventTypeWarning, v1alpha1.EventRemoteChildrenAbandoned, r.abandonedChildrenNote(ctx, p.Cinder, deletionDecision{abandonedOn: formerClusterName(left)}))
+	p.SetCluster()
+	probes.Reset(p)
 	if _, local := render.DatabaseID(p.Cinder); local {
 		// The same host name leads to another database there.
 		p.Cinder.Status.Schema = nil
@@ -115,7 +119,7 @@ func (r *Reconciler) acceptCluster(ctx context.Context, p *Pass) bool {
 
 // connectionReplaced reports whether the registry has a newer connection to the cluster than this
 // pass uses. It reads memory only.
-func (r *Reconciler) connectionReplaced(p *Pass) bool {
+func (r *Reconciler) connectionReplaced(p *pass.Pass) bool {
 	if p.Target == nil || p.Target.IsHub() {
 		return false
 	}
@@ -170,4 +174,18 @@ func (m *unregisteredSince) forget(name string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.since, name)
+}
+
+// setUnavailable reports that the cluster of the children cannot be used because of err.
+func setUnavailable(p *pass.Pass, err error, message string) {
+	const typ = v1alpha1.ConditionSecretsReady
+	p.SetFalse(typ, v1alpha1.ReasonTargetClusterUnavailable, "%s", message)
+	switch {
+	case isAnotherCluster(err):
+		p.SetCause(typ, v1alpha1.CauseAnotherCluster)
+	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
+		p.SetCause(typ, v1alpha1.CauseNamespaceTerminating)
+	case hasCause(err, clusters.CauseNamespaceAbsent):
+		p.SetCause(typ, v1alpha1.CauseNamespaceMissing)
+	}
 }

@@ -12,8 +12,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -23,7 +27,12 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/controllers/pipeline"
+	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -48,7 +57,7 @@ func mapToParents[T client.Object](parent func(T) string) mchandler.TypedEventHa
 // cindersOfCluster returns the Cinders whose children live on a cluster. The empty name stands for
 // the hub.
 func (r *Reconciler) cindersOfCluster(ctx context.Context, name string) []reconcile.Request {
-	cinders, err := r.listCinders(ctx, name)
+	cinders, err := r.env.ListCinders(ctx, name, "", nil)
 	if err != nil {
 		log.FromContext(ctx).Error(err, "list the Cinders of a cluster", "cluster", name)
 		return nil
@@ -58,29 +67,6 @@ func (r *Reconciler) cindersOfCluster(ctx context.Context, name string) []reconc
 		reqs = append(reqs, request(cinders[i].Namespace, cinders[i].Name))
 	}
 	return reqs
-}
-
-// listCinders lists the Cinders whose children live on a cluster. A busy cluster sends many events,
-// so the function reads an index and does not copy the objects. The caller must not change them.
-func (r *Reconciler) listCinders(ctx context.Context, cluster string, opts ...client.ListOption) ([]v1alpha1.Cinder, error) {
-	return r.listCindersByFields(ctx, cluster, client.MatchingFields{}, opts...)
-}
-
-// listCindersByFields is listCinders with additional field selectors.
-func (r *Reconciler) listCindersByFields(ctx context.Context, cluster string, fields client.MatchingFields, opts ...client.ListOption) ([]v1alpha1.Cinder, error) {
-	if cluster != "" {
-		fields[IndexTargetCluster] = cluster
-	}
-	opts = append(opts, client.UnsafeDisableDeepCopy)
-	if len(fields) > 0 {
-		opts = append(opts, fields)
-	}
-	var list v1alpha1.CinderList
-	if err := r.hub.List(ctx, &list, opts...); err != nil {
-		return nil, err
-	}
-	// The index does not have the Cinders of the hub.
-	return slices.DeleteFunc(list.Items, func(cr v1alpha1.Cinder) bool { return clusterName(&cr) != cluster }), nil
 }
 
 // cindersOfObject returns the Cinders that an event on a cluster concerns. The object is a child,
@@ -112,10 +98,10 @@ func (r *Reconciler) concernsOwner(ev clusters.Event) bool {
 	switch is := ev.Object.(type) {
 	case *batchv1.Job:
 		was, ok := ev.Old.(*batchv1.Job)
-		return !ok || r.jobState(was) != r.jobState(is)
+		return !ok || jobs.StateOf(r.env, was) != jobs.StateOf(r.env, is)
 	case *appsv1.Deployment:
 		was, ok := ev.Old.(*appsv1.Deployment)
-		return !ok || rolloutStatus(was, r.now()) != rolloutStatus(is, r.now()) || replicaFailure(was) != replicaFailure(is)
+		return !ok || podstatus.RolloutOf(was, r.env.Now()) != podstatus.RolloutOf(is, r.env.Now()) || podstatus.ReplicaFailure(was) != podstatus.ReplicaFailure(is)
 	}
 	return true
 }
@@ -128,7 +114,7 @@ func (r *Reconciler) owningCinder(ctx context.Context, ev clusters.Event) []reco
 	}
 	// Labels can be wrong or stale, so check that the Cinder exists and uses this cluster.
 	var cr v1alpha1.Cinder
-	if err := r.hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, &cr); err != nil || clusterName(&cr) != ev.Cluster {
+	if err := r.env.Hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, &cr); err != nil || pass.ClusterName(&cr) != ev.Cluster {
 		return nil
 	}
 	return []reconcile.Request{request(namespace, name)}
@@ -137,7 +123,7 @@ func (r *Reconciler) owningCinder(ctx context.Context, ev clusters.Event) []reco
 // cindersReferencing returns the Cinders that name an object of another operator, for example a
 // database or a secret store. An object without a namespace can concern Cinders in all namespaces.
 func (r *Reconciler) cindersReferencing(ctx context.Context, cluster string, gvk schema.GroupVersionKind, namespace, name string) []reconcile.Request {
-	cinders, err := r.listCinders(ctx, cluster, client.InNamespace(namespace))
+	cinders, err := r.env.ListCinders(ctx, cluster, namespace, nil)
 	if err != nil {
 		log.FromContext(ctx).Error(err, "list the Cinders that name an object", "kind", gvk.Kind, "namespace", namespace, "name", name)
 		return nil
@@ -155,18 +141,17 @@ func (r *Reconciler) cindersReferencing(ctx context.Context, cluster string, gvk
 // cindersReading returns the Cinders that read a Secret or ConfigMap, for themselves or for their
 // backends.
 func (r *Reconciler) cindersReading(ctx context.Context, cluster, kind, namespace, name string) []reconcile.Request {
-	in := client.InNamespace(namespace)
 	var parents []string
 	var cinders []v1alpha1.Cinder
 	var err error
 	switch kind {
 	case "Secret":
-		if cinders, err = r.listCindersByFields(ctx, cluster, client.MatchingFields{IndexSecretRefs: name}, in); err != nil {
+		if cinders, err = r.env.ListCinders(ctx, cluster, namespace, client.MatchingFields{IndexSecretRefs: name}); err != nil {
 			log.FromContext(ctx).Error(err, "list the Cinders that name a Secret", "namespace", namespace, "name", name)
 		}
 		parents = append(r.parentsReading(ctx, namespace, name), r.brokerSecrets.cindersReading(namespace, name)...)
 	case "ConfigMap":
-		if cinders, err = r.listCindersByFields(ctx, cluster, client.MatchingFields{IndexConfigMapRefs: name}, in); err != nil {
+		if cinders, err = r.env.ListCinders(ctx, cluster, namespace, client.MatchingFields{IndexConfigMapRefs: name}); err != nil {
 			log.FromContext(ctx).Error(err, "list the Cinders that name a ConfigMap", "namespace", namespace, "name", name)
 		}
 	}
@@ -178,7 +163,7 @@ func (r *Reconciler) cindersReading(ctx context.Context, cluster, kind, namespac
 	}
 	for _, parent := range parents {
 		var cr v1alpha1.Cinder
-		if seen[parent] || r.hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: parent}, &cr) != nil || clusterName(&cr) != cluster {
+		if seen[parent] || r.env.Hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: parent}, &cr) != nil || pass.ClusterName(&cr) != cluster {
 			continue
 		}
 		seen[parent] = true
@@ -192,14 +177,14 @@ func (r *Reconciler) parentsReading(ctx context.Context, namespace, secret strin
 	in, field := client.InNamespace(namespace), client.MatchingFields{IndexSecretRefs: secret}
 	var parents []string
 	var backends v1alpha1.CinderBackendList
-	if err := r.hub.List(ctx, &backends, in, field); err != nil {
+	if err := r.env.Hub.List(ctx, &backends, in, field); err != nil {
 		log.FromContext(ctx).Error(err, "list the CinderBackends that name a Secret", "namespace", namespace, "name", secret)
 	}
 	for i := range backends.Items {
 		parents = append(parents, backends.Items[i].Spec.CinderRef.Name)
 	}
 	var backups v1alpha1.CinderBackupBackendList
-	if err := r.hub.List(ctx, &backups, in, field); err != nil {
+	if err := r.env.Hub.List(ctx, &backups, in, field); err != nil {
 		log.FromContext(ctx).Error(err, "list the CinderBackupBackends that name a Secret", "namespace", namespace, "name", secret)
 	}
 	for i := range backups.Items {
@@ -208,10 +193,58 @@ func (r *Reconciler) parentsReading(ctx context.Context, namespace, secret strin
 	return parents
 }
 
-// clusterName is the name of the cluster of a Cinder's children; empty for the hub.
-func clusterName(cr *v1alpha1.Cinder) string {
-	if cr.Spec.TargetClusterRef == nil {
-		return ""
+// enqueueSharingCinders enqueues the Cinders that share a connection which another Cinder starts or
+// stops to use, and those on a MariaDB of which it needs more or fewer connections. They get a low
+// priority, because only a message changes: one user can share a connection between hundreds of
+// Cinders, and the Cinders of others must not wait for all of them.
+func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Cluster) handler.TypedEventHandler[client.Object, mcreconcile.Request] {
+	type queue = workqueue.TypedRateLimitingInterface[mcreconcile.Request]
+	add := func(q queue, keys []client.ObjectKey) {
+		for _, key := range keys {
+			q.(priorityqueue.PriorityQueue[mcreconcile.Request]).AddWithOpts(
+				priorityqueue.AddOpts{Priority: ptr.To(handler.LowPriority)},
+				mcreconcile.Request{Request: request(key.Namespace, key.Name)})
+		}
 	}
-	return cr.Spec.TargetClusterRef.Name
+	wake := func(ctx context.Context, q queue, was, is client.Object) {
+		cr, ok := is.(*v1alpha1.Cinder)
+		former, formerOK := was.(*v1alpha1.Cinder)
+		if !ok || !formerOK {
+			return
+		}
+		add(q, database.CindersToRecount(ctx, r.env, former, cr))
+		changed := symmetricDifference(sharing.Active(former), sharing.Active(cr))
+		if len(changed) == 0 {
+			return
+		}
+		keys, err := sharing.Others(ctx, r.env.Hub, cr, changed...)
+		if err != nil {
+			log.FromContext(ctx).Error(err, "wake the Cinders that share something", "cinder", client.ObjectKeyFromObject(cr))
+		}
+		// Wake cr, too. It may have missed changes of other Cinders before its new connections
+		// reached the cache.
+		shares := len(keys) > 0
+		warns := cr.Status.HasWarning(v1alpha1.EventSharedDatabase) || cr.Status.HasWarning(v1alpha1.EventSharedBrokerVhost)
+		if (shares || warns) && len(sharing.Active(cr)) > 0 {
+			keys = append(keys, client.ObjectKeyFromObject(cr))
+		}
+		add(q, keys)
+	}
+	return handler.TypedFuncs[client.Object, mcreconcile.Request]{
+		// A new Cinder has no connections yet, and a restart of the operator reconciles all
+		// Cinders.
+		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[client.Object], q queue) {
+			wake(ctx, q, e.ObjectOld, e.ObjectNew)
+		},
+		DeleteFunc: func(ctx context.Context, e event.TypedDeleteEvent[client.Object], q queue) {
+			wake(ctx, q, e.Object, &v1alpha1.Cinder{})
+		},
+	}
+}
+
+// symmetricDifference returns the items that are in only one of the lists.
+func symmetricDifference(a, b []string) []string {
+	return append(
+		slices.DeleteFunc(slices.Clone(a), func(s string) bool { return slices.Contains(b, s) }),
+		slices.DeleteFunc(slices.Clone(b), func(s string) bool { return slices.Contains(a, s) })...)
 }

@@ -182,18 +182,18 @@ func TestSharedConnections_AreCheckedAgainAfterTheyAreStored(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, c := range map[string]struct {
-		before, after, message string
+		before, after, warning string
 		want                   []string
 	}{
 		"another Cinder began to share":    {after: shared, want: []string{cinderName, "self"}},
-		"the other Cinder stopped sharing": {after: own, message: cinder.SharedVhostNote, want: []string{"self"}},
+		"the other Cinder stopped sharing": {after: own, warning: v1alpha1.EventSharedBrokerVhost, want: []string{"self"}},
 		"nobody shares":                    {after: own},
-		"only the message changed":         {before: shared, after: shared, message: cinder.SharedVhostNote},
+		"only the message changed":         {before: shared, after: shared, warning: v1alpha1.EventSharedBrokerVhost},
 	} {
 		was := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "self"}}
 		is := was.DeepCopy()
 		was.Status.Connections, is.Status.Connections = strings.Fields(c.before), strings.Fields(c.after)
-		is.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSecretsReady, Message: c.message}}
+		is.Status.Warnings = []v1alpha1.WarningStatus{{Reason: c.warning}}
 		f.eventually(name, func(ctx context.Context) error {
 			queue := pipeline.FairQueue(4, func(types.NamespacedName) (string, bool) { return "", true })(f.ns, workqueue.DefaultTypedControllerRateLimiter[mcreconcile.Request]())
 			defer queue.ShutDown()

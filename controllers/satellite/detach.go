@@ -24,15 +24,11 @@ import (
 const (
 	eventServiceRemoveSkipped    = "ServiceRemoveSkipped"
 	eventRemoteChildrenAbandoned = "RemoteChildrenAbandoned"
-
-	// databaseConnectionError is the exception of oslo.db for a database that cannot be reached.
-	// Failed Jobs end with it, and the status of the Cinder quotes them.
-	databaseConnectionError = "DBConnectionError"
 )
 
 // unreachableReasons are the condition reasons of a Cinder whose cluster or database may be gone
-// for good. With any other reason, the cluster answers. A failed schema migration counts only with
-// databaseConnectionError in its message.
+// for good. With any other reason, the cluster answers. A failed Job counts only with the cause
+// DatabaseUnreachable.
 var unreachableReasons = map[string][]string{
 	v1alpha1.ConditionSecretsReady:  {v1alpha1.ReasonTargetClusterUnavailable},
 	v1alpha1.ConditionDatabaseReady: {v1alpha1.ReasonClusterNotReady, v1alpha1.ReasonWaitingForDatabase},
@@ -100,21 +96,21 @@ func (r *reconciler) addFinalizer(ctx context.Context, s satellite) error {
 // clusterMayBeGone reports whether the status of the Cinder says that its cluster or its database
 // cannot be reached.
 func clusterMayBeGone(parent *v1alpha1.Cinder, backend string) bool {
-	return strings.Contains(detachingStatus(parent, backend), databaseConnectionError) ||
+	return detachingStatus(parent, backend).DetachingCause == v1alpha1.CauseDatabaseUnreachable ||
+		parent.Status.CauseOf(v1alpha1.ConditionDatabaseReady) == v1alpha1.CauseDatabaseUnreachable ||
 		slices.ContainsFunc(parent.Status.Conditions, func(c metav1.Condition) bool {
-			return c.Status != metav1.ConditionTrue && (slices.Contains(unreachableReasons[c.Type], c.Reason) ||
-				c.Type == v1alpha1.ConditionDatabaseReady && strings.Contains(c.Message, databaseConnectionError))
+			return c.Status != metav1.ConditionTrue && slices.Contains(unreachableReasons[c.Type], c.Reason)
 		})
 }
 
 // detachingStatus is the progress of the detach in the status of the Cinder, or empty.
-func detachingStatus(parent *v1alpha1.Cinder, backend string) string {
+func detachingStatus(parent *v1alpha1.Cinder, backend string) v1alpha1.VolumeServiceStatus {
 	for _, v := range parent.Status.VolumeServices {
 		if v.Backend == backend {
-			return v.Detaching
+			return v
 		}
 	}
-	return ""
+	return v1alpha1.VolumeServiceStatus{}
 }
 
 // detachingMessage says what the detach of a backend waits for, and what the user can do. abandoned
@@ -123,7 +119,7 @@ func detachingMessage(parent *v1alpha1.Cinder, backend string, abandoned bool) s
 	if parent.Paused() {
 		return fmt.Sprintf("Cinder %q is paused; the CinderBackend is detached when somebody removes the annotation %s from the Cinder", parent.Name, v1alpha1.AnnotationPaused)
 	}
-	message := detachingStatus(parent, backend)
+	message := detachingStatus(parent, backend).Detaching
 	if message == "" {
 		message = fmt.Sprintf("waiting for Cinder %q to unregister the volume service", parent.Name)
 	}

@@ -184,18 +184,22 @@ func TestDetachingMessage(t *testing.T) {
 		},
 		"the database is gone": {
 			func(c *v1alpha1.Cinder) {
-				fails(c, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncFailed, "DBConnectionError: no route to host")
+				fails(c, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncFailed, "no route to host")
+				c.Status.Causes = []v1alpha1.ConditionCause{{Condition: v1alpha1.ConditionDatabaseReady, Cause: v1alpha1.CauseDatabaseUnreachable}}
 			},
 			[]string{"no route to host", v1alpha1.AnnotationAbandonChildren + "=true"}, "", false,
 		},
 		"a migration failed for another cause": {
 			func(c *v1alpha1.Cinder) {
-				fails(c, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncFailed, "the image cannot be pulled")
+				fails(c, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncFailed, "the image DBConnectionError cannot be pulled")
 			},
 			[]string{"cannot be pulled", "cluster answers"}, "abandon-children", false,
 		},
 		"the count does not reach the database": {
-			func(c *v1alpha1.Cinder) { services(c, "nfs-a", uncounted) },
+			func(c *v1alpha1.Cinder) {
+				services(c, "nfs-a", uncounted)
+				c.Status.VolumeServices[0].DetachingCause = v1alpha1.CauseDatabaseUnreachable
+			},
 			[]string{uncounted, v1alpha1.AnnotationAbandonChildren + "=true"}, "", false,
 		},
 		"the Cinder is being upgraded": {

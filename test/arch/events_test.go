@@ -12,22 +12,16 @@ import (
 	"testing"
 )
 
-// The patterns find the reason of an event in the code: a constant, a Job whose report was
-// deferred, or a condition of an upgrade.
-var eventReasons = []struct {
-	pattern *regexp.Regexp
-	suffix  string
-}{
-	{regexp.MustCompile(`(?m)^\s*[eE]vent[A-Z]\w+\s+= "([A-Z]\w+)"`), ""},
-	{regexp.MustCompile(`"(\w+)" \+ eventSuffixEmissionDeferred`), "EmissionDeferred"},
-	{regexp.MustCompile(`failed: v1alpha1\.Reason(\w+)`), ""},
-	{regexp.MustCompile(`actionHold, v1alpha1\.Reason(\w+)`), ""},
-	{regexp.MustCompile(`return (?:v1alpha1\.)?Reason((?:Version|Downgrade|Upgrade)\w+), `), ""},
+// The patterns find the reason of an event in the code: a constant, or a condition of an upgrade.
+var eventReasons = []*regexp.Regexp{
+	regexp.MustCompile(`(?m)^\s*[eE]vent[A-Z]\w+\s+= "([A-Z]\w+)"`),
+	regexp.MustCompile(`failed: v1alpha1\.Reason(\w+)`),
+	regexp.MustCompile(`actionHold, v1alpha1\.Reason(\w+)`),
+	regexp.MustCompile(`return (?:v1alpha1\.)?Reason((?:Version|Downgrade|Upgrade)\w+), `),
 }
 
-// noEvents lists matches that are no events: the action of every event, the suffix itself, and one
-// condition without an event.
-var noEvents = map[string]bool{"Reconcile": true, "EmissionDeferred": true, "ImageReleaseMismatch": true}
+// noEvents lists a condition without an event.
+var noEvents = map[string]bool{"ImageReleaseMismatch": true}
 
 func TestTheReferenceNamesEveryEvent(t *testing.T) {
 	root := filepath.Join("..", "..")
@@ -42,9 +36,9 @@ func TestTheReferenceNamesEveryEvent(t *testing.T) {
 				return err
 			}
 			content, err := os.ReadFile(path)
-			for _, of := range eventReasons {
-				for _, found := range of.pattern.FindAllStringSubmatch(string(content), -1) {
-					given[found[1]+of.suffix] = !noEvents[found[1]+of.suffix]
+			for _, pattern := range eventReasons {
+				for _, found := range pattern.FindAllStringSubmatch(string(content), -1) {
+					given[found[1]] = !noEvents[found[1]]
 				}
 			}
 			return err

@@ -36,6 +36,14 @@ var (
 // api are the rooms that everything above them may read.
 var api = []string{"api/v1alpha1", "api/catalog", "api/admission"}
 
+// steps is the folder of the parts of the Cinder controller.
+const steps = "controllers/cinder/internal/"
+
+// belowSteps is what each of these parts may import.
+var belowSteps = join(api, []string{
+	"clusters", "projection", "internal/render", "internal/podstatus", "internal/secrettext", "internal/redact", "controllers/pipeline", steps + "pass",
+})
+
 // rooms is the table. Imports point downwards only:
 //
 //	cmd -> controllers -> {internal/render, projection, clusters} -> api
@@ -70,12 +78,22 @@ var rooms = []room{
 	{folder: "internal/secrettext", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 
 	{folder: "controllers/pipeline", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/annotations", may: []string{"api/v1alpha1"}, mayNot: multicluster},
-	{folder: "controllers/cinder", may: join(api, []string{"clusters", "projection", "internal/render", "internal/secrettext", "controllers/pipeline"})},
+	{folder: "controllers/cinder", may: join(belowSteps, []string{
+		"controllers/orphans", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes",
+	})},
+	{folder: steps + "pass", may: belowSteps},
+	{folder: steps + "jobs", may: belowSteps},
+	{folder: steps + "sharing", may: belowSteps},
+	{folder: steps + "probes", may: belowSteps},
+	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs"})},
+	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
+	{folder: "controllers/orphans", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "controllers/pipeline"})},
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 

@@ -1,0 +1,210 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package backends
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/prometheus/client_golang/prometheus"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// Reconciler has the steps of this package.
+type Reconciler struct {
+	removalMetrics *jobs.Metrics
+}
+
+// New returns the steps, and registers their metrics.
+func New(reg prometheus.Registerer) (*Reconciler, error) {
+	m, err := jobs.NewMetrics(reg, "service_remove", "removals of detached backends from the service registry")
+	return &Reconciler{m}, err
+}
+
+// Forget deletes the metrics of a Cinder.
+func (r *Reconciler) Forget(cinder types.NamespacedName) { r.removalMetrics.Forget(cinder) }
+
+// ConfigureBackends renders the configuration of every backend into a Secret of its own, and decides
+// what happens to its volume service. It ends the pass only on a rebuilt hub: without storage, a
+// Cinder still serves its API.
+func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	const typ = v1alpha1.ConditionBackendsReady
+	p.Facts.BackendsUnknown = true
+	list, err := listBackends(ctx, p)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if missing, err := servicesWithoutBackend(ctx, p, list); err != nil {
+		return ctrl.Result{}, err
+	} else if missing != "" {
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForBackends, "%s", missing)
+		return ctrl.Result{RequeueAfter: p.Intervals.SecretPolling}, nil
+	}
+
+	var waiting []string
+	var errs []error
+	keepSecrets, keepWarnings := map[string]bool{}, map[string]bool{}
+	for i := range list {
+		b := &backend{CinderBackend: &list[i]}
+		if err := b.inspect(ctx, p); err != nil {
+			return ctrl.Result{}, err
+		}
+		action, base := decide(b.state), render.BackendBase(p.Cinder.Name, b.Name)
+		p.Facts.VolumeBackends = append(p.Facts.VolumeBackends, pass.Backend{CinderBackend: b.CinderBackend, Action: action})
+		switch action {
+		case pass.Serve, pass.KeepConfig:
+			errs = append(errs, p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, b.config.SecretName))
+			fallthrough
+		case pass.Freeze:
+			p.Facts.Backends = append(p.Facts.Backends, b.config)
+		}
+		errs = append(errs, b.err)
+		keepSecrets[base] = action != pass.Stop || b.state.deleted || b.state.config == configUnknown
+		keepWarnings[b.Name] = b.skipped || b.state.config == configUnknown && action != pass.Detach
+		if message := b.waitingMessage(action); message != "" {
+			waiting = append(waiting, message)
+		}
+	}
+	p.Facts.BackendsUnknown = false
+	p.KeepWarnings(v1alpha1.EventCinderBackendSkipped, func(name string) bool { return keepWarnings[name] })
+	if err := errors.Join(append(errs, sweepSecretRevisions(ctx, p, render.BackendBase(p.Cinder.Name, ""), keepSecrets))...); err != nil {
+		return ctrl.Result{}, err
+	}
+
+	switch {
+	case len(waiting) > 0:
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForBackends, "waiting for CinderBackends: %s", strings.Join(waiting, ", "))
+	case len(p.Facts.Backends) == 0:
+		p.SetTrue(typ, v1alpha1.ReasonNoBackends, "no CinderBackend is attached")
+	case p.Facts.AnyBackend(pass.Freeze) && p.HadResult(typ):
+		// A read failed: keep the last status.
+	default:
+		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, "every attached CinderBackend is rendered")
+	}
+	return ctrl.Result{}, nil
+}
+
+// listBackends returns the volume backends of a Cinder, sorted by name. Without our finalizer, a
+// deleted backend is already detached.
+func listBackends(ctx context.Context, p *pass.Pass) ([]v1alpha1.CinderBackend, error) {
+	var list v1alpha1.CinderBackendList
+	if err := p.Hub.List(ctx, &list, client.InNamespace(p.Cinder.Namespace), client.MatchingFields{pass.IndexCinderRef: p.Cinder.Name}); err != nil {
+		return nil, fmt.Errorf("list the CinderBackends of Cinder %s/%s: %w", p.Cinder.Namespace, p.Cinder.Name, err)
+	}
+	return slices.DeleteFunc(pass.SortedByName(list.Items), func(b v1alpha1.CinderBackend) bool {
+		return !b.DeletionTimestamp.IsZero() && !controllerutil.ContainsFinalizer(&b, v1alpha1.FinalizerServiceRemove)
+	}), nil
+}
+
+// backend is what a pass knows about one CinderBackend.
+type backend struct {
+	*v1alpha1.CinderBackend
+	state backendState
+	// config is the rendered configuration, or else the mounted one.
+	config render.Backend
+	// problem says why the configuration is not rendered. skipped says that the credentials are ready.
+	problem string
+	skipped bool
+	// err is a failure to render that concerns only this backend.
+	err error
+}
+
+// inspect fills in the state, and applies the Secret of a backend that stays. After an error, the
+// state is incomplete and must not be used.
+func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
+	if !b.DeletionTimestamp.IsZero() {
+		count, removal, err := detachJobs(ctx, p, b.CinderBackend)
+		b.state = backendState{deleted: true, detachWithVolumes: detachWithVolumes(b.CinderBackend), count: stateOf(count), removal: stateOf(removal)}
+		if err != nil || decide(b.state) == pass.Detach {
+			return err
+		}
+	}
+	var credentials credentialState
+	switch credentials, b.problem = credentialStateOf(b.Status.Conditions); credentials {
+	case credentialsWaiting:
+		b.state.config = configInvalid
+	case credentialsReady:
+		switch err := b.applySecret(ctx, p); {
+		case pass.EndsPass(err):
+			return err
+		case err != nil:
+			b.err = fmt.Errorf("CinderBackend %s: %w", b.Name, err)
+		case b.problem == "":
+			b.state.config = configRendered
+			return nil
+		default:
+			b.state.config, b.skipped = configInvalid, true
+			b.problem = warnSkipped(p, v1alpha1.EventCinderBackendSkipped, v1alpha1.KindCinderBackend, b.Name, b.problem)
+		}
+	}
+	return b.readMounted(ctx, p)
+}
+
+// applySecret renders the configuration and applies its Secret, or sets the problem.
+func (b *backend) applySecret(ctx context.Context, p *pass.Pass) error {
+	var pool *v1alpha1.RBDPoolSpec
+	if b.Spec.Type == v1alpha1.CinderBackendTypeRBD && b.Spec.RBD != nil {
+		pool = &b.Spec.RBD.RBDPoolSpec
+	}
+	name, key, problem, err := applySecret(ctx, p, render.BackendBase(p.Cinder.Name, b.Name), pool, func(key string) (map[string]string, error) {
+		return conf.Backend(p.Cinder, b.CinderBackend, key)
+	})
+	b.config, b.problem = render.NewBackend(b.CinderBackend, name, key), problem
+	return err
+}
+
+// readMounted takes the configuration from the live Deployment.
+func (b *backend) readMounted(ctx context.Context, p *pass.Pass) error {
+	var live appsv1.Deployment
+	err := p.Scope.Get(ctx, render.VolumeName(p.Cinder.Name, b.Name), &live)
+	name := workload.MountedBackend(live.Spec.Template)
+	if err != nil || !pass.IsRevision(name, render.BackendBase(p.Cinder.Name, b.Name)) {
+		return client.IgnoreNotFound(err)
+	}
+	var secret corev1.Secret
+	switch err := p.Scope.Get(ctx, name, &secret); {
+	case apierrors.IsNotFound(err):
+		b.state.mounted = mountedSecretMissing
+	case err != nil:
+		return err
+	case conf.MayStay(p.Cinder, b.Name, string(secret.Data[render.KeyBackendConf])):
+		b.state.mounted = mountedUsable
+	default:
+		b.state.mounted = mountedRefused
+	}
+	b.config = render.NewBackend(b.CinderBackend, name, conf.KeyringKey(string(secret.Data[render.KeyKeyring])))
+	// The export that the spec names now may be the reason why the backend is not rendered.
+	b.config.NFS = workload.MountedExport(live.Spec.Template)
+	return nil
+}
+
+// waitingMessage describes the backend in the condition BackendsReady; empty if it is no problem.
+func (b *backend) waitingMessage(action pass.Action) string {
+	message := fmt.Sprintf("%s (%s)", b.Name, b.problem)
+	switch {
+	case action == pass.Serve, action == pass.Detach, action == pass.Freeze && b.state.config == configUnknown:
+		return ""
+	case action == pass.KeepConfig, action == pass.Freeze:
+		return message + " and keeps its last configuration"
+	case b.state.mounted == mountedRefused:
+		return message + "; its volume service is stopped, as its last configuration is refused as well"
+	}
+	return message
+}

@@ -1,0 +1,190 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package backends
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// ConfigureBackupBackend renders the configuration of the only attached backup target with usable
+// credentials. Like ConfigureBackends, it ends the pass only on a rebuilt hub.
+func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	p.Facts.BackendsUnknown = true
+	targets, err := listBackupBackends(ctx, p)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	missing, err := backupServiceWithoutBackend(ctx, p, targets)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if missing != "" {
+		p.SetFalse(v1alpha1.ConditionBackupBackendReady, v1alpha1.ReasonWaitingForBackupBackend, "%s", missing)
+		return ctrl.Result{RequeueAfter: p.Intervals.SecretPolling}, nil
+	}
+	choice, fault := selectBackupTarget(targets), ""
+	var projectErr, holdErr error
+	if choice.target != nil {
+		fault, projectErr = applyBackupSecret(ctx, p, choice.target)
+	}
+	switch {
+	case pass.EndsPass(projectErr):
+		return ctrl.Result{}, projectErr
+	case projectErr != nil:
+		// It keeps its last configuration, as after a failed read of its credentials.
+		choice.unknown = append(choice.unknown, choice.target)
+		holdErr = freezeBackup(ctx, p, []*v1alpha1.CinderBackupBackend{choice.target})
+	case len(choice.ready) == 0:
+		holdErr = freezeBackup(ctx, p, choice.unknown)
+	}
+	if holdErr != nil {
+		return ctrl.Result{}, holdErr
+	}
+	p.Facts.BackendsUnknown = false
+	p.KeepWarnings(v1alpha1.EventCinderBackupBackendSkipped, func(name string) bool {
+		return fault != "" && name == choice.target.Name || slices.ContainsFunc(choice.unknown, func(t *v1alpha1.CinderBackupBackend) bool { return t.Name == name })
+	})
+	if err := errors.Join(projectErr, sweepBackupSecrets(ctx, p, choice.unknown)); err != nil {
+		return ctrl.Result{}, err
+	}
+	setBackupBackendReady(p, choice, fault)
+	return ctrl.Result{}, nil
+}
+
+// sweepBackupSecrets deletes outdated Secrets of the rendered target, and all Secrets of other
+// targets. It keeps those of a target that could not be read or rendered, because its Deployment
+// may be created next.
+func sweepBackupSecrets(ctx context.Context, p *pass.Pass, unknown []*v1alpha1.CinderBackupBackend) error {
+	keep := map[string]bool{}
+	for _, t := range unknown {
+		keep[render.BackupBase(p.Cinder.Name, t.Name)] = true
+	}
+	var pruneErr error
+	if backup := p.Facts.Backup; backup != nil {
+		base := render.BackupBase(p.Cinder.Name, backup.Name)
+		keep[base] = true
+		if !p.Facts.FrozenBackup {
+			pruneErr = p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, backup.SecretName)
+		}
+	}
+	return errors.Join(pruneErr, sweepSecretRevisions(ctx, p, render.BackupBase(p.Cinder.Name, ""), keep))
+}
+
+// backupSelection is the backup target to use, and the state of the others.
+type backupSelection struct {
+	// target is the one to render; nil if there is none or more than one.
+	target *v1alpha1.CinderBackupBackend
+	// ready, waiting and unknown list the targets by the state of their credentials.
+	ready, waiting []string
+	unknown        []*v1alpha1.CinderBackupBackend
+}
+
+// selectBackupTarget returns the only target with usable credentials. With several it selects none.
+func selectBackupTarget(targets []v1alpha1.CinderBackupBackend) backupSelection {
+	var c backupSelection
+	for i := range targets {
+		t := &targets[i]
+		switch state, why := credentialStateOf(t.Status.Conditions); state {
+		case credentialsReady:
+			c.ready = append(c.ready, t.Name)
+			c.target = t
+		case credentialsUnknown:
+			c.unknown = append(c.unknown, t)
+			c.waiting = append(c.waiting, fmt.Sprintf("%s (%s)", t.Name, why))
+		default:
+			c.waiting = append(c.waiting, fmt.Sprintf("%s (%s)", t.Name, why))
+		}
+	}
+	if len(c.ready) > 1 {
+		c.target = nil
+	}
+	return c
+}
+
+// freezeBackup keeps the Deployment of a target that could not be read or rendered as it is.
+func freezeBackup(ctx context.Context, p *pass.Pass, unknown []*v1alpha1.CinderBackupBackend) error {
+	if len(unknown) == 0 {
+		return nil
+	}
+	var live appsv1.Deployment
+	err := p.Scope.Get(ctx, render.BackupName(p.Cinder.Name), &live)
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	secret := workload.MountedBackup(live.Spec.Template)
+	for _, t := range unknown {
+		if pass.IsRevision(secret, render.BackupBase(p.Cinder.Name, t.Name)) {
+			// The Deployment is not rendered in this pass, so the key is not needed.
+			p.Facts.Backup = render.NewBackupTarget(t, secret, "")
+			p.Facts.FrozenBackup = true
+			return nil
+		}
+	}
+	return nil
+}
+
+func setBackupBackendReady(p *pass.Pass, c backupSelection, fault string) {
+	typ := v1alpha1.ConditionBackupBackendReady
+	switch {
+	case fault != "":
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForBackupBackend, "waiting for CinderBackupBackend: %s (%s)", c.target.Name, fault)
+	case c.target != nil:
+		p.SetTrue(typ, v1alpha1.ReasonBackupBackendProjected, fmt.Sprintf("CinderBackupBackend %s is rendered", c.target.Name))
+	case len(c.ready) > 1:
+		p.SetFalse(typ, v1alpha1.ReasonMultipleBackupBackends, "more than one CinderBackupBackend is ready, so none is rendered; delete all but one of %s", strings.Join(c.ready, ", "))
+	case p.Facts.FrozenBackup && p.HadResult(typ):
+		// A read failed: keep the last status.
+	case len(c.waiting) > 0:
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForBackupBackend, "waiting for CinderBackupBackend: %s", strings.Join(c.waiting, ", "))
+	default:
+		p.SetTrue(typ, v1alpha1.ReasonNoBackupBackend, "no CinderBackupBackend is attached")
+	}
+}
+
+// listBackupBackends returns the backup targets of a Cinder that are not being deleted, sorted by name.
+func listBackupBackends(ctx context.Context, p *pass.Pass) ([]v1alpha1.CinderBackupBackend, error) {
+	var list v1alpha1.CinderBackupBackendList
+	if err := p.Hub.List(ctx, &list, client.InNamespace(p.Cinder.Namespace), client.MatchingFields{pass.IndexCinderRef: p.Cinder.Name}); err != nil {
+		return nil, fmt.Errorf("list the CinderBackupBackends of Cinder %s/%s: %w", p.Cinder.Namespace, p.Cinder.Name, err)
+	}
+	return slices.DeleteFunc(pass.SortedByName(list.Items), func(b v1alpha1.CinderBackupBackend) bool { return !b.DeletionTimestamp.IsZero() }), nil
+}
+
+// applyBackupSecret renders the configuration of the target and applies its Secret. It returns a
+// problem of the target as text.
+func applyBackupSecret(ctx context.Context, p *pass.Pass, t *v1alpha1.CinderBackupBackend) (string, error) {
+	var pool *v1alpha1.RBDPoolSpec
+	if t.Spec.Type == v1alpha1.CinderBackupBackendTypeRBD && t.Spec.RBD != nil {
+		pool = &t.Spec.RBD.RBDPoolSpec
+	}
+	name, key, problem, err := applySecret(ctx, p, render.BackupBase(p.Cinder.Name, t.Name), pool, func(key string) (map[string]string, error) {
+		return conf.Backup(p.Cinder.Name, t, key)
+	})
+	if problem != "" {
+		return warnSkipped(p, v1alpha1.EventCinderBackupBackendSkipped, v1alpha1.KindCinderBackupBackend, t.Name, problem), nil
+	}
+	if err == nil {
+		p.Facts.Backup = render.NewBackupTarget(t, name, key)
+	}
+	return "", err
+}

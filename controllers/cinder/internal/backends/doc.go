@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package backends runs the volume services and the backup service of a Cinder. Its entry point is
+// Reconciler, which has four steps:
+//
+//  1. ConfigureBackends renders a Secret for each CinderBackend, and decides what happens to its
+//     volume service. The decision is the pure function in decision.go.
+//  2. ConfigureBackupBackend renders the Secret of the CinderBackupBackend.
+//  3. RunVolumeServices carries out the decisions. For a deleted backend, it counts the volumes
+//     (usage.go), and removes the service from the database when there are none (detach.go).
+//  4. RunBackupService applies or deletes the backup Deployment.
+//
+// An error of one backend does not keep a step from handling the others.
+package backends

@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package backends
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// detachWithVolumes reports whether the user asked by annotation to detach a backend although
+// Cinder still has volumes there.
+func detachWithVolumes(b *v1alpha1.CinderBackend) bool {
+	return b.Annotations[v1alpha1.AnnotationDetachWithVolumes] == "true"
+}
+
+// detachJobs returns the Job that counts the volumes of a backend, and the Job that removes its
+// service from the database. Each may be nil. It reads the cache.
+func detachJobs(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (count, removal *batchv1.Job, err error) {
+	count, removal = &batchv1.Job{}, &batchv1.Job{}
+	err = errors.Join(
+		client.IgnoreNotFound(p.Scope.Get(ctx, render.BackendUsageName(p.Cinder.Name, b.Name), count)),
+		client.IgnoreNotFound(p.Scope.Get(ctx, render.ServiceRemoveName(p.Cinder.Name, b.Name), removal)))
+	return jobOf(b, render.AnnotationCountedBackendUID, count), jobOf(b, render.AnnotationBackendUID, removal), err
+}
+
+// jobOf returns the Job if its annotation has the UID of the backend, else nil. A Job with another UID
+// belongs to an earlier backend of the same name.
+func jobOf(b *v1alpha1.CinderBackend, annotation string, job *batchv1.Job) *batchv1.Job {
+	if job.Annotations[annotation] != string(b.UID) || !job.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	return job
+}
+
+func stateOf(job *batchv1.Job) jobState {
+	switch {
+	case job == nil:
+		return noJob
+	case jobs.Succeeded(job):
+		return jobSucceeded
+	case workload.FoundVolumes(job):
+		return jobFoundVolumes
+	}
+	return jobUnfinished
+}
+
+// countVolumes runs a Job that counts the volumes of a deleted backend, and repeats it until there
+// are none. It returns why the backend is still attached, and what the user can do.
+func countVolumes(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (jobs.Description, error) {
+	count, removal, err := detachJobs(ctx, p, b)
+	if err != nil {
+		return jobs.Description{}, err
+	}
+	if removal != nil {
+		// The removal found volumes after all. Delete the count first: as long as the removal exists,
+		// the backend stays attached.
+		for _, job := range []*batchv1.Job{count, removal} {
+			if job != nil && err == nil {
+				_, err = p.Scope.Delete(ctx, job, metav1.DeletePropagationBackground)
+			}
+		}
+		return stillAttached(p, b, "Cinder created volumes there after the last count; the operator counts again"), err
+	}
+	if count == nil {
+		// The cached copies may be stale. Do not start a Job for a backend or a Cinder that is gone,
+		// and do not replace a count that the last pass started.
+		live := &batchv1.Job{}
+		_, err := p.GetLive(ctx, render.BackendUsageName(p.Cinder.Name, b.Name), live)
+		if err := cmp.Or(checkBackendNotReleased(ctx, p, b), p.CheckNotDeleted(ctx), err); err != nil {
+			return jobs.Description{}, err
+		}
+		count = jobOf(b, render.AnnotationCountedBackendUID, live)
+	}
+	rerun := ""
+	if count != nil {
+		rerun = count.Annotations[render.AnnotationRerunKey]
+	}
+	if jobs.Failed(count) {
+		if wait := jobs.EndTime(count).Add(p.Intervals.BackendUsage).Sub(p.Now()); wait > 0 {
+			p.PollAfter(wait)
+		} else {
+			// The rerun key holds the end time of the last count. So a pass with a stale cache renders
+			// the same Job and does not start another one.
+			rerun = jobs.EndTime(count).UTC().Format(time.RFC3339)
+		}
+	}
+	job, err := jobs.Ensure(ctx, p, workload.BackendUsage(p.Cinder, p.Facts.Facts, b.Name, b.UID, rerun))
+	if err != nil {
+		return jobs.Description{}, err
+	}
+	return describeCount(ctx, p, b, job)
+}
+
+// describeCount describes the result of a count. While a later count runs, it returns the text of the
+// last one, so that the status stays unchanged.
+func describeCount(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend, job *batchv1.Job) (jobs.Description, error) {
+	switch was := lastProgress(p, b); {
+	case job == nil:
+		return stillAttached(p, b, "the operator waits for the end of an earlier Job that counts the volumes there"), nil
+	case !jobs.Failed(job) && was.Message != "" && job.Annotations[render.AnnotationRerunKey] != "":
+		return was, nil
+	case !jobs.Failed(job):
+		return jobs.Progress(ctx, p, job, "counts the volumes there").Within(stillAttached(p, b, "").Message, ""), nil
+	case !workload.FoundVolumes(job):
+		return jobs.Failure(ctx, p, job).Within(stillAttached(p, b, "Job "+job.Name+" could not count the volumes there (").Message,
+			"); it is tried again every few minutes, and at once when you delete the Job"), nil
+	}
+	output, err := jobs.Output(ctx, p, job)
+	left := "volumes or snapshots"
+	var volumes, snapshots int
+	if _, err := fmt.Sscanf(output, "volumes=%d snapshots=%d", &volumes, &snapshots); err == nil {
+		left = plural(volumes, "volume") + " and " + plural(snapshots, "snapshot")
+	}
+	return stillAttached(p, b, fmt.Sprintf("Cinder still has %s there; delete or migrate them. The annotation %s=true on the CinderBackend detaches it at once, but then nobody can use or delete them",
+		left, v1alpha1.AnnotationDetachWithVolumes)), err
+}
+
+// lastProgress returns what the last pass stored about a deleted backend.
+func lastProgress(p *pass.Pass, b *v1alpha1.CinderBackend) jobs.Description {
+	for _, was := range p.Cinder.Status.VolumeServices {
+		if was.Backend == b.Name {
+			return jobs.Description{Message: was.Detaching, Cause: was.DetachingCause}
+		}
+	}
+	return jobs.Description{}
+}
+
+func stillAttached(p *pass.Pass, b *v1alpha1.CinderBackend, why string) jobs.Description {
+	return jobs.Description{Message: fmt.Sprintf("CinderBackend %s is being deleted and stays attached as %s: %s", b.Name, render.VolumeHost(p.Cinder.Name, b.Name), why)}
+}
+
+func plural(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}

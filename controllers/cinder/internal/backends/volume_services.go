@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package backends
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// The conditions of the services.
+var (
+	VolumeServices = pass.Service{
+		Condition: v1alpha1.ConditionVolumeServicesReady, Ready: v1alpha1.ReasonAllVolumeServicesReady,
+		Waiting: v1alpha1.ReasonWaitingForVolumeServices, Message: "every volume service is available",
+	}
+	BackupService = pass.Service{
+		Condition: v1alpha1.ConditionBackupServiceReady, Ready: v1alpha1.ReasonBackupServiceReady,
+		Waiting: v1alpha1.ReasonWaitingForBackupService, Message: "the backup service is available",
+	}
+)
+
+// volumeReport collects the parts of the message of VolumeServicesReady.
+type volumeReport struct {
+	// unavailable describes the services that are not available.
+	unavailable []string
+	// inUse says why deleted backends are still attached. failed describes the failed removal Jobs.
+	inUse, failed []string
+	// detaching says what the current detach waits for, if there is one.
+	detaching string
+	// detached says that this pass has ended a detach.
+	detached bool
+}
+
+// RunVolumeServices applies, deletes and detaches the volume services, as ConfigureBackends decided.
+func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	var report volumeReport
+	var services []v1alpha1.VolumeServiceStatus
+	var nfsCauses []podstatus.Cause
+	errs := []error{deleteStoppedServices(ctx, p)}
+	for _, b := range p.Facts.VolumeBackends {
+		i := slices.IndexFunc(p.Facts.Backends, func(config render.Backend) bool { return config.Name == b.Name })
+		if i >= 0 {
+			live, err := applyVolumeDeployment(ctx, p, b.Action, p.Facts.Backends[i])
+			missing, err := p.AppliedRollout(ctx, live, err)
+			errs = append(errs, err)
+			if missing.Message != "" {
+				report.unavailable = append(report.unavailable, missing.Message)
+				if p.Facts.Backends[i].NFS != nil {
+					nfsCauses = append(nfsCauses, missing)
+				}
+			}
+		}
+		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: render.VolumeHost(p.Cinder.Name, b.Name)}
+		if !b.DeletionTimestamp.IsZero() && !slices.ContainsFunc(errs, pass.EndsPass) {
+			progress, err := r.continueDeletion(ctx, p, b, &report)
+			service.Detaching, service.DetachingCause = progress.Message, progress.Cause
+			errs = append(errs, err)
+		}
+		if slices.ContainsFunc(errs, pass.EndsPass) {
+			return ctrl.Result{}, errors.Join(errs...)
+		}
+		// A deleted backend is listed also without a service: Cinder may still have volumes there.
+		if i >= 0 || service.Detaching != "" {
+			services = append(services, service)
+		}
+	}
+	p.Cinder.Status.VolumeServices = services
+	if err := errors.Join(append(errs, cleanUpDetachJobs(ctx, p))...); err != nil {
+		return ctrl.Result{}, err
+	}
+	report.unavailable = WithNFSDriverHint(ctx, p, report.unavailable, nfsCauses...)
+	report.setCondition(p)
+	if report.detaching != "" || len(report.unavailable) > 0 {
+		return p.WaitForRollout(), nil
+	}
+	return ctrl.Result{}, nil
+}
+
+// setCondition sets VolumeServicesReady. A deleted backend that still has volumes does not make the
+// condition False, because its service works.
+func (v *volumeReport) setCondition(p *pass.Pass) {
+	typ, waiting := VolumeServices.Condition, v.unavailable
+	if v.detaching != "" {
+		waiting = append([]string{v.detaching}, waiting...)
+	}
+	say := func(texts ...string) string { return strings.Join(append(texts, v.inUse...), "; ") }
+	switch {
+	case len(v.failed) > 0 && len(v.unavailable) == 0:
+		p.SetFalse(typ, v1alpha1.ReasonServiceRemoveJobFailed, "%s", say(v.failed...))
+	case len(waiting) > 0:
+		p.SetFalse(typ, VolumeServices.Waiting, "%s", say(append(waiting, v.failed...)...))
+	case len(p.Facts.Backends) == 0:
+		p.SetFalse(typ, v1alpha1.ReasonNoBackends, "%s", say("this Cinder has no CinderBackend that can serve volumes; create one"))
+	default:
+		p.SetTrue(typ, VolumeServices.Ready, say(VolumeServices.Message))
+	}
+}
+
+func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action, b render.Backend) (*appsv1.Deployment, error) {
+	name := render.VolumeName(p.Cinder.Name, b.Name)
+	if action == pass.Freeze {
+		live := &appsv1.Deployment{}
+		return live, p.Scope.Get(ctx, name, live)
+	}
+	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentVolume, name)
+	if err != nil {
+		return nil, err
+	}
+	return pass.Apply(ctx, p, workload.Volume(p.Cinder, facts, b))
+}
+
+// deleteStoppedServices deletes the volume Deployments of stopped backends, and of those that no
+// longer exist.
+func deleteStoppedServices(ctx context.Context, p *pass.Pass) error {
+	keep := map[string]bool{}
+	for _, b := range p.Facts.VolumeBackends {
+		keep[render.VolumeName(p.Cinder.Name, b.Name)] = b.Action != pass.Stop
+	}
+	live, err := p.VolumeDeployments(ctx)
+	errs := []error{err}
+	for i := range live {
+		if !keep[live[i].Name] && live[i].DeletionTimestamp.IsZero() {
+			_, err := p.Scope.Delete(ctx, &live[i], metav1.DeletePropagationForeground)
+			errs = append(errs, err)
+		}
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"context"
+	"errors"
+
+	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// Reconciler has the steps of this package.
+type Reconciler struct {
+	syncMetrics, purgeMetrics *jobs.Metrics
+}
+
+// New returns the steps, and registers their metrics.
+func New(reg prometheus.Registerer) (*Reconciler, error) {
+	syncMetrics, syncErr := jobs.NewMetrics(reg, "db_sync", "schema migrations")
+	purgeMetrics, purgeErr := jobs.NewMetrics(reg, "db_purge", "purges of soft-deleted rows")
+	return &Reconciler{syncMetrics, purgeMetrics}, errors.Join(syncErr, purgeErr)
+}
+
+// Forget deletes the metrics of a Cinder.
+func (r *Reconciler) Forget(cinder types.NamespacedName) {
+	r.syncMetrics.Forget(cinder)
+	r.purgeMetrics.Forget(cinder)
+}
+
+const suffixDBSync = "db-sync"
+
+// Migrate migrates the schema, runs the phases of an upgrade, and sets the installed
+// release. A result that is not zero ends the pass, so that the workloads stay on their release.
+func (r *Reconciler) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	typ := v1alpha1.ConditionDatabaseReady
+	p.Facts.InstalledRelease = p.Cinder.Status.InstalledRelease
+	if ready, res, err := provisionDatabase(ctx, p); err != nil || !ready {
+		return res, err
+	}
+	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
+	if p.Facts.ConfigMapName == "" {
+		// The Jobs mount the ConfigMap. The API server rejects a volume without a name.
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "no configuration is rendered yet; SecretsReady says why")
+		return wait, nil
+	}
+	switch d := decideUpgrade(upgradeStateOf(p.Cinder)); d.action {
+	case actionHold:
+		return holdUpgrade(p, d), nil
+	case actionStart:
+		return startUpgrade(p), nil
+	case actionContinue:
+		return runUpgrade(ctx, p)
+	case actionAbort:
+		return abortUpgrade(ctx, p)
+	}
+	return r.syncDatabase(ctx, p)
+}
+
+// syncDatabase runs the db-sync Job if no upgrade runs and the schema needs it.
+func (r *Reconciler) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	typ := v1alpha1.ConditionDatabaseReady
+	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
+	move := warnOfDatabaseChange(p)
+	tooFew, err := reportServerConnections(ctx, p)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	setSynced := func(text string) {
+		p.SetTrue(typ, v1alpha1.ReasonDatabaseSynced, pass.WithNote(pass.WithNote(text, p.Facts.SharedDatabaseNote), tooFew))
+	}
+	if text := schemaUpToDateMessage(p.Cinder); text != "" {
+		setInstalledRelease(p)
+		setSynced(text)
+		return ctrl.Result{}, nil
+	}
+	job, err := jobs.Ensure(ctx, p, workload.DBSync(p.Cinder, p.Facts.Facts))
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if job == nil {
+		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "Job %s still runs for an earlier image, database or configuration; the next migration begins when it has ended%s",
+			render.DBSyncName(p.Cinder.Name), move)
+		return wait, nil
+	}
+	if !jobs.Ended(job) {
+		setWaiting(p, v1alpha1.ReasonDBSyncInProgress, jobs.Progress(ctx, p, job, "migrates the schema").Within("", move))
+		return wait, nil
+	}
+	firstReport, err := jobs.Report{Kind: suffixDBSync, DeferredEvent: v1alpha1.EventDBSyncEmissionDeferred, Metrics: r.syncMetrics}.Once(ctx, p, job)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if jobs.Failed(job) {
+		failure := jobs.Failure(ctx, p, job)
+		setWaiting(p, v1alpha1.ReasonDBSyncFailed, failure.Within("Job "+job.Name+" failed (",
+			"); it runs again once spec.database, its credentials or the configuration change, or once you delete it"+move))
+		if firstReport {
+			p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventDBSyncFailed, "Job %s failed: %s", job.Name, failure.Message)
+		}
+		return wait, nil
+	}
+	if firstReport {
+		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseSynced, "Job %s brought the schema to release %s", job.Name, p.Cinder.Spec.OpenStackRelease)
+		reportHostConnections(ctx, p, job)
+	}
+	moved := databaseChanged(p.Cinder)
+	if p.Cinder.Annotations[jobs.Annotation(suffixDBSync)] == string(job.UID) || moved {
+		// Otherwise the next pass checks the Job again, until its end is reported.
+		recordMigration(p.Cinder)
+	}
+	setInstalledRelease(p)
+	setSynced(schemaReleaseMessage(p.Cinder.Spec.OpenStackRelease))
+	if moved {
+		// The next pass connects the services to the new database.
+		return ctrl.Result{RequeueAfter: p.Intervals.NextPass}, nil
+	}
+	return ctrl.Result{}, nil
+}
+
+// setInstalledRelease records the release of the spec as installed, and ends the upgrade.
+func setInstalledRelease(p *pass.Pass) {
+	status := &p.Cinder.Status
+	status.InstalledRelease = p.Cinder.Spec.OpenStackRelease
+	status.UpgradePhase, status.TargetRelease = "", ""
+	p.Facts.InstalledRelease = status.InstalledRelease
+}
+
+// setWaiting sets DatabaseReady to False because of a Job.
+func setWaiting(p *pass.Pass, reason string, d jobs.Description) {
+	p.SetFalse(v1alpha1.ConditionDatabaseReady, reason, "%s", d.Message)
+	p.SetCause(v1alpha1.ConditionDatabaseReady, d.Cause)
+}

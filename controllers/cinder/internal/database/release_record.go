@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// WithReleaseRecord runs the steps between the read and the write of the record. The steps know only
+// the status. The error is that of the record.
+func WithReleaseRecord(ctx context.Context, p *pass.Pass, steps func()) error {
+	before, err := loadReleaseState(ctx, p)
+	if err != nil {
+		return fmt.Errorf("find the installed release: %w", err)
+	}
+	status := &p.Cinder.Status
+	before.copyTo(status)
+	steps()
+	after := releaseStateOf(status)
+	if err = recordReleaseState(ctx, p, after); err == nil {
+		p.Facts.ReleaseStateChanged = !after.equal(before)
+		return nil
+	}
+	if !after.equal(before) {
+		// The status must not get ahead of the record. A later pass takes the same step again, and
+		// records its events.
+		before.copyTo(status)
+		p.DropEvents()
+	}
+	return fmt.Errorf("record the installed release: %w", err)
+}
+
+// loadReleaseState returns the state from which this pass continues.
+func loadReleaseState(ctx context.Context, p *pass.Pass) (releaseState, error) {
+	status := releaseStateOf(&p.Cinder.Status)
+	record, found, err := readReleaseRecord(ctx, p, status)
+	switch {
+	case err != nil:
+		return status, err
+	case !found && status.Installed == "":
+		return deriveReleaseState(ctx, p)
+	case !found:
+		return status, nil
+	case status.Installed == "" && record.Schema != nil:
+		// The database may have been replaced while no hub managed the Cinder. Without the Job as
+		// proof, migrate the schema again.
+		err := p.Scope.Get(ctx, render.DBSyncName(p.Cinder.Name), &batchv1.Job{})
+		if apierrors.IsNotFound(err) {
+			record.Schema.Image = ""
+		} else if err != nil {
+			return status, err
+		}
+	}
+	return currentReleaseState(status, record), nil
+}
+
+// readReleaseRecord returns the record, if a valid one exists. If the cached record differs from
+// the status, it asks the API server: the cache may not show the write of the last pass yet.
+func readReleaseRecord(ctx context.Context, p *pass.Pass, status releaseState) (record releaseState, found bool, err error) {
+	var cached, live corev1.ConfigMap
+	if err := p.Scope.Get(ctx, render.ReleaseStateName(p.Cinder.Name), &cached); err != nil || isLeftover(p, &cached) {
+		return record, false, client.IgnoreNotFound(err)
+	}
+	if record, found = parseReleaseState(cached.Data[render.KeyReleaseState]); found && record.equal(status) {
+		return record, true, nil
+	}
+	if _, err := p.GetLive(ctx, cached.Name, &live); err != nil {
+		return record, false, err
+	}
+	record, found = parseReleaseState(live.Data[render.KeyReleaseState])
+	return record, found && live.UID == cached.UID, nil
+}
+
+// isLeftover reports whether a child on the hub belongs to a deleted Cinder of the same name. The
+// garbage collector is about to delete it, and the database may be gone.
+func isLeftover(p *pass.Pass, child client.Object) bool {
+	owner := metav1.GetControllerOf(child)
+	return p.Target.IsHub() && owner != nil && owner.UID != p.Cinder.UID
+}
+
+// recordReleaseState writes the record. There is none before the first installation.
+func recordReleaseState(ctx context.Context, p *pass.Pass, s releaseState) error {
+	if s.Installed == "" {
+		return nil
+	}
+	text, err := json.Marshal(s)
+	if err != nil {
+		return fmt.Errorf("encode the state: %w", err)
+	}
+	_, err = pass.Apply(ctx, p, &corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Name: render.ReleaseStateName(p.Cinder.Name), Namespace: p.Cinder.Namespace, Labels: render.CommonLabels(p.Cinder.Name)},
+		Data:       map[string]string{render.KeyReleaseState: string(text)},
+	})
+	return err
+}

@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"encoding/json"
+	"reflect"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// maxReleaseState limits the text of a record, because the status and messages repeat it.
+const maxReleaseState = 4096
+
+// releaseState is the part of the status that the operator cannot observe again. A ConfigMap beside
+// the other children records it, so that it survives the hub: see release_record.go.
+type releaseState struct {
+	Installed string                 `json:"installedRelease"`
+	Target    string                 `json:"targetRelease,omitempty"`
+	Phase     v1alpha1.UpgradePhase  `json:"upgradePhase,omitempty"`
+	Schema    *v1alpha1.SchemaStatus `json:"schema,omitempty"`
+}
+
+func releaseStateOf(status *v1alpha1.CinderStatus) releaseState {
+	return releaseState{status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema.DeepCopy()}
+}
+
+func (s releaseState) copyTo(status *v1alpha1.CinderStatus) {
+	status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema = s.Installed, s.Target, s.Phase, s.Schema.DeepCopy()
+}
+
+func (s releaseState) equal(other releaseState) bool { return reflect.DeepEqual(s, other) }
+
+// newestRelease returns the newest release that may have changed the schema.
+func (s releaseState) newestRelease() string {
+	if s.Schema == nil {
+		return max(s.Installed, s.Target)
+	}
+	return max(s.Installed, s.Target, s.Schema.Release)
+}
+
+// parseReleaseState returns false for a text that describes no possible state.
+func parseReleaseState(text string) (releaseState, bool) {
+	var s releaseState
+	if len(text) > maxReleaseState || json.Unmarshal([]byte(text), &s) != nil {
+		return releaseState{}, false
+	}
+	next, ok := v1alpha1.NextRelease(s.Installed)
+	_, hasJob := jobPhases[s.Phase]
+	upgrades := (hasJob || s.Phase == v1alpha1.UpgradePhaseRollingUpdate) && s.Target == next
+	rests := s.Phase == "" && s.Target == ""
+	if !ok || !upgrades && !rests || s.Schema != nil && s.Schema.Release != "" && !isRelease(s.Schema.Release) {
+		return releaseState{}, false
+	}
+	return s, true
+}
+
+func isRelease(text string) bool {
+	_, ok := v1alpha1.NextRelease(text)
+	return ok
+}
+
+// currentReleaseState chooses between the status and a valid record. The operator writes the record
+// first, so the record is normally the same or newer: after a crash, and on a hub that was rebuilt
+// or restored from a backup.
+func currentReleaseState(status, record releaseState) releaseState {
+	withoutSchema := record
+	withoutSchema.Schema = nil
+	switch {
+	case status.Installed == "":
+		return record
+	case !isRelease(status.Installed):
+		// The Database step reports it.
+		return status
+	case status.equal(withoutSchema):
+		// The user cleared status.schema to run the migration again.
+		return status
+	case status.Installed > record.Installed,
+		status.Installed == record.Installed && status.newestRelease() > record.newestRelease():
+		// The target cluster was restored from a backup, or an earlier version of the operator ran
+		// in between, which writes no record.
+		return status
+	}
+	return record
+}

@@ -1,0 +1,204 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"context"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// jobPhase is a phase of an upgrade that consists of one Job.
+type jobPhase struct {
+	// activity says what the Job does, for messages.
+	activity string
+	render   func(c *v1alpha1.Cinder, f render.Facts, installed, target string) *batchv1.Job
+	// inProgress and failed are condition reasons. failed is also the reason of the event.
+	inProgress, failed string
+	finish             func(ctx context.Context, p *pass.Pass) (ctrl.Result, error)
+}
+
+// jobPhases are the phases with a Job. RollingUpdate has none: the later steps do its work.
+var jobPhases = map[v1alpha1.UpgradePhase]jobPhase{
+	v1alpha1.UpgradePhaseExpanding: {
+		activity: "expands the schema", render: workload.DBExpand,
+		inProgress: v1alpha1.ReasonExpandInProgress, failed: v1alpha1.ReasonExpandFailed,
+		finish: finishExpand,
+	},
+	v1alpha1.UpgradePhaseMigrating: {
+		activity: "runs the upgrade check of Cinder", render: workload.DBMigrate,
+		inProgress: v1alpha1.ReasonMigrateInProgress, failed: v1alpha1.ReasonMigrateFailed,
+		finish: finishMigrate,
+	},
+	v1alpha1.UpgradePhaseContracting: {
+		activity: "runs the online data migrations", render: workload.DBContract,
+		inProgress: v1alpha1.ReasonContractInProgress, failed: v1alpha1.ReasonContractFailed,
+		finish: finishContract,
+	},
+}
+
+func upgradeStateOf(cr *v1alpha1.Cinder) upgradeState {
+	s := upgradeState{
+		installed: cr.Status.InstalledRelease, wanted: cr.Spec.OpenStackRelease,
+		phase: cr.Status.UpgradePhase, target: cr.Status.TargetRelease,
+		mismatch: cr.Spec.Image.ReleaseMismatch(cr.Spec.OpenStackRelease),
+	}
+	if s.database, _ = render.DatabaseID(cr); cr.Status.Schema != nil {
+		s.migratedDatabase = cr.Status.Schema.Database
+	}
+	return s
+}
+
+// holdUpgrade reports what the user has to change in the spec. It records an event when the message
+// is new, except for a mismatched image.
+func holdUpgrade(p *pass.Pass, d upgradeDecision) ctrl.Result {
+	typ := v1alpha1.ConditionDatabaseReady
+	p.SetFalse(typ, d.reason, "%s", d.message)
+	if d.reason != v1alpha1.ReasonImageReleaseMismatch && p.ConditionChanged(typ) {
+		p.QueueEvent(corev1.EventTypeWarning, d.reason, d.message)
+	}
+	return upgradeWait(p)
+}
+
+// startUpgrade starts the first phase and ends the pass. The status must name the upgrade before
+// its first Job runs, so that the user can abort it.
+func startUpgrade(p *pass.Pass) ctrl.Result {
+	status := &p.Cinder.Status
+	status.UpgradePhase, status.TargetRelease = v1alpha1.UpgradePhaseExpanding, p.Cinder.Spec.OpenStackRelease
+	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonExpandInProgress, "%s begins", upgradeName(p))
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventUpgradeInitiated, upgradeName(p)+" begins")
+	return upgradeWait(p)
+}
+
+// runUpgrade continues the phase in the status.
+func runUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	phase, ok := jobPhases[p.Cinder.Status.UpgradePhase]
+	if !ok {
+		return reportRollingUpdate(ctx, p)
+	}
+	status, typ := &p.Cinder.Status, v1alpha1.ConditionDatabaseReady
+	job, err := jobs.Ensure(ctx, p, phase.render(p.Cinder, p.Facts.Facts, status.InstalledRelease, status.TargetRelease))
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if job == nil {
+		p.SetFalse(typ, phase.inProgress, "waiting for a Job that was started from an earlier configuration or image")
+		return upgradeWait(p), nil
+	}
+	switch {
+	case jobs.Succeeded(job):
+		return phase.finish(ctx, p)
+	case jobs.Failed(job):
+		failure := jobs.Failure(ctx, p, job)
+		setWaiting(p, phase.failed, failure.Within("Job "+job.Name+" failed (",
+			"); delete it to retry once the cause is understood, or set spec.openStackRelease to "+status.InstalledRelease+" to abort"))
+		if p.ConditionChanged(typ) {
+			p.QueueEvent(corev1.EventTypeWarning, phase.failed, fmt.Sprintf("%s: Job %s failed: %s", upgradeName(p), job.Name, failure.Message))
+		}
+	default:
+		setWaiting(p, phase.inProgress, jobs.Progress(ctx, p, job, phase.activity).Within(upgradeName(p)+": ", ""))
+	}
+	return upgradeWait(p), nil
+}
+
+func finishExpand(_ context.Context, p *pass.Pass) (ctrl.Result, error) {
+	p.Cinder.Status.UpgradePhase = v1alpha1.UpgradePhaseMigrating
+	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonMigrateInProgress, "%s: the schema is expanded", upgradeName(p))
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventExpandComplete, upgradeName(p)+": the schema is expanded")
+	return upgradeWait(p), nil
+}
+
+func finishMigrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	p.Cinder.Status.UpgradePhase = v1alpha1.UpgradePhaseRollingUpdate
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventMigrateComplete, upgradeName(p)+": the upgrade check has run, and the rollout starts")
+	return reportRollingUpdate(ctx, p)
+}
+
+// reportRollingUpdate lets the later steps roll out the workloads. It returns no requeue interval,
+// because that would end the pass before those steps.
+func reportRollingUpdate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	if err := reportUpgradeCheck(ctx, p); err != nil {
+		return ctrl.Result{}, err
+	}
+	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonUpgradeRollingUpdate,
+		"%s: the Deployments roll out one after the other; their own conditions show the progress", upgradeName(p))
+	return ctrl.Result{}, nil
+}
+
+// FinishRollout ends the phase RollingUpdate, and the pass. Call it when no pod of the old release is left.
+func FinishRollout(p *pass.Pass) ctrl.Result {
+	p.Cinder.Status.UpgradePhase = v1alpha1.UpgradePhaseContracting
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDeploymentRolloutComplete, upgradeName(p)+": all Deployments have rolled out")
+	return ctrl.Result{RequeueAfter: p.Intervals.NextPass}
+}
+
+// finishContract records the new release as installed. The next pass runs the final db-sync Job and
+// restarts the workloads.
+func finishContract(_ context.Context, p *pass.Pass) (ctrl.Result, error) {
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventUpgradeComplete, upgradeName(p)+" is complete")
+	status := &p.Cinder.Status
+	status.InstalledRelease = status.TargetRelease
+	status.UpgradePhase, status.TargetRelease = "", ""
+	p.Facts.InstalledRelease = status.InstalledRelease
+	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncInProgress,
+		"release %s is installed; its schema migration runs once more", status.InstalledRelease)
+	return upgradeWait(p), nil
+}
+
+// abortUpgrade deletes the Jobs of the upgrade and ends it. The next passes move the workloads back
+// to the installed release. If a Job is changing the database, the abort waits for its end, because
+// MariaDB cannot roll back a change of a table.
+func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	name := p.Cinder.Name
+	for _, j := range []struct{ name, reason string }{
+		{render.DBExpandName(name), v1alpha1.ReasonExpandInProgress},
+		{render.DBContractName(name), v1alpha1.ReasonContractInProgress},
+	} {
+		var job batchv1.Job
+		runs, err := p.GetLive(ctx, j.name, &job)
+		if runs {
+			runs, err = jobs.Works(ctx, p, &job)
+		}
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		if runs {
+			p.SetFalse(v1alpha1.ConditionDatabaseReady, j.reason,
+				"the abort of the %s waits until Job %s has ended: it changes the database, and a change that is cut off can leave the schema broken; delete the Job to stop it at your own risk",
+				upgradeName(p), j.name)
+			return upgradeWait(p), nil
+		}
+	}
+	for _, job := range []string{render.DBExpandName(name), render.DBMigrateName(name), render.DBContractName(name)} {
+		obj := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: job, Namespace: p.Cinder.Namespace}}
+		if _, err := p.Scope.Delete(ctx, obj, metav1.DeletePropagationBackground); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventUpgradeAborted, fmt.Sprintf("%s was aborted in phase %s", upgradeName(p), p.Cinder.Status.UpgradePhase))
+	recordSchemaRelease(p.Cinder, p.Cinder.Status.TargetRelease)
+	p.Cinder.Status.UpgradePhase, p.Cinder.Status.TargetRelease = "", ""
+	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncInProgress,
+		"the upgrade was aborted; release %s stays installed", p.Cinder.Status.InstalledRelease)
+	return upgradeWait(p), nil
+}
+
+func upgradeWait(p *pass.Pass) ctrl.Result {
+	return ctrl.Result{RequeueAfter: p.Intervals.UpgradeWait}
+}
+
+// upgradeName describes the running upgrade in messages.
+func upgradeName(p *pass.Pass) string {
+	return fmt.Sprintf("upgrade from %s to %s", p.Cinder.Status.InstalledRelease, p.Cinder.Status.TargetRelease)
+}

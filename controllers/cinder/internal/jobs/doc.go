@@ -1,0 +1,9 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package jobs runs the Jobs of a Cinder. Its entry point is Ensure. A step uses it in this order:
+//
+//  1. Ensure creates the Job, or replaces an outdated one that does no work.
+//  2. Until the Job has Ended, Progress describes it. If it has Failed, Failure says why.
+//  3. Report.Once counts the Job, and lets the step record one event about it.
+package jobs

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package jobs
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/projection"
+)
+
+// Ensure applies a Job and returns it. It keeps a Job that already did the same work. It
+// replaces any other Job that was rendered differently, unless its own container runs: a Job that can
+// never start or never end must not keep the old template. It returns nil while the old Job still
+// exists.
+func Ensure(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Job, error) {
+	var live batchv1.Job
+	err := p.Scope.Get(ctx, intent.Name, &live)
+	switch {
+	case apierrors.IsNotFound(err):
+		return applyJob(ctx, p, intent)
+	case err != nil:
+		return nil, err
+	case !live.DeletionTimestamp.IsZero():
+		return nil, nil
+	case workload.Done(&live, intent):
+		return &live, nil
+	case workload.SameJob(&live, intent):
+		return applyJob(ctx, p, intent)
+	}
+	return replace(ctx, p, intent)
+}
+
+// replace deletes an outdated Job and applies the new one. It reads the Job from the API server
+// first: the cache may still show the predecessor of a Job that was just replaced, and the deletion
+// would hit the new one.
+func replace(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Job, error) {
+	live := &batchv1.Job{}
+	switch found, err := p.GetLive(ctx, intent.Name, live); {
+	case err != nil:
+		return nil, err
+	case found && workload.Done(live, intent):
+		return live, nil
+	case !found || workload.SameJob(live, intent):
+		return applyJob(ctx, p, intent)
+	case !live.DeletionTimestamp.IsZero():
+		return nil, nil
+	}
+	if works, err := Works(ctx, p, live); err != nil || works {
+		return nil, err
+	}
+	if gone, err := p.Scope.Delete(ctx, live, metav1.DeletePropagationBackground); err != nil || !gone {
+		return nil, err
+	}
+	return applyJob(ctx, p, intent)
+}
+
+// applyJob applies a Job. It returns nil if an earlier Job of the same name is being deleted and
+// the cache did not show that.
+func applyJob(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Job, error) {
+	job, err := pass.Apply(ctx, p, intent)
+	if errors.Is(err, projection.ErrTerminating) {
+		return nil, nil
+	}
+	return job, err
+}
+
+// Works reports whether the own container of a Job runs, so that the Job must not be deleted. The
+// number of ready pods does not tell: a sidecar can be unready while a migration runs.
+func Works(ctx context.Context, p *pass.Pass, job *batchv1.Job) (bool, error) {
+	ready := ptr.Deref(job.Status.Ready, 0) > 0
+	if !ready && job.Status.Active == 0 {
+		return false, nil
+	}
+	pods, err := p.RawPods(ctx, podLabels(job))
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(pods, podstatus.JobContainerRuns) || ready && podstatus.Sidecar(pods, time.Time{}).Kind == "", nil
+}
+
+func podLabels(job *batchv1.Job) map[string]string {
+	return map[string]string{batchv1.ControllerUidLabel: string(job.UID)}
+}

@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package jobs
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/podstatus"
+)
+
+func condition(job *batchv1.Job, typ batchv1.JobConditionType) *batchv1.JobCondition {
+	if job == nil {
+		return nil
+	}
+	for i, c := range job.Status.Conditions {
+		if c.Type == typ && c.Status == corev1.ConditionTrue {
+			return &job.Status.Conditions[i]
+		}
+	}
+	return nil
+}
+
+// Succeeded reports whether a Job exists and has succeeded.
+func Succeeded(job *batchv1.Job) bool { return condition(job, batchv1.JobComplete) != nil }
+
+// Failed reports whether a Job exists and has failed.
+func Failed(job *batchv1.Job) bool { return condition(job, batchv1.JobFailed) != nil }
+
+// Ended reports whether a Job exists and has ended.
+func Ended(job *batchv1.Job) bool { return Succeeded(job) || Failed(job) }
+
+// EndTime returns when a Job has ended, or the zero time.
+func EndTime(job *batchv1.Job) time.Time {
+	if Succeeded(job) && job.Status.CompletionTime != nil {
+		return job.Status.CompletionTime.Time
+	}
+	if c := cmp.Or(condition(job, batchv1.JobComplete), condition(job, batchv1.JobFailed)); c != nil {
+		return c.LastTransitionTime.Time
+	}
+	return time.Time{}
+}
+
+// State is all that conditions say about a Job.
+type State struct {
+	succeeded, failed bool
+	failedPods        int32
+	// works says that no pod has failed, and that one runs or has succeeded.
+	works bool
+	// lacksPod says that the Job has had no pod for longer than PodReadDelay.
+	lacksPod bool
+}
+
+// StateOf returns the state of a Job.
+func StateOf(e *pass.Env, job *batchv1.Job) State {
+	s := job.Status
+	// Kubernetes first notes that the Job has succeeded, and counts its pod later.
+	works := s.Succeeded > 0 || ptr.Deref(s.Ready, 0) > 0 || condition(job, batchv1.JobSuccessCriteriaMet) != nil
+	return State{
+		succeeded: Succeeded(job), failed: Failed(job), failedPods: s.Failed,
+		works:    works && s.Failed == 0,
+		lacksPod: s.Active == 0 && s.Failed == 0 && !works && !isNew(e, job),
+	}
+}
+
+// isNew reports whether a Job is so new that it may lack a pod.
+func isNew(e *pass.Env, job *batchv1.Job) bool {
+	return e.Now().Before(job.CreationTimestamp.Add(e.Intervals.PodReadDelay))
+}
+
+// Description is a text about a Job, and its cause for the status.
+type Description struct {
+	Message string
+	Cause   v1alpha1.Cause
+}
+
+// Within returns the description with its message between two texts.
+func (d Description) Within(before, after string) Description {
+	return Description{before + d.Message + after, d.Cause}
+}
+
+func describe(c podstatus.Cause) Description {
+	if c.Kind == podstatus.DatabaseUnreachable {
+		return Description{c.Message, v1alpha1.CauseDatabaseUnreachable}
+	}
+	return Description{Message: c.Message}
+}
+
+// Progress describes a Job that has not ended, and why it has no running pod. A quota or a missing
+// PriorityClass can prevent the pod permanently.
+func Progress(ctx context.Context, p *pass.Pass, job *batchv1.Job, does string) Description {
+	state := StateOf(p.Env, job)
+	if state.works {
+		return Description{Message: fmt.Sprintf("Job %s %s", job.Name, does)}
+	}
+	text, why := "waits for its pod", problem(ctx, p, job)
+	switch {
+	case why.Kind == podstatus.SidecarRuns:
+		text = "does not end"
+	case state.lacksPod && why.Kind == "":
+		text = fmt.Sprintf("has no pod yet; its events on %s say why", p.Target)
+	case state.lacksPod:
+		text = "has no pod yet"
+	case state.failedPods > 0:
+		text = does + " after a failed attempt"
+	}
+	return describe(why.After("Job " + job.Name + " " + text))
+}
+
+// Failure describes a failed Job, with the error of its last pod.
+func Failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) Description {
+	known, _ := p.JobFailures.Get(job.UID)
+	why, ok := known.(podstatus.Cause)
+	if !ok {
+		if why = problem(ctx, p, job); why.Kind != "" {
+			p.JobFailures.Add(job.UID, why)
+		}
+	}
+	c := condition(job, batchv1.JobFailed)
+	why.Message = pass.WithNote(c.Reason+": "+c.Message, why.Message)
+	return describe(why)
+}
+
+// problem says why a Job has no running pod, or that only a sidecar keeps it running.
+func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) podstatus.Cause {
+	if isNew(p.Env, job) {
+		return podstatus.Cause{}
+	}
+	pods, err := p.Pods(ctx, podLabels(job))
+	if err == nil && len(pods) == 0 {
+		events, err := p.Events(ctx, job.UID)
+		pass.LogUnread(ctx, err)
+		return podstatus.Refusal(job.Name, events)
+	}
+	pass.LogUnread(ctx, err)
+	if why := rememberSidecar(p, job, podstatus.Sidecar(pods, time.Time{})); why.Kind != "" {
+		return why
+	}
+	return p.Explain(ctx, pods, false)
+}
+
+// StuckSidecar says that only a sidecar has kept a Job running for longer than grace; else it returns
+// an empty string.
+func StuckSidecar(ctx context.Context, p *pass.Pass, job *batchv1.Job, grace time.Duration) (string, error) {
+	if Ended(job) || StateOf(p.Env, job).works || job.Status.Active == 0 {
+		return "", nil
+	}
+	pods, err := p.Pods(ctx, podLabels(job))
+	return rememberSidecar(p, job, podstatus.Sidecar(pods, p.Now().Add(-grace))).Message, err
+}
+
+// rememberSidecar keeps a cause for Failure: at its deadline, the Job deletes the pod.
+func rememberSidecar(p *pass.Pass, job *batchv1.Job, why podstatus.Cause) podstatus.Cause {
+	if why.Kind != "" {
+		p.JobFailures.Add(job.UID, why)
+	}
+	return why
+}
+
+// Output returns the termination message of an ended Job; empty if the pod is gone. Parse it, but do
+// not quote it: it can contain credentials.
+func Output(ctx context.Context, p *pass.Pass, job *batchv1.Job) (string, error) {
+	pods, err := p.RawPods(ctx, podLabels(job))
+	return podstatus.TerminationMessage(pods), err
+}

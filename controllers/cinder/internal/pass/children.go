@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pass
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/projection"
+)
+
+// Apply applies one child. For a paused Cinder, it only returns the intent.
+func Apply[T client.Object](ctx context.Context, p *Pass, intent T) (T, error) {
+	if p.Cinder.Paused() {
+		return intent, nil
+	}
+	if err := p.recordCluster(ctx); err != nil {
+		return intent, err
+	}
+	return projection.Apply(ctx, p.Scope, intent)
+}
+
+// ApplyFrom applies one child that depends on its live state.
+func ApplyFrom[T client.Object](ctx context.Context, p *Pass, intent func(live T) T) (T, error) {
+	if err := p.recordCluster(ctx); err != nil {
+		var none T
+		return none, err
+	}
+	return projection.ApplyFrom(ctx, p.Scope, intent)
+}
+
+// ApplyRevision applies an immutable child whose name contains a hash of its content.
+func (p *Pass) ApplyRevision(ctx context.Context, base string, intent client.Object) (string, error) {
+	if err := p.recordCluster(ctx); err != nil {
+		return "", err
+	}
+	return p.Scope.ApplyRevision(ctx, base, intent)
+}
+
+// recordCluster stores the cluster of the children in the status before the first child is created
+// there. Without that, the operator could not detect after a crash that the name leads to another
+// cluster.
+func (p *Pass) recordCluster(ctx context.Context) error {
+	if !p.SetCluster() {
+		return nil
+	}
+	// The conditions are not final before the end of the pass, so patch nothing else of the status.
+	changed, before := p.Cinder.DeepCopy(), p.Cinder.DeepCopy()
+	before.Status.TargetCluster = nil
+	if err := p.Hub.Status().Patch(ctx, changed, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+		return patchError(p.Cinder, "the target cluster in the status", err)
+	}
+	p.Cinder.SetResourceVersion(changed.GetResourceVersion())
+	return nil
+}
+
+// SetCluster writes the cluster of the children to the status in memory, and reports whether that
+// changed it. For the hub nothing is written: the status is stored in the same cluster as the
+// children.
+func (p *Pass) SetCluster() bool {
+	if p.Target.IsHub() {
+		return false
+	}
+	is := v1alpha1.TargetClusterStatusRef{Name: p.Target.Name(), UID: string(p.Target.UID())}
+	if was := p.Cinder.Status.TargetCluster; was != nil && *was == is {
+		return false
+	}
+	p.Cinder.Status.TargetCluster = &is
+	return true
+}
+
+// DeleteChild deletes a child that the cache shows. So a pass without changes reads nothing from
+// the API server.
+func (p *Pass) DeleteChild(ctx context.Context, obj client.Object) error {
+	err := p.Scope.Get(ctx, obj.GetName(), obj)
+	if err == nil && !p.Cinder.Paused() {
+		_, err = p.Scope.Delete(ctx, obj, metav1.DeletePropagationBackground)
+	}
+	return client.IgnoreNotFound(err)
+}
+
+// DerivedSecret returns a Secret that the operator creates from the Secrets of users.
+func DerivedSecret(cr *v1alpha1.Cinder, name string, data map[string][]byte) *corev1.Secret {
+	return &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: cr.Namespace, Labels: render.CommonLabels(cr.Name)},
+		Type:       corev1.SecretTypeOpaque,
+		Data:       data,
+	}
+}
+
+// Digest returns the keyed digest of a credential. It can create the key, so a paused Cinder gets none.
+func (p *Pass) Digest(ctx context.Context, credential string) (string, error) {
+	if p.Cinder.Paused() {
+		return "", nil
+	}
+	return p.Scope.Digest(ctx, []byte(credential))
+}
+
+// GetLive reads an object of the Cinder's namespace from the API server. found is false if it does
+// not exist.
+func (p *Pass) GetLive(ctx context.Context, name string, obj client.Object) (found bool, err error) {
+	err = p.Target.APIReader().Get(ctx, client.ObjectKey{Namespace: p.Cinder.Namespace, Name: name}, obj)
+	if client.IgnoreNotFound(err) != nil {
+		return false, fmt.Errorf("get %s %s/%s on %s: %w", KindOf(obj), p.Cinder.Namespace, name, p.Target, err)
+	}
+	return err == nil, nil
+}
+
+// KindOf returns the kind of an object. Typed objects often have no TypeMeta.
+func KindOf(obj client.Object) string {
+	return cmp.Or(obj.GetObjectKind().GroupVersionKind().Kind, reflect.TypeOf(obj).Elem().Name())
+}
+
+// Deployments lists the Deployments of the Cinder, sorted by name.
+func (p *Pass) Deployments(ctx context.Context) ([]appsv1.Deployment, error) {
+	var list appsv1.DeploymentList
+	err := p.Scope.List(ctx, &list, nil)
+	return SortedByName(list.Items), err
+}
+
+// SortedByName sorts objects in place, and returns them.
+func SortedByName[T any, P interface {
+	*T
+	GetName() string
+}](items []T) []T {
+	slices.SortFunc(items, func(a, b T) int { return strings.Compare(P(&a).GetName(), P(&b).GetName()) })
+	return items
+}
+
+// VolumeDeployments lists the Deployments of the volume services. It finds them by the component
+// label, because long names are shortened.
+func (p *Pass) VolumeDeployments(ctx context.Context) ([]appsv1.Deployment, error) {
+	all, err := p.Deployments(ctx)
+	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !strings.HasPrefix(d.Labels[render.LabelComponent], "volume-") }), err
+}

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pass
+
+import (
+	"slices"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// Facts are the results of steps that later steps use. One step writes each of them.
+type Facts struct {
+	// These facts are the input of the renderers.
+	render.Facts
+
+	// CredentialNotes are warnings about the user's Secrets, for the message of SecretsReady.
+	CredentialNotes []string
+	// SharedDatabaseNote and SharedVhostNote name the other Cinders that use the same database or
+	// the same virtual host.
+	SharedDatabaseNote, SharedVhostNote string
+	// HeldBrokerChange says why the services keep their last port of the broker.
+	HeldBrokerChange string
+
+	// BackendsUnknown says that a step could not read the backends. Later steps must not run then:
+	// they would delete the services of all backends.
+	BackendsUnknown bool
+	// VolumeBackends are the CinderBackends that are not detached yet, sorted by name.
+	VolumeBackends []Backend
+	// FrozenBackup says that a read or a write failed, so the backup Deployment stays as it is.
+	FrozenBackup bool
+
+	// Config is the content of the ConfigMap; nil if this pass did not render it.
+	Config map[string]string
+	// KeepsOldConfig says that the pods keep their last configuration.
+	KeepsOldConfig bool
+
+	// ReleaseStateChanged says that this pass has recorded another release, phase or schema.
+	ReleaseStateChanged bool
+	// RolledOut has the names of the Deployments whose rollout is complete.
+	RolledOut map[string]bool
+	// MissingChildren counts the children that the observers have not found.
+	MissingChildren int
+	// DeletionBlocker says what the deletion of the Cinder waits for.
+	DeletionBlocker string
+}
+
+// Backend is a CinderBackend, and the decision about its volume service.
+type Backend struct {
+	*v1alpha1.CinderBackend
+	Action Action
+}
+
+// Action is what happens to the volume service of a backend. Package backends decides it.
+type Action string
+
+// The actions.
+const (
+	// Serve runs the service with the current configuration of the backend.
+	Serve Action = "Serve"
+	// KeepConfig runs the service with its last configuration. It still follows upgrades.
+	KeepConfig Action = "KeepConfig"
+	// Freeze leaves the Deployment exactly as it is, and reports its state.
+	Freeze Action = "Freeze"
+	// Wait creates and deletes nothing, because no configuration is known.
+	Wait Action = "Wait"
+	// Stop deletes the Deployment. The service stays in the database.
+	Stop Action = "Stop"
+	// Detach deletes the Deployment and removes the service from the database.
+	Detach Action = "Detach"
+)
+
+// AnyBackend reports whether a volume backend has one of the actions.
+func (f *Facts) AnyBackend(actions ...Action) bool {
+	return slices.ContainsFunc(f.VolumeBackends, func(b Backend) bool { return slices.Contains(actions, b.Action) })
+}
+
+// DeletedBackends returns the volume backends that are being deleted.
+func (f *Facts) DeletedBackends() []Backend {
+	return slices.DeleteFunc(slices.Clone(f.VolumeBackends), func(b Backend) bool { return b.DeletionTimestamp.IsZero() })
+}

@@ -1,0 +1,172 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pass
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/urls"
+)
+
+// The kinds of other operators that a Cinder can name.
+var (
+	MariaDBKind   = schema.GroupVersionKind{Group: "k8s.mariadb.com", Version: "v1alpha1", Kind: "MariaDB"}
+	MemcachedKind = schema.GroupVersionKind{Group: "memcached.c5c3.io", Version: "v1alpha1", Kind: "Memcached"}
+	RabbitMQKind  = schema.GroupVersionKind{Group: "rabbitmq.com", Version: "v1beta1", Kind: "RabbitmqCluster"}
+
+	// ExternalSecrets is the API group of External Secrets.
+	ExternalSecrets        = schema.GroupVersion{Group: "external-secrets.io", Version: "v1"}
+	ExternalSecretKind     = ExternalSecrets.WithKind("ExternalSecret")
+	SecretStoreKind        = ExternalSecrets.WithKind(string(v1alpha1.SecretStoreKindNamespaced))
+	ClusterSecretStoreKind = ExternalSecrets.WithKind(string(v1alpha1.SecretStoreKindCluster))
+)
+
+// GetReference reads an object that the Cinder names on the cluster of its children. If the object
+// cannot be used, it returns nil and a message that says why.
+func (p *Pass) GetReference(ctx context.Context, gvk schema.GroupVersionKind, key types.NamespacedName) (obj *unstructured.Unstructured, message string, err error) {
+	served, err := p.Target.Serves(gvk)
+	if err != nil {
+		return nil, "", fmt.Errorf("ask whether %s serves %s: %w", p.Target, gvk.Kind, err)
+	}
+	named := gvk.Kind + " " + strings.TrimPrefix(key.String(), "/")
+	if !served {
+		return nil, fmt.Sprintf("%s cannot be read: %s does not serve %s", named, p.Target, gvk.GroupVersion()), nil
+	}
+	obj, err = p.Target.Inputs().Reference(ctx, gvk, key)
+	switch {
+	case apierrors.IsNotFound(err):
+		return nil, fmt.Sprintf("%s does not exist on %s", named, p.Target), nil
+	case apierrors.IsForbidden(err):
+		return nil, fmt.Sprintf("reading %s on %s is forbidden to the operator's account", named, p.Target), nil
+	case err != nil:
+		return nil, "", err
+	}
+	return obj, "", nil
+}
+
+// ReadyCondition reports whether the condition Ready of an object is True. If not, the text
+// describes it.
+func ReadyCondition(obj *unstructured.Unstructured) (ready bool, text string) {
+	conditions, _, _ := unstructured.NestedSlice(obj.Object, "status", "conditions")
+	for _, c := range conditions {
+		condition, ok := c.(map[string]any)
+		if !ok || condition["type"] != "Ready" {
+			continue
+		}
+		if condition["status"] == "True" {
+			return true, ""
+		}
+		text := fmt.Sprintf("its condition Ready is %v", condition["status"])
+		quoted := []string{"reason", "message"}
+		if obj.GetNamespace() == "" {
+			// The message of a cluster-wide object may name servers of other users, and the users
+			// of this Cinder may have no access to the object.
+			quoted = quoted[:1]
+		}
+		for _, field := range quoted {
+			if value, _ := condition[field].(string); value != "" {
+				text += ": " + value
+			}
+		}
+		return false, text
+	}
+	return false, "it reports no condition Ready yet"
+}
+
+// Keys of the credential Secrets that users create.
+const (
+	KeyUsername = "username"
+	KeyPassword = "password"
+)
+
+// WaitForSecrets sets SecretsReady to False and ends the pass, because all later steps need the
+// credentials.
+func (p *Pass) WaitForSecrets(reason, message string) (ctrl.Result, error) {
+	p.SetFalse(v1alpha1.ConditionSecretsReady, reason, "%s", message)
+	return ctrl.Result{RequeueAfter: p.Intervals.SecretPolling}, nil
+}
+
+// ReadCredentials reads a user's Secret on the cluster of the children. The message says what is
+// missing. It names keys and never quotes a value.
+func (p *Pass) ReadCredentials(ctx context.Context, name string, keys ...string) (*corev1.Secret, string, error) {
+	secret, err := p.Target.Inputs().Secret(ctx, types.NamespacedName{Namespace: p.Cinder.Namespace, Name: name})
+	if apierrors.IsNotFound(err) {
+		// The whole namespace may be missing.
+		if err := p.Scope.CheckNamespace(ctx); err != nil {
+			return nil, "", err
+		}
+		p.SetCause(v1alpha1.ConditionSecretsReady, v1alpha1.CauseSecretMissing)
+		hint, err := p.externalSecretHint(ctx, name)
+		if hint == "" {
+			hint = fmt.Sprintf("; create it with a value under %s", quotedKeys(keys))
+		}
+		return nil, fmt.Sprintf("Secret %s/%s does not exist on %s%s", p.Cinder.Namespace, name, p.Target, hint), err
+	}
+	if err != nil {
+		return nil, "", fmt.Errorf("get Secret %s/%s on %s: %w", p.Cinder.Namespace, name, p.Target, err)
+	}
+	missing := slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return len(secret.Data[key]) > 0 })
+	if len(missing) > 0 {
+		return secret, fmt.Sprintf("Secret %s/%s on %s has no value under %s; add it", p.Cinder.Namespace, name, p.Target, quotedKeys(missing)), nil
+	}
+	return secret, "", nil
+}
+
+// quotedKeys joins keys for a message.
+func quotedKeys(keys []string) string {
+	out := make([]string, 0, len(keys))
+	for _, key := range keys {
+		out = append(out, strconv.Quote(key))
+	}
+	return strings.Join(out, " and ")
+}
+
+// externalSecretHint describes the ExternalSecret that should create a missing Secret; empty if
+// there is none.
+func (p *Pass) externalSecretHint(ctx context.Context, name string) (string, error) {
+	external, message, err := p.GetReference(ctx, ExternalSecretKind, types.NamespacedName{Namespace: p.Cinder.Namespace, Name: name})
+	if err != nil || message != "" {
+		return "", err
+	}
+	said := fmt.Sprintf("; ExternalSecret %s/%s has not made it", p.Cinder.Namespace, name)
+	if ready, why := ReadyCondition(external); !ready {
+		said += ": " + why
+	}
+	return said, nil
+}
+
+// UserPassword is a password in a Secret of the user.
+type UserPassword struct {
+	// Of says what the password is for, such as "the database".
+	Of          string
+	Secret, Key string
+	Value       string
+}
+
+// WarnOfLineBreak warns of a password that ends with a line break, which `echo` and most editors
+// add. The operator does not remove it, because the server may have the same password.
+func (p *Pass) WarnOfLineBreak(password UserPassword) {
+	// Without the reference, the events API would merge the warnings about different passwords.
+	w := Warning{Reason: v1alpha1.EventPasswordEndsWithLineBreak, Subject: password.Of, Related: &corev1.ObjectReference{
+		APIVersion: "v1", Kind: "Secret", Namespace: p.Cinder.Namespace, Name: password.Secret, FieldPath: "data." + password.Key,
+	}}
+	if urls.EndsWithLineBreak(password.Value) {
+		w.Note = fmt.Sprintf("the password of %s in key %q of Secret %s/%s on %s ends with a line break, and is used as it is: "+
+			"remove the line break unless it belongs to the password", password.Of, password.Key, p.Cinder.Namespace, password.Secret, p.Target)
+		p.Facts.CredentialNotes = append(p.Facts.CredentialNotes, w.Note)
+	}
+	p.Warn(w)
+}

@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pass
+
+import (
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/lru"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/projection"
+)
+
+// Env is what all passes of a process share.
+type Env struct {
+	// Hub reads the cache of the hub. HubReader reads its API server.
+	Hub       client.Client
+	HubReader client.Reader
+	Recorder  events.EventRecorder
+	Intervals Intervals
+	Now       func() time.Time
+	// JobFailures caches why Jobs failed, by UID, because pods and events are deleted before the Job.
+	JobFailures *lru.Cache
+}
+
+// Intervals are the requeue intervals. The constants of package cinder describe them.
+type Intervals struct {
+	NextPass, DeploymentPolling, SecretPolling, DatabaseWait, UpgradeWait, HealthCheck, BackendUsage, HealthCheckTTL, Resync, PodReadDelay time.Duration
+}
+
+// Pass is the state of one reconcile of one Cinder.
+type Pass struct {
+	*Env
+	// Cinder is the working copy. Steps set fields of its status, never of its spec.
+	Cinder *v1alpha1.Cinder
+	// Target is the cluster of the children, and Scope applies and deletes them there.
+	Target clusters.Target
+	Scope  *projection.Scope
+	Facts  Facts
+	// Stored are the conditions at the start of the pass.
+	Stored []metav1.Condition
+
+	events *eventBuffer
+	// reported has the types of the conditions that this pass has set, and causes their causes.
+	reported, causes *sync.Map
+	// requeue is the shortest requeue interval that a step asked for; zero for none.
+	requeue time.Duration
+}
+
+// NewPass starts a pass over a Cinder.
+func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
+	return &Pass{
+		Env: e, Cinder: cr, Target: target, Stored: slices.Clone(cr.Status.Conditions),
+		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{},
+	}
+}
+
+// Object implements pipeline.Pass.
+func (p *Pass) Object() client.Object { return p.Cinder }
+
+// Conditions implements pipeline.Pass.
+func (p *Pass) Conditions() *[]metav1.Condition { return &p.Cinder.Status.Conditions }
+
+// RequeueAfter implements pipeline.Pass.
+func (p *Pass) RequeueAfter() time.Duration { return p.requeue }
+
+// PollAfter asks for another pass after d without ending this one. Use it if the next steps do
+// not depend on what the caller waits for.
+func (p *Pass) PollAfter(d time.Duration) {
+	if p.requeue == 0 || d < p.requeue {
+		p.requeue = d
+	}
+}
+
+// Fork implements pipeline.Pass. The copies share the target, the scope, the event buffer and the
+// set of reported conditions, which are safe for concurrent use. The parallel steps only read the
+// facts.
+func (p *Pass) Fork() *Pass {
+	fork := *p
+	fork.Cinder = p.Cinder.DeepCopy()
+	return &fork
+}
+
+// Rolling reports whether the upgrade is in the phase in which the workloads change to the new
+// release.
+func (p *Pass) Rolling() bool {
+	return p.Cinder.Status.UpgradePhase == v1alpha1.UpgradePhaseRollingUpdate
+}
+
+// StaleError says that the pass ran over a stale copy. Nothing failed: run the pass again.
+type StaleError struct{ Err error }
+
+func (e *StaleError) Error() string { return e.Err.Error() }
+func (e *StaleError) Unwrap() error { return e.Err }
+
+// IsStale reports whether an error only means that a copy was stale.
+func IsStale(err error) bool {
+	_, stale := errors.AsType[*StaleError](err)
+	return stale
+}
+
+// EndsPass reports whether an error concerns the whole pass: the cluster is unavailable, or the
+// copy of the Cinder is stale. After such an error, a step must not continue with its other
+// children.
+func EndsPass(err error) bool {
+	_, unavailable := clusters.AsUnavailable(err)
+	return unavailable || IsStale(err)
+}

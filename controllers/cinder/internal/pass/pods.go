@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pass
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"c5c3.io/cinder-operator/internal/podstatus"
+)
+
+// maxPodsRead and maxEventsRead limit the lists for one workload.
+const (
+	maxPodsRead   = 50
+	maxEventsRead = 50
+)
+
+// RawPods lists pods from the API server: a read through the cache would start an informer for all
+// pods of the cluster. Their messages can contain credentials.
+func (p *Pass) RawPods(ctx context.Context, labels map[string]string) ([]corev1.Pod, error) {
+	var list corev1.PodList
+	err := p.Target.APIReader().List(ctx, &list,
+		client.InNamespace(p.Cinder.Namespace), client.MatchingLabels(labels), client.Limit(maxPodsRead))
+	if err != nil {
+		return nil, fmt.Errorf("list pods of %s/%s on %s: %w", p.Cinder.Namespace, p.Cinder.Name, p.Target, err)
+	}
+	return list.Items, nil
+}
+
+// Pods is RawPods without the credentials in the messages.
+func (p *Pass) Pods(ctx context.Context, labels map[string]string) ([]corev1.Pod, error) {
+	pods, err := p.RawPods(ctx, labels)
+	if err != nil {
+		return nil, err
+	}
+	hide, err := p.redactor(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for i := range pods {
+		redactPod(&pods[i], hide)
+	}
+	return pods, nil
+}
+
+// Events lists the events of one object, without the credentials in their messages. It selects
+// by UID, to skip those of an earlier object of the same name.
+func (p *Pass) Events(ctx context.Context, about types.UID) ([]corev1.Event, error) {
+	var list corev1.EventList
+	err := p.Target.APIReader().List(ctx, &list, client.InNamespace(p.Cinder.Namespace),
+		client.MatchingFields{"involvedObject.uid": string(about)}, client.Limit(maxEventsRead))
+	if err != nil {
+		return nil, fmt.Errorf("list events in %s on %s: %w", p.Cinder.Namespace, p.Target, err)
+	}
+	hide, err := p.redactor(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for i := range list.Items {
+		list.Items[i].Message = hide(list.Items[i].Message)
+	}
+	return list.Items, nil
+}
+
+// Explain says why the pods of a workload do not run. If their events cannot be read, the cause only
+// lacks that detail.
+func (p *Pass) Explain(ctx context.Context, pods []corev1.Pod, oneAtATime bool) podstatus.Cause {
+	var err error
+	return podstatus.Explain(pods, oneAtATime, p.Now(), func(pod *corev1.Pod) (events []corev1.Event) {
+		if err == nil {
+			events, err = p.Events(ctx, pod.UID)
+			LogUnread(ctx, err)
+		}
+		return events
+	})
+}
+
+// LogUnread logs a failed read whose result would only have added a detail to a message.
+func LogUnread(ctx context.Context, err error) {
+	if err != nil {
+		log.FromContext(ctx).V(1).Info("A message lacks its details", "cause", err.Error())
+	}
+}

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package probes
+
+import (
+	"cmp"
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+)
+
+// Report reports the result of the last health probe. The probes run in the
+// background, and request a pass when the result changes.
+func (h *Prober) Report(_ context.Context, p *pass.Pass) (ctrl.Result, error) {
+	typ := v1alpha1.ConditionCinderAPIReady
+	name := client.ObjectKeyFromObject(p.Cinder)
+	if p.Cinder.Status.Endpoint == "" {
+		p.SetFalse(typ, v1alpha1.ReasonEndpointNotReady, "Service %s on %s does not exist yet; it is created with the API's Deployment", name, p.Target)
+		return ctrl.Result{}, nil
+	}
+	conds := *p.Conditions()
+	found := h.result(
+		api{cinder: name, uid: p.Cinder.UID, target: p.Target, endpoint: p.Cinder.Status.Endpoint},
+		meta.IsStatusConditionTrue(conds, typ), meta.IsStatusConditionTrue(conds, v1alpha1.ConditionDeploymentReady))
+	switch {
+	case found == nil:
+		// Keep the status of the condition until the first probe has ended.
+	case found.reason == "":
+		p.SetTrue(typ, v1alpha1.ReasonAPIHealthy, healthyMessage(p.Cinder))
+	default:
+		next := cmp.Or(found.remedy, "look at the pods of Deployment "+name.String())
+		p.SetFalse(typ, found.reason, "%s; %s on %s", found.message, next, p.Target)
+	}
+	return ctrl.Result{}, nil
+}
+
+// Reset sets the health condition to Unknown, because the endpoint or the cluster of the API
+// changed.
+func Reset(p *pass.Pass) {
+	p.SetUnknown(v1alpha1.ConditionCinderAPIReady, v1alpha1.ReasonPending, "the first health probe of the API has not ended yet")
+}
+
+func healthyMessage(c *v1alpha1.Cinder) string {
+	const message = "the API answers on " + healthPath
+	if c.Spec.KeystoneEnabled() {
+		return message
+	}
+	return message + ", without authentication: everybody who can connect to it can delete every volume; set spec.keystoneEndpoint and spec.serviceUser"
+}

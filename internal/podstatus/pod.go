@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package podstatus
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+const (
+	// terminationTolerance is how long a pod may exist after its grace period before the message
+	// suspects its node.
+	terminationTolerance = time.Minute
+	// recentCrash is how long after its restart a container counts as crashing. It is longer than
+	// the longest back-off between two starts.
+	recentCrash = 10 * time.Minute
+)
+
+// TerminatingPod describes the pod that has been terminating for the longest time. Both
+// times in the message are fixed by the deletion of the pod, so that the message stays the same.
+func TerminatingPod(pods []corev1.Pod, now time.Time) Cause {
+	var first *corev1.Pod
+	var since time.Time
+	for i := range pods {
+		pod := &pods[i]
+		if pod.DeletionTimestamp.IsZero() {
+			continue
+		}
+		asked := pod.DeletionTimestamp.Time
+		if grace := pod.DeletionGracePeriodSeconds; grace != nil {
+			asked = asked.Add(-time.Duration(*grace) * time.Second)
+		}
+		if first == nil || asked.Before(since) {
+			first, since = pod, asked
+		}
+	}
+	if first == nil {
+		return Cause{}
+	}
+	until := first.DeletionTimestamp.Time
+	if now.After(until.Add(terminationTolerance)) {
+		return Cause{Terminating, fmt.Sprintf("a pod on node %s had to end before %s and is still there; if that node is dead, switch the machine off first and then taint it with %s=nodeshutdown:NoExecute",
+			first.Spec.NodeName, formatTime(until), corev1.TaintNodeOutOfService)}
+	}
+	return Cause{Terminating, fmt.Sprintf("an old pod was told to stop at %s and may finish its work until %s", formatTime(since), formatTime(until))}
+}
+
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+
+func podReady(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}
+
+// podReason says why a pod does not run, from its status; empty if only its events can tell.
+func podReason(pod *corev1.Pod, now time.Time) Cause {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Message != "" {
+			return Cause{Unschedulable, "no node takes a pod: " + unschedulable(c.Message)}
+		}
+	}
+	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+	if jobContainerEnd(pod) != nil {
+		// The kubelet then stops the native sidecars. Their exit codes explain nothing.
+		containers = slices.Concat([]corev1.ContainerStatus{*jobContainer(pod)}, pod.Status.ContainerStatuses)
+	}
+	for _, c := range containers {
+		if why := containerReason(pod, c, now); why.Kind != "" {
+			return why
+		}
+	}
+	if pod.Status.Phase == corev1.PodFailed && pod.Status.Message != "" {
+		return Cause{Crashed, "a pod failed: " + stablePodText(pod, pod.Status.Message)}
+	}
+	return Cause{}
+}
+
+// imageReasons are the waiting reasons of a container whose image cannot be pulled.
+var imageReasons = []string{"ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed"}
+
+func containerReason(pod *corev1.Pod, c corev1.ContainerStatus, now time.Time) Cause {
+	if w := c.State.Waiting; w != nil {
+		switch {
+		case slices.Contains(imageReasons, w.Reason):
+			return Cause{ImagePull, imageReason(pod, c.Image, w)}
+		case w.Reason == "CreateContainerConfigError" || w.Reason == "CreateContainerError" || w.Reason == "RunContainerError":
+			return Cause{CannotStart, fmt.Sprintf("container %s cannot be started: %s", c.Name, stablePodText(pod, w.Message)) + userHint(pod, w)}
+		}
+	}
+	ended := c.State.Terminated
+	if ended == nil {
+		ended = c.LastTerminationState.Terminated
+		if c.State.Running != nil && ended != nil && now.Sub(ended.FinishedAt.Time) > recentCrash {
+			// An old restart does not explain why the pod is not ready now.
+			return Cause{}
+		}
+	}
+	if ended == nil || ended.ExitCode == 0 && ended.Reason == "Completed" && c.State.Terminated != nil {
+		return Cause{}
+	}
+	return crashReason(pod, c.Name, ended)
+}
+
+// imageReason describes why an image cannot be pulled. It omits the back-off, because the state
+// changes between a new attempt and the back-off all the time.
+func imageReason(pod *corev1.Pod, image string, w *corev1.ContainerStateWaiting) string {
+	text := w.Message
+	if _, cause, ok := strings.Cut(text, "ErrImagePull: "); ok {
+		text = cause
+	} else if strings.HasPrefix(text, "Back-off pulling image") {
+		text = ""
+	}
+	if text = stablePodText(pod, text); text != "" {
+		text = ": " + text
+	}
+	if w.Reason == "ErrImagePull" || w.Reason == "ImagePullBackOff" {
+		text += "; if the registry needs a login, check spec.imagePullSecrets"
+	}
+	return fmt.Sprintf("image %s cannot be pulled%s", image, text)
+}
+
+// userHint returns a suffix for a container that the kubelet may have refused because neither the
+// operator nor the cluster has set a user ID.
+func userHint(pod *corev1.Pod, w *corev1.ContainerStateWaiting) string {
+	s := pod.Spec.SecurityContext
+	if w.Reason != "CreateContainerConfigError" || s == nil || s.RunAsNonRoot == nil || s.RunAsUser != nil ||
+		slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.SecurityContext != nil && c.SecurityContext.RunAsUser != nil }) {
+		return ""
+	}
+	return "; the cluster has set no user ID: if the image has no numeric user other than root, set spec.userAndGroupIDs to Fixed"
+}
+
+func crashReason(pod *corev1.Pod, container string, ended *corev1.ContainerStateTerminated) Cause {
+	if ended.Reason == "OOMKilled" {
+		return Cause{Crashed, fmt.Sprintf("container %s needs more memory than its limit (OOMKilled)", container)}
+	}
+	said := errorLine(pod, ended.Message)
+	if said == "" {
+		said = "it left no message; its log says why"
+	}
+	kind := Crashed
+	if databaseUnreachable.MatchString(said) {
+		kind = DatabaseUnreachable
+	}
+	return Cause{kind, fmt.Sprintf("container %s ends with exit code %d: %s", container, ended.ExitCode, said)}
+}
