@@ -12,7 +12,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
-	"c5c3.io/cinder-operator/internal/plugin/pause"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -41,7 +40,7 @@ func TestPauseAndResume_AnnotateTheCinder(t *testing.T) {
 		if err := lab.Hub.Client.Get(t.Context(), client.ObjectKeyFromObject(cinder), cinder); err != nil {
 			t.Fatal(err)
 		}
-		if a := cinder.Annotations; a[v1alpha1.AnnotationPaused] != tc.paused || a[pause.AnnotationReason] != tc.reason {
+		if a := cinder.Annotations; a[v1alpha1.AnnotationPaused] != tc.paused || a[v1alpha1.AnnotationPausedReason] != tc.reason {
 			t.Errorf("after %v: annotations %v", tc.args, a)
 		}
 	}

@@ -40,22 +40,11 @@ output, and the rest is shown.`,
 	root.SetOut(env.Out)
 	root.SetErr(env.ErrOut)
 	env.AddFlags(root.PersistentFlags())
-	root.AddCommand(commands(env)...)
+	root.AddCommand(
+		status.NewCommand(env), health.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
+		pause.NewCommand(env), pause.NewResumeCommand(env), newVersionCommand(env),
+	)
 	return root
-}
-
-// commands returns all subcommands of the plugin.
-func commands(env *cli.Env) []*cobra.Command {
-	return []*cobra.Command{
-		status.NewCommand(env),
-		targets.NewCommand(env),
-		orphans.NewCommand(env),
-		pause.NewCommand(env),
-		pause.NewResumeCommand(env),
-		health.NewCommand(env),
-		report.NewCommand(env, status.Text),
-		newVersionCommand(env),
-	}
 }
 
 // Main runs one command line and returns the exit code.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -20,13 +21,7 @@ const completeTimeout = 3 * time.Second
 // CompleteClusters completes the name of a registered cluster. It completes the first argument
 // only.
 func (e *Env) CompleteClusters(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
-	list := &v1alpha1.TargetClusterList{}
-	return e.complete(cmd, args, begun, e.ClustersNamespace, list, func() (names []string) {
-		for i := range list.Items {
-			names = append(names, list.Items[i].Name)
-		}
-		return names
-	})
+	return e.complete(cmd, args, begun, e.ClustersNamespace, v1alpha1.KindTargetCluster)
 }
 
 // CompleteCinders completes the name of a Cinder in the namespace of the command. It completes the
@@ -36,18 +31,12 @@ func (e *Env) CompleteCinders(cmd *cobra.Command, args []string, begun string) (
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	list := &v1alpha1.CinderList{}
-	return e.complete(cmd, args, begun, namespace, list, func() (names []string) {
-		for i := range list.Items {
-			names = append(names, list.Items[i].Name)
-		}
-		return names
-	})
+	return e.complete(cmd, args, begun, namespace, v1alpha1.KindCinder)
 }
 
 // complete returns the names that start with begun. It returns no names after an error, because the
 // shell would insert the error text into the user's command line.
-func (e *Env) complete(cmd *cobra.Command, args []string, begun, namespace string, list client.ObjectList, names func() []string) ([]string, cobra.ShellCompDirective) {
+func (e *Env) complete(cmd *cobra.Command, args []string, begun, namespace, kind string) ([]string, cobra.ShellCompDirective) {
 	const none = cobra.ShellCompDirectiveNoFileComp
 	if len(args) > 0 {
 		return nil, none
@@ -58,12 +47,14 @@ func (e *Env) complete(cmd *cobra.Command, args []string, begun, namespace strin
 	}
 	ctx, cancel := context.WithTimeout(cmd.Context(), completeTimeout)
 	defer cancel()
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind + "List"))
 	if err := hub.List(ctx, list, client.InNamespace(namespace)); err != nil {
 		return nil, none
 	}
 	var out []string
-	for _, name := range names() {
-		if strings.HasPrefix(name, begun) {
+	for i := range list.Items {
+		if name := list.Items[i].Name; strings.HasPrefix(name, begun) {
 			out = append(out, name)
 		}
 	}

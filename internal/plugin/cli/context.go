@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	"github.com/spf13/pflag"
-	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 )
 
@@ -45,8 +44,5 @@ func (e *Env) Context(name, kubeconfig, context string) (*Cluster, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the kubeconfig of target cluster %q: %w", name, err)
 	}
-	return e.connect(name, cfg)
+	return e.Connect(name, cfg)
 }
-
-// Connect connects to a target cluster with the given client configuration.
-func (e *Env) Connect(name string, cfg *rest.Config) (*Cluster, error) { return e.connect(name, cfg) }

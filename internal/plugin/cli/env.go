@@ -4,12 +4,15 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"time"
 
 	"github.com/spf13/pflag"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/duration"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
@@ -114,7 +117,7 @@ func (e *Env) Hub() (*Cluster, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	return e.connect("", cfg)
+	return e.Connect("", cfg)
 }
 
 // Command returns a command line for the user to copy. For the hub, it adds the --kubeconfig and
@@ -135,7 +138,8 @@ func (e *Env) Command(command, target string) string {
 	return command
 }
 
-func (e *Env) connect(name string, cfg *rest.Config) (*Cluster, error) {
+// Connect connects to a cluster with the given client configuration. name is empty for the hub.
+func (e *Env) Connect(name string, cfg *rest.Config) (*Cluster, error) {
 	cfg = rest.CopyConfig(cfg)
 	if cfg.Timeout == 0 {
 		cfg.Timeout = callTimeout
@@ -161,6 +165,15 @@ type Cluster struct {
 }
 
 func (c *Cluster) String() string { return describe(c.Name) }
+
+// UID returns the identity of the cluster, which is the UID of its namespace kube-system.
+func (c *Cluster) UID(ctx context.Context) (types.UID, error) {
+	ns := &corev1.Namespace{}
+	if err := c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, ns); err != nil {
+		return "", fmt.Errorf("get namespace %s on %s: %w", metav1.NamespaceSystem, c, err)
+	}
+	return ns.UID, nil
+}
 
 func describe(name string) string {
 	if name == "" {

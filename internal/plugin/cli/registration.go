@@ -20,7 +20,7 @@ import (
 // ReadRegistration reads the registration of a target cluster from the hub: from the registration
 // Secret, or from the kubeconfig Secret of Cluster API. If the registration is refused, the error
 // contains the reason.
-func ReadRegistration(ctx context.Context, hub client.Reader, source v1alpha1.TargetClusterSource, key client.ObjectKey, opts clusters.ParseOptions) (*clusters.Registration, error) {
+func ReadRegistration(ctx context.Context, hub client.Reader, source v1alpha1.TargetClusterSource, key client.ObjectKey) (*clusters.Registration, error) {
 	secret := &corev1.Secret{}
 	if source == v1alpha1.TargetClusterSourceClusterAPI {
 		raw, err := capikubeconfig.FromSecret(ctx, hub, key)
@@ -31,11 +31,17 @@ func ReadRegistration(ctx context.Context, hub client.Reader, source v1alpha1.Ta
 	} else if err := hub.Get(ctx, key, secret); err != nil {
 		return nil, err
 	}
-	reg, refusal := clusters.ParseRegistrationSecret(secret, opts)
+	reg, refusal := ParseRegistration(secret)
 	if refusal != nil {
 		return nil, fmt.Errorf("the registration is refused: %s", refusal)
 	}
 	return reg, nil
+}
+
+// ParseRegistration also accepts insecure and local addresses. The flags of the operator decide about
+// these, and the plugin does not know them.
+func ParseRegistration(secret *corev1.Secret) (*clusters.Registration, *clusters.Refusal) {
+	return clusters.ParseRegistrationSecret(secret, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
 }
 
 // RESTConfig returns a plain client configuration for a cluster. The operator itself does not use it:

@@ -11,8 +11,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/clusters"
 )
+
+// TargetCluster reads a TargetCluster from the hub. After an error, it returns an empty one.
+func (e *Env) TargetCluster(ctx context.Context, hub *Cluster, name string) (*v1alpha1.TargetCluster, error) {
+	tc := &v1alpha1.TargetCluster{}
+	if err := hub.Get(ctx, client.ObjectKey{Namespace: e.ClustersNamespace, Name: name}, tc); err != nil {
+		return tc, fmt.Errorf("get TargetCluster %s on the hub: %w", name, err)
+	}
+	return tc, nil
+}
 
 // Target connects to a target cluster. It uses the context of --target-context if that flag is set,
 // and the credentials of the registration otherwise. An empty name stands for the hub. The error is
@@ -27,13 +35,10 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	}
 	key := client.ObjectKey{Namespace: e.ClustersNamespace, Name: name}
 	source := v1alpha1.TargetClusterSourceSecret
-	targetCluster := &v1alpha1.TargetCluster{}
-	if err := hub.Get(ctx, key, targetCluster); err == nil && targetCluster.Status.Source != "" {
-		source = targetCluster.Status.Source
+	if tc, err := e.TargetCluster(ctx, hub, name); err == nil && tc.Status.Source != "" {
+		source = tc.Status.Source
 	}
-	// The operator already checks the registration against its own flags. The plugin accepts every
-	// registration that the user may read.
-	reg, err := ReadRegistration(ctx, hub, source, key, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+	reg, err := ReadRegistration(ctx, hub, source, key)
 	switch {
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("target cluster %q is not registered: there is no Secret %s on the hub", name, key)
@@ -42,5 +47,5 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	case err != nil:
 		return nil, fmt.Errorf("read the registration of target cluster %q: %w", name, err)
 	}
-	return e.connect(name, RESTConfig(reg))
+	return e.Connect(name, RESTConfig(reg))
 }

@@ -47,7 +47,7 @@ func (c *checker) checkCinders(ctx context.Context) {
 
 func (c *checker) checkCinder(cinder *v1alpha1.Cinder) {
 	f := Finding{Level: Warning, Check: "Cinder", Namespace: cinder.Namespace, Name: cinder.Name}
-	if cinder.Annotations[v1alpha1.AnnotationPaused] == "true" {
+	if cinder.Paused() {
 		f.Message = fmt.Sprintf("Cinder %s/%s is paused: the operator changes nothing there", cinder.Namespace, cinder.Name)
 		f.Next = fmt.Sprintf("kubectl cinder resume %s -n %s", cinder.Name, cinder.Namespace)
 		c.add(f)

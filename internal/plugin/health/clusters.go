@@ -20,6 +20,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 )
 
@@ -66,7 +67,7 @@ func (c *checker) checkCredentials(ctx context.Context) {
 		return
 	}
 	for i := range list.Items {
-		reg, _ := clusters.ParseRegistrationSecret(&list.Items[i], clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+		reg, _ := cli.ParseRegistration(&list.Items[i])
 		if reg == nil {
 			continue // the status of the TargetCluster says why the registration is invalid
 		}

@@ -39,26 +39,11 @@ line is wrong.`,
   kubectl cinder health -o json`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			hub, err := env.Hub()
-			if err != nil {
-				return &cli.ExitError{Code: int(Unknown), Err: err}
+			level, err := report(cmd.Context(), env, format)
+			if level == OK {
+				return nil
 			}
-			c := &checker{env: env, hub: hub, now: time.Now(), away: map[string]bool{}, Result: &Result{Findings: []Finding{}, Unchecked: []string{}}}
-			if err := c.run(cmd.Context()); err != nil {
-				return &cli.ExitError{Code: int(Unknown), Err: err}
-			}
-			if format != "" {
-				err = format.Write(env.Out, c.Result)
-			} else {
-				c.print(env, fmt.Sprintf("%s ready, %s connected", count(len(c.cinders), "Cinder"), count(len(c.clusters), "target cluster")))
-			}
-			if err != nil {
-				return &cli.ExitError{Code: int(Unknown), Err: err}
-			}
-			if c.Status != OK {
-				return &cli.ExitError{Code: int(c.Status)}
-			}
-			return nil
+			return &cli.ExitError{Code: int(level), Err: err}
 		},
 	}
 	cmd.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return &cli.ExitError{Code: int(Unknown), Err: err} })
@@ -66,11 +51,30 @@ line is wrong.`,
 	return cmd
 }
 
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun + " is"
+// report runs the checks and prints the result. With an error, the level is Unknown.
+func report(ctx context.Context, env *cli.Env, format output.Format) (Level, error) {
+	hub, err := env.Hub()
+	if err != nil {
+		return Unknown, err
 	}
-	return fmt.Sprintf("%d %ss are", n, noun)
+	c := &checker{env: env, hub: hub, now: time.Now(), away: map[string]bool{}, Result: &Result{Findings: []Finding{}, Unchecked: []string{}}}
+	// The other findings say little without the Cinders.
+	if err := c.readCinders(ctx); err != nil {
+		return Unknown, err
+	}
+	c.checkOperator(ctx)
+	c.checkCRDs()
+	c.checkClusters(ctx)
+	c.checkCredentials(ctx)
+	c.checkCinders(ctx)
+	c.checkOrphans(ctx)
+	c.finish()
+	if format == "" {
+		c.print(env, fmt.Sprintf("%s ready, %s connected", output.Count(len(c.cinders), "Cinder"), output.Count(len(c.clusters), "target cluster")))
+	} else if err := format.Write(env.Out, c.Result); err != nil {
+		return Unknown, err
+	}
+	return c.Status, nil
 }
 
 // checker holds the state of the checks on one hub.
@@ -88,20 +92,4 @@ type checker struct {
 	// away contains the target clusters that are not ready. checkClusters reports them, so other
 	// checks skip findings that follow from them.
 	away map[string]bool
-}
-
-// run runs all checks. It returns an error if it cannot read the Cinders, because the other
-// findings say little without them.
-func (c *checker) run(ctx context.Context) error {
-	if err := c.readCinders(ctx); err != nil {
-		return err
-	}
-	c.checkOperator(ctx)
-	c.checkCRDs()
-	c.checkClusters(ctx)
-	c.checkCredentials(ctx)
-	c.checkCinders(ctx)
-	c.checkOrphans(ctx)
-	c.finish()
-	return nil
 }

@@ -65,13 +65,12 @@ func (c *checker) checkOperator(ctx context.Context) {
 		}
 		f.Namespace, f.Name = leases.Items[i].Namespace, leases.Items[i].Name
 	}
+	f.Next = fmt.Sprintf("kubectl logs -n %s -l %s=%s --tail 50", f.Namespace, render.LabelName, render.ManagedBy)
 	switch {
 	case len(leases.Items) > 0:
 		f.Message = "no operator is active: nobody renews the Lease " + f.Namespace + "/" + f.Name
-		f.Next = fmt.Sprintf("kubectl logs -n %s -l %s=%s --tail 50", f.Namespace, render.LabelName, render.ManagedBy)
 	case len(deployments.Items) > 0:
 		f.Message = "no operator is active: there is no Lease " + leaseName
-		f.Next = fmt.Sprintf("kubectl logs -n %s -l %s=%s --tail 50", f.Namespace, render.LabelName, render.ManagedBy)
 	default:
 		// An operator outside the hub has no Deployment here.
 		f.Level = Warning

@@ -4,8 +4,9 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,92 +41,79 @@ func CauseOf(c *v1alpha1.Cinder) *Cause {
 	if Ready(c) {
 		return nil
 	}
-	ready := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionReady)
-	if ready == nil {
-		return &Cause{
-			Reason: v1alpha1.ReasonPending, Since: c.CreationTimestamp, Next: "kubectl cinder health",
-			Message: "the operator has not looked at it yet",
-		}
+	ready := ReadyCondition(c, c.Status.Conditions)
+	cause := &Cause{Reason: cmp.Or(c.Status.Reason, ready.Reason), Message: ready.Message, Since: ready.LastTransitionTime}
+	reason := cause.Reason
+	if secrets := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionSecretsReady); reason == v1alpha1.StatusReasonDeleting && secrets != nil {
+		reason = secrets.Reason // the reason why the deletion waits
 	}
-	cause := &Cause{Reason: c.Status.Reason, Message: ready.Message, Since: ready.LastTransitionTime}
-	if ready.Status == metav1.ConditionTrue {
-		// The operator reported Ready for an earlier spec.
-		cause.Reason, cause.Message = v1alpha1.ReasonPending, "the operator has not looked at the last change of its spec yet"
-		cause.Next = "kubectl cinder health"
-		return cause
-	}
-	if cause.Reason == "" {
-		cause.Reason = ready.Reason
-	}
-	first := cause.Reason
-	if c := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionSecretsReady); first == v1alpha1.StatusReasonDeleting && c != nil {
-		first = c.Reason // the reason why the deletion waits
-	}
-	missing := strings.Contains(cause.Message, " does not exist")
+	onCluster, _ := ClusterCause(c)
 	switch {
-	case NamespaceMissing(c), NamespaceDeleted(c):
-		cause.Next, cause.On = CreateNamespace(c), ClusterName(c)
-	case awaitsResume(c, first, missing):
+	case meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionReady) == nil:
+		cause.Next = "kubectl cinder health"
+	case ready.Status == metav1.ConditionTrue:
+		// The operator reported Ready for an earlier spec.
+		cause.Reason, cause.Message = v1alpha1.ReasonPending, "the operator has not reconciled the latest change of its spec yet"
+		cause.Next = "kubectl cinder health"
+	case onCluster == v1alpha1.CauseNamespaceMissing, onCluster == v1alpha1.CauseNamespaceTerminating:
+		cause.Next, cause.On = CreateNamespace(c.Namespace, onCluster), ClusterName(c)
+	case awaitsResume(c, reason):
 		cause.Next = fmt.Sprintf("kubectl cinder resume %s -n %s", c.Name, c.Namespace)
 	default:
-		cause.Next, cause.On = next(c, first, missing)
+		cause.Next, cause.On = next(c, reason)
 	}
 	return cause
 }
 
-// NamespaceMissing reports whether, according to the operator, the Cinder's namespace does not
-// exist on the target cluster.
-func NamespaceMissing(c *v1alpha1.Cinder) bool {
-	return reports(c, fmt.Sprintf("namespace %q does not exist on target cluster", c.Namespace))
+// ReadyCondition returns the condition Ready of an object. Before the operator has set it, the result
+// is Unknown since the creation of the object.
+func ReadyCondition(obj metav1.Object, conditions []metav1.Condition) *metav1.Condition {
+	return cmp.Or(meta.FindStatusCondition(conditions, v1alpha1.ConditionReady), &metav1.Condition{
+		Status: metav1.ConditionUnknown, Reason: v1alpha1.ReasonPending, LastTransitionTime: obj.GetCreationTimestamp(),
+		Message: "the operator has not reconciled it yet",
+	})
 }
 
-// NamespaceDeleted reports whether, according to the operator, the target cluster is deleting the
-// Cinder's namespace.
-func NamespaceDeleted(c *v1alpha1.Cinder) bool {
-	return reports(c, fmt.Sprintf("is deleting the namespace %q", c.Namespace))
+// ClusterCause reports whether the operator cannot use the target cluster for a Cinder. The cause is
+// empty for most problems, and always with an operator that does not write status.causes.
+func ClusterCause(c *v1alpha1.Cinder) (cause v1alpha1.Cause, unavailable bool) {
+	secrets := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionSecretsReady)
+	if secrets == nil || secrets.Reason != v1alpha1.ReasonTargetClusterUnavailable {
+		return "", false
+	}
+	return c.Status.CauseOf(secrets.Type), true
 }
 
-// OnAnotherCluster reports whether, according to the operator, the children are on another cluster
-// than the one to which the registration leads.
-func OnAnotherCluster(c *v1alpha1.Cinder) bool {
-	return reports(c, "is another cluster than the one that holds the children")
-}
-
-func reports(c *v1alpha1.Cinder, text string) bool {
-	ready := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionReady)
-	return ready != nil && ready.Status != metav1.ConditionTrue && strings.Contains(ready.Message, text)
-}
-
-// CreateNamespace returns the command that creates the Cinder's namespace on the target cluster. If
-// the cluster is still deleting the namespace, the command waits for the deletion first.
-func CreateNamespace(c *v1alpha1.Cinder) string {
-	create := "kubectl create namespace " + c.Namespace
-	if NamespaceDeleted(c) {
-		return fmt.Sprintf("kubectl wait --for=delete namespace/%s --timeout=5m && %s", c.Namespace, create)
+// CreateNamespace returns the command that creates a namespace. If the namespace is terminating, the
+// command waits for its deletion first.
+func CreateNamespace(name string, cause v1alpha1.Cause) string {
+	create := "kubectl create namespace " + name
+	if cause == v1alpha1.CauseNamespaceTerminating {
+		return fmt.Sprintf("kubectl wait --for=delete namespace/%s --timeout=5m && %s", name, create)
 	}
 	return create
 }
 
 // awaitsResume reports whether the user must resume a paused Cinder before it can become ready.
 // Problems with its Secrets or its cluster can be solved during the pause, so these come first.
-func awaitsResume(c *v1alpha1.Cinder, reason string, missing bool) bool {
+func awaitsResume(c *v1alpha1.Cinder, reason string) bool {
 	switch reason {
 	case v1alpha1.ReasonTargetClusterUnavailable, v1alpha1.ReasonWaitingForDBCredentials,
 		v1alpha1.ReasonWaitingForMessagingCredentials, v1alpha1.ReasonWaitingForServiceUserCredentials:
 		return false
 	}
+	missing := slices.ContainsFunc(c.Status.Causes, func(of v1alpha1.ConditionCause) bool { return of.Cause == v1alpha1.CauseChildMissing })
 	return c.Paused() && (missing || reason == v1alpha1.ReasonPaused || c.DeletionTimestamp != nil)
 }
 
-// next returns the command to run for a reason, and the target cluster to run it on. missing means
-// that the spec refers to an object that does not exist.
-func next(c *v1alpha1.Cinder, reason string, missing bool) (command, on string) {
+// next returns the command to run for a reason, and the target cluster to run it on.
+func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 	target := ClusterName(c)
 	pods := func(component string) (string, string) {
 		return fmt.Sprintf("kubectl describe pods -n %s -l %s=%s,%s=%s", c.Namespace, render.LabelInstance, c.Name, render.LabelComponent, component), target
 	}
 	secret := func(name string) (string, string) {
-		if missing {
+		if c.Status.CauseOf(v1alpha1.ConditionSecretsReady) == v1alpha1.CauseSecretMissing {
 			return fmt.Sprintf("kubectl create secret generic -n %s %s --from-env-file=FILE", c.Namespace, name), target
 		}
 		return fmt.Sprintf("kubectl describe secret -n %s %s", c.Namespace, name), target
@@ -135,10 +123,9 @@ func next(c *v1alpha1.Cinder, reason string, missing bool) (command, on string) 
 	}
 	switch reason {
 	case v1alpha1.ReasonTargetClusterUnavailable:
-		if target == "" { // the operator runs no Cinders on the hub
-			return fmt.Sprintf("kubectl describe cinder -n %s %s", c.Namespace, c.Name), ""
+		if target != "" { // otherwise the operator runs no Cinders on the hub
+			return "kubectl cinder clusters check " + target, ""
 		}
-		return "kubectl cinder clusters check " + target, ""
 	case v1alpha1.ReasonWaitingForDBCredentials:
 		return secret(c.Spec.Database.SecretRef.Name)
 	case v1alpha1.ReasonWaitingForMessagingCredentials:

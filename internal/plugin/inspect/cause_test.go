@@ -30,12 +30,20 @@ func deleted(c *v1alpha1.Cinder) *v1alpha1.Cinder {
 	return c
 }
 
+// because adds a condition with the reason of the status, and its cause.
+func because(condition string, cause v1alpha1.Cause, c *v1alpha1.Cinder) *v1alpha1.Cinder {
+	c.Status.Conditions = append(c.Status.Conditions, metav1.Condition{Type: condition, Status: metav1.ConditionFalse, Reason: c.Status.Reason})
+	c.Status.Causes = []v1alpha1.ConditionCause{{Condition: condition, Cause: cause}}
+	return c
+}
+
 func paused(c *v1alpha1.Cinder) *v1alpha1.Cinder {
 	c.Annotations = map[string]string{v1alpha1.AnnotationPaused: "true"}
 	return c
 }
 
 func TestCauseOf(t *testing.T) {
+	const secrets = v1alpha1.ConditionSecretsReady
 	notReady := func(message string) metav1.Condition {
 		return metav1.Condition{Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonNotAllReady, Message: message, ObservedGeneration: 2}
 	}
@@ -44,24 +52,25 @@ func TestCauseOf(t *testing.T) {
 		cinder            *v1alpha1.Cinder
 		message, next, on string
 	}{
-		{"no status yet", &v1alpha1.Cinder{}, "the operator has not looked at it yet", "kubectl cinder health", ""},
+		{"no status yet", &v1alpha1.Cinder{}, "the operator has not reconciled it yet", "kubectl cinder health", ""},
 		{"ready for an earlier spec", cinder("", metav1.Condition{Status: metav1.ConditionTrue, ObservedGeneration: 1}),
-			"the operator has not looked at the last change of its spec yet", "kubectl cinder health", ""},
+			"the operator has not reconciled the latest change of its spec yet", "kubectl cinder health", ""},
 		{"a cluster that is away", cinder(v1alpha1.ReasonTargetClusterUnavailable, notReady("away")), "away", "kubectl cinder clusters check edge-1", ""},
-		{"a Secret that is missing", cinder(v1alpha1.ReasonWaitingForDBCredentials, notReady("Secret openstack/cinder-db does not exist on edge-1")),
-			"Secret openstack/cinder-db does not exist on edge-1", "kubectl create secret generic -n openstack cinder-db --from-env-file=FILE", "edge-1"},
-		{"a Secret without a key", cinder(v1alpha1.ReasonWaitingForDBCredentials, notReady("has no value")), "has no value", "kubectl describe secret -n openstack cinder-db", "edge-1"},
+		{"a Secret that is missing", because(secrets, v1alpha1.CauseSecretMissing, cinder(v1alpha1.ReasonWaitingForDBCredentials, notReady("why"))),
+			"why", "kubectl create secret generic -n openstack cinder-db --from-env-file=FILE", "edge-1"},
+		{"a Secret without a cause", cinder(v1alpha1.ReasonWaitingForDBCredentials, notReady("its key does not exist")),
+			"its key does not exist", "kubectl describe secret -n openstack cinder-db", "edge-1"},
 		{"a failed migration", cinder(v1alpha1.ReasonDBSyncFailed, notReady("failed")), "failed", "kubectl logs -n openstack job/cinder-db-sync", "edge-1"},
 		{"a deletion that waits for its cluster", deleted(cinder(v1alpha1.StatusReasonDeleting, notReady("waits"))), "waits", "kubectl cinder clusters check edge-1", ""},
-		{"a namespace that is missing", cinder(v1alpha1.ReasonTargetClusterUnavailable, notReady(`namespace "openstack" does not exist on target cluster "edge-1": create it there`)),
-			`namespace "openstack" does not exist on target cluster "edge-1": create it there`, "kubectl create namespace openstack", "edge-1"},
-		{"a namespace that is being deleted", cinder(v1alpha1.ReasonTargetClusterUnavailable, notReady(`target cluster "edge-1" is deleting the namespace "openstack": create it again after the deletion has finished`)),
-			`target cluster "edge-1" is deleting the namespace "openstack": create it again after the deletion has finished`,
-			"kubectl wait --for=delete namespace/openstack --timeout=5m && kubectl create namespace openstack", "edge-1"},
-		{"a pause, and a child that is missing", paused(cinder(v1alpha1.ReasonWaitingForDeployment, notReady("Deployment openstack/cinder does not exist on edge-1"))),
-			"Deployment openstack/cinder does not exist on edge-1", "kubectl cinder resume cinder -n openstack", ""},
-		{"a pause, and a Secret that is missing", paused(cinder(v1alpha1.ReasonWaitingForDBCredentials, notReady("Secret openstack/cinder-db does not exist on edge-1"))),
-			"Secret openstack/cinder-db does not exist on edge-1", "kubectl create secret generic -n openstack cinder-db --from-env-file=FILE", "edge-1"},
+		{"a namespace that is missing", because(secrets, v1alpha1.CauseNamespaceMissing, cinder(v1alpha1.ReasonTargetClusterUnavailable, notReady("why"))),
+			"why", "kubectl create namespace openstack", "edge-1"},
+		{"a namespace that is being deleted", because(secrets, v1alpha1.CauseNamespaceTerminating, cinder(v1alpha1.ReasonTargetClusterUnavailable, notReady("why"))),
+			"why", "kubectl wait --for=delete namespace/openstack --timeout=5m && kubectl create namespace openstack", "edge-1"},
+		{"a pause, and a child that is missing",
+			paused(because(v1alpha1.ConditionSchedulerReady, v1alpha1.CauseChildMissing, cinder(v1alpha1.ReasonWaitingForScheduler, notReady("why")))),
+			"why", "kubectl cinder resume cinder -n openstack", ""},
+		{"a pause, and a Secret that is missing", paused(because(secrets, v1alpha1.CauseSecretMissing, cinder(v1alpha1.ReasonWaitingForDBCredentials, notReady("why")))),
+			"why", "kubectl create secret generic -n openstack cinder-db --from-env-file=FILE", "edge-1"},
 		{"a pause, and pods that fail", paused(cinder(v1alpha1.ReasonWaitingForScheduler, notReady("crashes"))),
 			"crashes", "kubectl describe pods -n openstack -l app.kubernetes.io/instance=cinder,app.kubernetes.io/component=scheduler", "edge-1"},
 		{"any other reason", cinder("Other", notReady("why")), "why", "kubectl describe cinder -n openstack cinder", ""},

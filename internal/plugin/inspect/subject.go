@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -70,6 +69,13 @@ func ClusterName(c *v1alpha1.Cinder) string {
 	return c.Spec.TargetClusterRef.Name
 }
 
+// Owned selects the children of the Cinder.
+func (s *Subject) Owned() client.MatchingLabels {
+	return client.MatchingLabels{
+		projection.LabelOwnerKind: v1alpha1.KindCinder, projection.LabelOwnerName: s.Cinder.Name, projection.LabelOwnerNamespace: s.Cinder.Namespace,
+	}
+}
+
 // Read reads a Cinder and the objects that belong to it. It returns an error only if it cannot read
 // the Cinder itself. Unseen lists all other failed reads.
 func Read(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.ObjectKey) (*Subject, error) {
@@ -102,31 +108,26 @@ func (s *Subject) readHub(ctx context.Context, env *cli.Env, hub *cli.Cluster) {
 	if s.ClusterName() == "" {
 		return
 	}
-	tc := &v1alpha1.TargetCluster{}
-	switch err := hub.Get(ctx, client.ObjectKey{Namespace: env.ClustersNamespace, Name: s.ClusterName()}, tc); {
+	switch tc, err := env.TargetCluster(ctx, hub, s.ClusterName()); {
 	case err == nil:
 		s.Cluster = tc
 	case apierrors.IsNotFound(err):
 		s.Unregistered = true
 	default:
-		s.unseen("TargetCluster "+s.ClusterName(), err)
+		s.Unseen = append(s.Unseen, Short(err))
 	}
 }
 
 func (s *Subject) readTarget(ctx context.Context, env *cli.Env, hub *cli.Cluster) {
 	on, err := env.Target(ctx, hub, s.ClusterName())
+	if err == nil {
+		err = s.sameCluster(ctx, env, on)
+	}
 	if err != nil {
 		s.Unseen = append(s.Unseen, Short(err))
 		return
 	}
-	if err := s.sameCluster(ctx, env, on); err != nil {
-		s.Unseen = append(s.Unseen, Short(err))
-		return
-	}
-	here := client.InNamespace(s.Cinder.Namespace)
-	owned := client.MatchingLabels{
-		projection.LabelOwnerKind: "Cinder", projection.LabelOwnerName: s.Cinder.Name, projection.LabelOwnerNamespace: s.Cinder.Namespace,
-	}
+	here, owned := client.InNamespace(s.Cinder.Namespace), s.Owned()
 	first := ctx
 	if s.Cluster != nil && !meta.IsStatusConditionTrue(s.Cluster.Status.Conditions, v1alpha1.ConditionReady) {
 		// The operator does not reach the cluster either, so a short timeout is enough.
@@ -136,7 +137,7 @@ func (s *Subject) readTarget(ctx context.Context, env *cli.Env, hub *cli.Cluster
 	}
 	deployments := &appsv1.DeploymentList{}
 	if err := on.List(first, deployments, here, owned); err != nil {
-		s.Unseen = append(s.Unseen, fmt.Sprintf("%s: %s", on, Short(err)))
+		s.unseen(on.String(), err)
 		if !answered(err) {
 			return // further requests would fail too
 		}
@@ -162,14 +163,11 @@ func (s *Subject) sameCluster(ctx context.Context, env *cli.Env, on *cli.Cluster
 	if env.TargetContext == "" || want == nil || want.UID == "" {
 		return nil
 	}
-	kubeSystem := &corev1.Namespace{}
-	if err := on.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, kubeSystem); err != nil {
-		return err
+	uid, err := on.UID(ctx)
+	if err == nil && string(uid) != want.UID {
+		return fmt.Errorf("%s: the Cinder does not run on the cluster of --target-context %s", on, env.TargetContext)
 	}
-	if string(kubeSystem.UID) != want.UID {
-		return fmt.Errorf("%s: --target-context %s is another cluster than the one that the Cinder runs on", on, env.TargetContext)
-	}
-	return nil
+	return err
 }
 
 // answered reports whether the error is a response of an API server.

@@ -64,10 +64,9 @@ func (c *command) connect(ctx context.Context) error {
 
 // orphansOn connects to a registered cluster and returns the connection and the orphans there.
 func (c *command) orphansOn(ctx context.Context, name string) (*cli.Cluster, []projection.Orphan, error) {
-	tc := &v1alpha1.TargetCluster{}
-	err := c.hub.Get(ctx, client.ObjectKey{Namespace: c.env.ClustersNamespace, Name: name}, tc)
+	tc, err := c.env.TargetCluster(ctx, c.hub, name)
 	if err != nil && (!c.admin.Given() || client.IgnoreNotFound(err) != nil) {
-		return nil, nil, fmt.Errorf("get TargetCluster %s on the hub: %w", name, err)
+		return nil, nil, err
 	}
 	var on *cli.Cluster
 	if c.admin.Given() {

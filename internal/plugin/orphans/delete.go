@@ -10,12 +10,10 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -76,10 +74,14 @@ func (d *deletion) run(ctx context.Context, name string) error {
 	t := newTable()
 	addRows(t, name, found)
 	t.Print(d.env.Out, output.NewPainter(d.env.Out))
-	if found, err = d.resting(ctx, on, found); err != nil {
+	withPods, err := deploymentsWithPods(ctx, on, found)
+	if err != nil {
 		return err
 	}
-	chosen := d.choose(found)
+	chosen, warnings := d.choose(found, withPods)
+	for _, warning := range warnings {
+		fmt.Fprintln(d.env.ErrOut, output.NewPainter(d.env.ErrOut).Paint(output.Bad, "WARNING: "+warning))
+	}
 	if len(chosen) == 0 {
 		return nil
 	}
@@ -96,45 +98,42 @@ func (d *deletion) run(ctx context.Context, name string) error {
 	return nil
 }
 
-// resting removes the objects of Cinders that still have pods from the list, because volumes may
-// depend on these pods. It keeps the objects of Cinders that the user named with --running. Pods
-// that are not ready count too: their storage may be unreachable for a short time only.
-func (d *deletion) resting(ctx context.Context, on *cli.Cluster, found []projection.Orphan) ([]projection.Orphan, error) {
-	serving := map[string][]string{}
+func ownerOf(o projection.Orphan) string { return o.OwnerNamespace + "/" + o.OwnerName }
+
+// deploymentsWithPods returns the names of the Deployments that have pods, by owner. Pods that are not
+// ready count too: their storage may be unreachable for a short time only.
+func deploymentsWithPods(ctx context.Context, on *cli.Cluster, found []projection.Orphan) (map[string][]string, error) {
+	names := map[string][]string{}
 	for _, o := range found {
-		owner := o.OwnerNamespace + "/" + o.OwnerName
-		if o.GroupVersionKind.Kind != "Deployment" || slices.Contains(d.running, owner) {
+		if o.GroupVersionKind.Kind != "Deployment" {
 			continue
 		}
 		deployment := &appsv1.Deployment{}
-		err := on.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Name}, deployment)
-		if client.IgnoreNotFound(err) != nil {
-			return nil, fmt.Errorf("ask %s whether the pods of %s are ready: %w", on, o.Ref, err)
+		if err := on.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Name}, deployment); client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("get %s on %s: %w", o.Ref, on, err)
 		}
 		if deployment.Status.Replicas > 0 {
-			serving[owner] = append(serving[owner], o.Name)
+			names[ownerOf(o)] = append(names[ownerOf(o)], o.Name)
 		}
 	}
-	for _, owner := range slices.Sorted(maps.Keys(serving)) {
-		d.warn("Cinder %s does not exist on the hub, but it still has pods (Deployments %s). All that belongs to it stays. If the Cinder was lost, restore it on the hub. If it was deleted for good, add --running %s",
-			owner, strings.Join(serving[owner], ", "), owner)
+	return names, nil
+}
+
+// choose decides which orphans to delete. It keeps all objects of a Cinder with pods unless --running
+// names it, because volumes may depend on these pods. It keeps data without --delete-data.
+func (d *deletion) choose(found []projection.Orphan, withPods map[string][]string) (chosen []projection.Orphan, warnings []string) {
+	inUse := func(owner string) bool { return len(withPods[owner]) > 0 && !slices.Contains(d.running, owner) }
+	for _, owner := range slices.Sorted(maps.Keys(withPods)) {
+		if inUse(owner) {
+			warnings = append(warnings, fmt.Sprintf("Cinder %s does not exist on the hub, but it still has pods (Deployments %s), so its objects are kept. If the Cinder was lost, restore it on the hub. If it was deleted on purpose, add --running %s",
+				owner, strings.Join(withPods[owner], ", "), owner))
+		}
 	}
-	return slices.DeleteFunc(found, func(o projection.Orphan) bool {
-		return len(serving[o.OwnerNamespace+"/"+o.OwnerName]) > 0
-	}), nil
-}
-
-func (d *deletion) warn(format string, args ...any) {
-	fmt.Fprintln(d.env.ErrOut, output.NewPainter(d.env.ErrOut).Paint(output.Bad, "WARNING: "+fmt.Sprintf(format, args...)))
-}
-
-// choose returns the objects to delete. It skips objects with data unless the user set
-// --delete-data. It also prints a warning for data and credentials.
-func (d *deletion) choose(found []projection.Orphan) []projection.Orphan {
-	var chosen []projection.Orphan
 	var data, secrets []string
 	for _, o := range found {
 		switch {
+		case inUse(ownerOf(o)):
+			continue
 		case isData(o):
 			data = append(data, o.Ref.String())
 			if !d.data {
@@ -148,28 +147,24 @@ func (d *deletion) choose(found []projection.Orphan) []projection.Orphan {
 	switch {
 	case len(data) == 0:
 	case d.data:
-		d.warn("these are deleted WITH ALL THE DATA that they hold: %s", strings.Join(data, ", "))
+		warnings = append(warnings, "these objects are deleted WITH ALL THEIR DATA: "+strings.Join(data, ", "))
 	default:
-		d.warn("not deleted, because they hold data: %s. To delete them with their data, add --delete-data", strings.Join(data, ", "))
+		warnings = append(warnings, "not deleted, because they hold data: "+strings.Join(data, ", ")+". To delete them with their data, add --delete-data")
 	}
 	if len(secrets) > 0 {
-		d.warn("these Secrets may hold credentials that exist nowhere else: %s", strings.Join(secrets, ", "))
+		warnings = append(warnings, "these Secrets may hold credentials that exist nowhere else: "+strings.Join(secrets, ", "))
 	}
-	return chosen
+	return chosen, warnings
 }
 
 // ask makes the user confirm the deletion with the name of the cluster. It returns an error if the
 // input is not a terminal.
 func (d *deletion) ask(name string, count int) error {
-	if f, ok := d.env.In.(*os.File); !ok || !term.IsTerminal(int(f.Fd())) {
+	if !output.IsTerminal(d.env.In) {
 		return errors.New("nothing is deleted without a confirmation. Run the command on a terminal, or add --yes")
 	}
-	return confirm(d.env.In, d.env.ErrOut, name, count)
-}
-
-func confirm(in io.Reader, out io.Writer, name string, count int) error {
-	fmt.Fprintf(out, "Delete these %d objects? You cannot undo this. To confirm, type the name of the cluster: ", count)
-	answer, err := bufio.NewReader(in).ReadString('\n')
+	fmt.Fprintf(d.env.ErrOut, "Delete these %d objects? You cannot undo this. To confirm, type the name of the cluster: ", count)
+	answer, err := bufio.NewReader(d.env.In).ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
 		return fmt.Errorf("read the answer: %w", err)
 	}

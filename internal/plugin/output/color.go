@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"golang.org/x/term"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // Style is the colour or weight of a text on a terminal.
@@ -24,6 +25,11 @@ const (
 	Faint Style = "2"
 )
 
+// StyleOf returns the style for the status of a condition.
+func StyleOf(status metav1.ConditionStatus) Style {
+	return map[metav1.ConditionStatus]Style{metav1.ConditionTrue: Good, metav1.ConditionUnknown: Warn, metav1.ConditionFalse: Bad}[status]
+}
+
 // Painter adds colours to text. It returns the text unchanged if colours are off.
 type Painter struct{ on bool }
 
@@ -33,9 +39,9 @@ func NewPainter(w io.Writer) Painter {
 	return Painter{on: IsTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
 }
 
-// IsTerminal reports whether w is a terminal.
-func IsTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
+// IsTerminal reports whether an input or output stream is a terminal.
+func IsTerminal(stream any) bool {
+	f, ok := stream.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 

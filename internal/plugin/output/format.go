@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -44,13 +45,11 @@ func (v *formatValue) Type() string { return "format" }
 
 // Set implements pflag.Value.
 func (v *formatValue) Set(s string) error {
-	for _, name := range v.known {
-		if s == name {
-			*v.format = Format(s)
-			return nil
-		}
+	if !slices.Contains(v.known, s) {
+		return fmt.Errorf("unknown format %q: use one of %s", s, strings.Join(v.known, ", "))
 	}
-	return fmt.Errorf("unknown format %q: use one of %s", s, strings.Join(v.known, ", "))
+	*v.format = Format(s)
+	return nil
 }
 
 // Write writes value to w as JSON or YAML.
@@ -66,4 +65,12 @@ func (f Format) Write(w io.Writer, value any) error {
 	encoder.SetIndent("", "  ")
 	encoder.SetEscapeHTML(false)
 	return encoder.Encode(value)
+}
+
+// Count returns a text such as "1 condition is" or "3 conditions are".
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun + " is"
+	}
+	return fmt.Sprintf("%d %ss are", n, noun)
 }

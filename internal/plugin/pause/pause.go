@@ -20,9 +20,6 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/output"
 )
 
-// AnnotationReason is the annotation that tells people why a Cinder is paused.
-const AnnotationReason = v1alpha1.AnnotationPausedReason
-
 // waiting holds the flags that control how long a command waits for the operator.
 type waiting struct {
 	wait    bool
@@ -54,20 +51,18 @@ The command ends when the operator has stopped. Change nothing by hand before.`,
 			if w.wait && !cinder.Paused() && saysPaused(cinder) {
 				// Ready still reports the previous pause. The wait below would mistake it for the
 				// new pause.
-				if err := w.resumed(cmd.Context(), env, hub, cinder); err != nil {
+				if err := w.await(cmd.Context(), env, hub, cinder, false); err != nil {
 					return fmt.Errorf("the Cinder is not paused yet: %w", err)
 				}
 			}
 			err = annotate(cmd.Context(), hub, cinder, func(annotations map[string]string) {
 				annotations[v1alpha1.AnnotationPaused] = "true"
 				if reason != "" {
-					annotations[AnnotationReason] = reason
+					annotations[v1alpha1.AnnotationPausedReason] = reason
 				}
 			})
 			if err == nil && w.wait {
-				err = output.NewProgress(env.ErrOut).Wait(cmd.Context(), w.timeout, "the operator to stop", func(ctx context.Context) (string, error) {
-					return working(ctx, hub, cinder)
-				})
+				err = w.await(cmd.Context(), env, hub, cinder, true)
 			}
 			if err != nil {
 				return err
@@ -98,13 +93,13 @@ no longer has the reason Paused.`,
 			}
 			err = annotate(cmd.Context(), hub, cinder, func(annotations map[string]string) {
 				delete(annotations, v1alpha1.AnnotationPaused)
-				delete(annotations, AnnotationReason)
+				delete(annotations, v1alpha1.AnnotationPausedReason)
 			})
 			if err != nil {
 				return err
 			}
 			if w.wait && saysPaused(cinder) {
-				if err := w.resumed(cmd.Context(), env, hub, cinder); err != nil {
+				if err := w.await(cmd.Context(), env, hub, cinder, false); err != nil {
 					return err
 				}
 			}
@@ -116,40 +111,42 @@ no longer has the reason Paused.`,
 	return cmd
 }
 
-// resumed waits until the operator no longer reports the pause in the condition Ready.
-func (w *waiting) resumed(ctx context.Context, env *cli.Env, hub *cli.Cluster, cinder *v1alpha1.Cinder) error {
-	return output.NewProgress(env.ErrOut).Wait(ctx, w.timeout, "the operator to resume", func(ctx context.Context) (string, error) {
-		err := hub.Get(ctx, client.ObjectKeyFromObject(cinder), cinder)
-		switch {
-		case apierrors.IsNotFound(err):
+// await waits until the operator confirms the pause, or its end.
+func (w *waiting) await(ctx context.Context, env *cli.Env, hub *cli.Cluster, cinder *v1alpha1.Cinder, paused bool) error {
+	what := "the operator to resume"
+	if paused {
+		what = "the operator to stop"
+	}
+	return output.NewProgress(env.ErrOut).Wait(ctx, w.timeout, what, func(ctx context.Context) (string, error) {
+		switch err := hub.Get(ctx, client.ObjectKeyFromObject(cinder), cinder); {
+		case apierrors.IsNotFound(err) && !paused:
 			return "", nil // the end of the pause let a deletion finish
 		case err != nil:
 			return "", fmt.Errorf("get Cinder %s: %w", client.ObjectKeyFromObject(cinder), err)
-		case cinder.Paused():
-			return "", fmt.Errorf("somebody else paused Cinder %s again", client.ObjectKeyFromObject(cinder))
-		case saysPaused(cinder):
-			return "the operator has not confirmed the end of the pause. Check that it runs: kubectl cinder health. The annotation is gone, so the Cinder is resumed as soon as the operator reads it", nil
 		}
-		return "", nil
+		return unconfirmed(cinder, paused)
 	})
+}
+
+// unconfirmed describes the missing confirmation of the operator. The text is empty once the Cinder is
+// in the desired state.
+func unconfirmed(cinder *v1alpha1.Cinder, paused bool) (string, error) {
+	const hint = ". Check that it runs: kubectl cinder health. The annotation is changed, and takes effect as soon as the operator reads it"
+	switch {
+	case cinder.Paused() != paused:
+		return "", fmt.Errorf("another client changed the annotation %s of Cinder %s in the meantime", v1alpha1.AnnotationPaused, client.ObjectKeyFromObject(cinder))
+	case saysPaused(cinder) == paused:
+		return "", nil
+	case paused:
+		return "the operator has not confirmed the pause" + hint, nil
+	}
+	return "the operator has not confirmed the end of the pause" + hint, nil
 }
 
 // saysPaused reports whether the operator has confirmed the pause in the condition Ready.
 func saysPaused(cinder *v1alpha1.Cinder) bool {
 	ready := meta.FindStatusCondition(cinder.Status.Conditions, v1alpha1.ConditionReady)
 	return ready != nil && ready.Reason == v1alpha1.ReasonPaused
-}
-
-// working returns an empty string once the operator has confirmed the pause, and a description of
-// the missing confirmation before.
-func working(ctx context.Context, hub *cli.Cluster, cinder *v1alpha1.Cinder) (string, error) {
-	if err := hub.Get(ctx, client.ObjectKeyFromObject(cinder), cinder); err != nil {
-		return "", fmt.Errorf("get Cinder %s: %w", client.ObjectKeyFromObject(cinder), err)
-	}
-	if !saysPaused(cinder) {
-		return "the operator has not confirmed the pause. Check that it runs: kubectl cinder health. The annotation is set, so the Cinder is paused as soon as the operator reads it", nil
-	}
-	return "", nil
 }
 
 func find(ctx context.Context, env *cli.Env, name string) (*cli.Cluster, *v1alpha1.Cinder, error) {

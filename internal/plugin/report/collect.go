@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
@@ -21,6 +22,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/plugin/status"
 	"c5c3.io/cinder-operator/internal/redact"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
@@ -43,14 +45,14 @@ type collector struct {
 	secretsKnown, hubSecretsKnown bool
 }
 
-func collect(ctx context.Context, env *cli.Env, hub *cli.Cluster, s *inspect.Subject, status func(*cli.Env, *inspect.Subject) string) *bundle {
+func collect(ctx context.Context, env *cli.Env, hub *cli.Cluster, s *inspect.Subject) *bundle {
 	c := &collector{bundle: newBundle(), env: env, hub: hub, s: s}
 	c.unread = slices.Clone(s.Unseen)
 	pods := &corev1.PodList{}
 	c.missing("Pods of the operator", hub.List(ctx, pods, operatorPods))
 	c.operator = pods.Items
 	c.readSecrets(ctx)
-	c.addText("status.txt", status(env, s))
+	c.addText("status.txt", status.Text(env, s))
 	c.versions()
 	c.hubObjects(ctx)
 	c.children(ctx)
@@ -172,9 +174,6 @@ func (c *collector) children(ctx context.Context) {
 		return
 	}
 	here := client.InNamespace(c.s.Cinder.Namespace)
-	owned := client.MatchingLabels{
-		projection.LabelOwnerKind: "Cinder", projection.LabelOwnerName: c.s.Cinder.Name, projection.LabelOwnerNamespace: c.s.Cinder.Namespace,
-	}
 	ours := map[types.UID]bool{}
 	save := func(gvk schema.GroupVersionKind, items []unstructured.Unstructured) {
 		for i := range items {
@@ -196,7 +195,7 @@ func (c *collector) children(ctx context.Context) {
 				return u.GetLabels()[projection.LabelOwnerName] != c.s.Cinder.Name && !slices.Contains(named, u.GetName())
 			}))
 		default:
-			save(gvk, c.list(ctx, c.s.On, gvk, here, owned))
+			save(gvk, c.list(ctx, c.s.On, gvk, here, c.s.Owned()))
 		}
 	}
 	pod := corev1.SchemeGroupVersion.WithKind("Pod")
@@ -245,7 +244,7 @@ func namedSecrets(s *inspect.Subject) []string {
 		objects = append(objects, &s.BackupBackends[i].Spec)
 	}
 	for _, object := range objects {
-		if u, err := toMap(object); err == nil {
+		if u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object); err == nil {
 			walk(u)
 		}
 	}

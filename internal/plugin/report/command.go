@@ -18,9 +18,8 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 )
 
-// NewCommand returns the command "kubectl cinder report". status returns the text of "kubectl
-// cinder status NAME".
-func NewCommand(env *cli.Env, status func(*cli.Env, *inspect.Subject) string) *cobra.Command {
+// NewCommand returns the command "kubectl cinder report".
+func NewCommand(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
 		Use:   "report [NAME]",
@@ -53,8 +52,7 @@ Cinder in the archive, name a context of your own for the target cluster.`,
 			if err != nil {
 				return err
 			}
-			b := collect(cmd.Context(), env, hub, s, status)
-			return save(env, b, key, file)
+			return save(env, collect(cmd.Context(), env, hub, s), key, file)
 		},
 	}
 	env.AddTargetFlag(cmd.Flags())

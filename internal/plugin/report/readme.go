@@ -4,7 +4,6 @@
 package report
 
 import (
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -45,15 +44,4 @@ func (c *collector) readme() {
 		text += "What could not be read:\n  - " + strings.Join(c.unread, "\n  - ") + "\n"
 	}
 	c.addText("README.txt", text)
-}
-
-// toMap returns the JSON form of an object as a map.
-func toMap(object any) (map[string]any, error) {
-	text, err := json.Marshal(object)
-	if err != nil {
-		return nil, err
-	}
-	out := map[string]any{}
-	err = json.Unmarshal(text, &out)
-	return out, err
 }

@@ -4,13 +4,13 @@
 package status
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -67,10 +67,7 @@ func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 	sick := false
 	for i := range cinders {
 		c := &cinders[i]
-		cluster := inspect.ClusterName(c)
-		if cluster == "" {
-			cluster = "<hub>"
-		}
+		cluster := cmp.Or(inspect.ClusterName(c), "<hub>")
 		if cause := inspect.CauseOf(c); cause != nil {
 			sick = true
 			t.Add(c.Namespace, c.Name, output.Cell{Text: "No", Style: output.Bad}, cluster, env.Age(c.CreationTimestamp), env.Age(cause.Since), cause.Reason, cut(cause.Message))
@@ -92,11 +89,7 @@ func clusterTable(env *cli.Env, clusters []v1alpha1.TargetCluster) *output.Table
 	t := &output.Table{Header: []string{"TARGET CLUSTER", "READY", "CINDERS", "NOT READY FOR", "REASON", "MESSAGE"}}
 	for i := range clusters {
 		tc := &clusters[i]
-		ready := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionReady)
-		if ready == nil {
-			ready = &metav1.Condition{Reason: v1alpha1.ReasonPending, Message: "the operator has not looked at it yet", LastTransitionTime: tc.CreationTimestamp}
-		}
-		if ready.Status != metav1.ConditionTrue {
+		if ready := inspect.ReadyCondition(tc, tc.Status.Conditions); ready.Status != metav1.ConditionTrue {
 			t.Add(tc.Name, output.Cell{Text: "No", Style: output.Bad}, tc.Status.Cinders, env.Age(ready.LastTransitionTime), ready.Reason, cut(ready.Message))
 		}
 	}

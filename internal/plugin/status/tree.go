@@ -35,11 +35,7 @@ func show(env *cli.Env, s *inspect.Subject, w io.Writer, paint output.Painter) {
 	if cause := inspect.CauseOf(s.Cinder); cause == nil {
 		fmt.Fprintln(w, paint.Paint(output.Good, fmt.Sprintf("Cinder %s is ready.", name)))
 	} else {
-		text := fmt.Sprintf("Cinder %s is not ready: %s", name, cause.Message)
-		if deleted, ok := strings.CutPrefix(cause.Message, "this Cinder is being deleted"); ok {
-			text = fmt.Sprintf("Cinder %s is being deleted%s", name, deleted)
-		}
-		fmt.Fprintln(w, paint.Paint(output.Bad, text))
+		fmt.Fprintln(w, paint.Paint(output.Bad, fmt.Sprintf("Cinder %s is not ready: %s", name, cause.Message)))
 		fmt.Fprintf(w, "Next: %s\n", paint.Paint(output.Bold, env.Command(cause.Next, cause.On)))
 	}
 	fmt.Fprintln(w)
@@ -61,7 +57,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	if c.Status.UpgradePhase != "" {
 		root.Text += fmt.Sprintf(", on its way to %s (%s)", c.Status.TargetRelease, c.Status.UpgradePhase)
 	}
-	if c.Annotations[v1alpha1.AnnotationPaused] == "true" {
+	if c.Paused() {
 		root.Text += ", paused"
 	}
 	t := &treeBuilder{env: env, s: s}
@@ -109,56 +105,38 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 		case c.Status == metav1.ConditionTrue:
 			good++
 		default:
-			style := output.Bad
-			if c.Status == metav1.ConditionUnknown {
-				style = output.Warn
-			}
-			parent.Add(style, "%s is %s for %s (%s): %s", c.Type, c.Status, t.env.Age(c.LastTransitionTime), c.Reason, t.message(c.Message))
+			parent.Add(output.StyleOf(c.Status), "%s is %s for %s (%s): %s", c.Type, c.Status, t.env.Age(c.LastTransitionTime), c.Reason, t.message(c.Message))
 		}
 	}
 	if pending > 0 {
-		parent.Add(output.Faint, "%s not looked at yet", count(pending, "condition"))
+		parent.Add(output.Faint, "%s not looked at yet", output.Count(pending, "condition"))
 	}
 	if good > 0 {
-		parent.Add(output.Good, "%s True", count(good, "condition"))
+		parent.Add(output.Good, "%s True", output.Count(good, "condition"))
 	}
-}
-
-// count returns a text such as "1 condition is" or "3 conditions are".
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun + " is"
-	}
-	return fmt.Sprintf("%d %ss are", n, noun)
 }
 
 // satellites adds the volume backends and the backup backends.
 func (t *treeBuilder) satellites(root *output.Node) {
 	var ready []string
-	one := func(kind, name string, deleted *metav1.Time, all []metav1.Condition) {
-		c := meta.FindStatusCondition(all, v1alpha1.ConditionReady)
-		switch {
-		case deleted != nil:
-			text := "is being deleted"
-			if c != nil && c.Status != metav1.ConditionTrue {
-				text += ": " + c.Message
-			}
-			root.Add(output.Warn, "%s %s %s", kind, name, text)
-		case c != nil && c.Status == metav1.ConditionTrue:
-			ready = append(ready, kind+" "+name)
-		case c == nil:
-			root.Add(output.Warn, "%s %s: the operator has not looked at it yet", kind, name)
+	add := func(kind string, obj metav1.Object, conditions []metav1.Condition) {
+		name, c := kind+" "+obj.GetName(), inspect.ReadyCondition(obj, conditions)
+		switch deleted := obj.GetDeletionTimestamp() != nil; {
+		case deleted && c.Status == metav1.ConditionTrue:
+			root.Add(output.Warn, "%s is being deleted", name)
+		case deleted:
+			root.Add(output.Warn, "%s is being deleted: %s", name, c.Message)
+		case c.Status == metav1.ConditionTrue:
+			ready = append(ready, name)
 		default:
-			root.Add(output.Bad, "%s %s is not ready for %s: %s", kind, name, t.env.Age(c.LastTransitionTime), t.message(c.Message))
+			root.Add(output.StyleOf(c.Status), "%s is not ready for %s: %s", name, t.env.Age(c.LastTransitionTime), t.message(c.Message))
 		}
 	}
 	for i := range t.s.Backends {
-		b := &t.s.Backends[i]
-		one("CinderBackend", b.Name, b.DeletionTimestamp, b.Status.Conditions)
+		add("CinderBackend", &t.s.Backends[i], t.s.Backends[i].Status.Conditions)
 	}
 	for i := range t.s.BackupBackends {
-		b := &t.s.BackupBackends[i]
-		one("CinderBackupBackend", b.Name, b.DeletionTimestamp, b.Status.Conditions)
+		add("CinderBackupBackend", &t.s.BackupBackends[i], t.s.BackupBackends[i].Status.Conditions)
 	}
 	fold(root, ready, "ready")
 }
@@ -182,13 +160,8 @@ func (t *treeBuilder) cluster(root *output.Node) *output.Node {
 	case s.Cluster == nil:
 		return root.Add(output.Plain, "Target cluster %s", name)
 	}
-	ready := meta.FindStatusCondition(s.Cluster.Status.Conditions, v1alpha1.ConditionReady)
-	if ready == nil || ready.Status != metav1.ConditionTrue {
-		message := "the operator has not looked at it yet"
-		if ready != nil {
-			message = ready.Message
-		}
-		return root.Add(output.Bad, "Target cluster %s is not ready: %s", name, message)
+	if ready := inspect.ReadyCondition(s.Cluster, s.Cluster.Status.Conditions); ready.Status != metav1.ConditionTrue {
+		return root.Add(output.Bad, "Target cluster %s is not ready: %s", name, ready.Message)
 	}
 	node := root.Add(output.Good, "Target cluster %s is connected, Kubernetes %s", name, s.Cluster.Status.KubernetesVersion)
 	if c := meta.FindStatusCondition(s.Cluster.Status.Conditions, v1alpha1.ConditionPermitted); c != nil && c.Status == metav1.ConditionFalse {
@@ -211,10 +184,7 @@ func (t *treeBuilder) children(parent *output.Node) {
 			ready = append(ready, d.Name)
 			continue
 		}
-		node := parent.Add(output.Bad, "Deployment %s %s", d.Name, s.Redact(lacks))
-		for _, pod := range s.TroubledBy(d.Spec.Selector) {
-			t.pod(node, pod)
-		}
+		t.pods(parent.Add(output.Bad, "Deployment %s %s", d.Name, s.Redact(lacks)), d.Spec.Selector)
 	}
 	fold(parent, prefixed("Deployment ", ready), "ready")
 	var done []string
@@ -223,11 +193,10 @@ func (t *treeBuilder) children(parent *output.Node) {
 		switch {
 		case ended(job, batchv1.JobComplete):
 			done = append(done, job.Name)
-			continue
 		case ended(job, batchv1.JobFailed):
-			t.pods(parent.Add(output.Bad, "Job %s has failed", job.Name), job)
+			t.pods(parent.Add(output.Bad, "Job %s has failed", job.Name), job.Spec.Selector)
 		default:
-			t.pods(parent.Add(output.Warn, "Job %s runs for %s", job.Name, t.env.Age(job.CreationTimestamp)), job)
+			t.pods(parent.Add(output.Warn, "Job %s runs for %s", job.Name, t.env.Age(job.CreationTimestamp)), job.Spec.Selector)
 		}
 	}
 	fold(parent, prefixed("Job ", done), "done")
@@ -273,15 +242,9 @@ func ended(job *batchv1.Job, how batchv1.JobConditionType) bool {
 	})
 }
 
-func (t *treeBuilder) pods(node *output.Node, job *batchv1.Job) {
-	if job.Spec.Selector == nil {
-		return
+// pods adds the pods with problems. A nil selector matches no pod.
+func (t *treeBuilder) pods(node *output.Node, selector *metav1.LabelSelector) {
+	for _, pod := range t.s.TroubledBy(selector) {
+		node.Add(output.Bad, "Pod %s, %s old: %s", pod.Name, t.env.Age(pod.CreationTimestamp), t.s.PodTrouble(pod))
 	}
-	for _, pod := range t.s.TroubledBy(job.Spec.Selector) {
-		t.pod(node, pod)
-	}
-}
-
-func (t *treeBuilder) pod(node *output.Node, pod *corev1.Pod) {
-	node.Add(output.Bad, "Pod %s, %s old: %s", pod.Name, t.env.Age(pod.CreationTimestamp), t.s.PodTrouble(pod))
 }

@@ -45,13 +45,12 @@ func check(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) err
 	if err := checkHub(ctx, hub, env.ClustersNamespace); err != nil {
 		return err
 	}
-	tc := &v1alpha1.TargetCluster{}
-	err := hub.Get(ctx, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name}, tc)
+	tc, err := env.TargetCluster(ctx, hub, name)
 	if apierrors.IsNotFound(err) {
 		return unreported(ctx, env, hub, name)
 	}
 	if err != nil {
-		return fmt.Errorf("get TargetCluster %s on the hub: %w", name, err)
+		return err
 	}
 	cinders, err := cindersOn(ctx, hub, name)
 	if err != nil {
@@ -72,7 +71,7 @@ func check(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) err
 
 // unreported returns an error that explains why the TargetCluster does not exist.
 func unreported(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) error {
-	_, err := cli.ReadRegistration(ctx, hub, v1alpha1.TargetClusterSourceSecret, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name}, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+	_, err := cli.ReadRegistration(ctx, hub, v1alpha1.TargetClusterSourceSecret, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name})
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("cluster %q is not registered in namespace %s. To register it: %s", name, env.ClustersNamespace, registerAgain(name))
 	}
@@ -160,54 +159,42 @@ func findProblems(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []probl
 			"apply its roles again: " + registerAgain(tc.Name),
 		})
 	}
-	out = append(out, anotherCluster(tc, cinders)...)
 	out = append(out, shutOut(tc, cinders)...)
-	return append(out, namespacesMissing(tc.Name, cinders)...)
+	return append(out, reportedByCinders(tc.Name, cinders, len(out) > 0)...)
 }
 
-// namespacesMissing returns a problem for each namespace that is missing or being deleted on the
-// cluster. It reads this from the status of the Cinders.
-func namespacesMissing(cluster string, cinders []v1alpha1.Cinder) []problem {
-	needed := map[problem][]string{}
+// reportedByCinders returns the problems with the cluster that only the status of a Cinder shows.
+// explained means that a problem of the cluster itself is known. It then accounts for the Cinders
+// without a cause.
+func reportedByCinders(cluster string, cinders []v1alpha1.Cinder, explained bool) []problem {
+	affected := map[problem][]string{}
 	for i := range cinders {
 		c := &cinders[i]
-		p := problem{next: fmt.Sprintf("%s   # on %s", inspect.CreateNamespace(c), cluster)}
+		cause, unavailable := inspect.ClusterCause(c)
+		create := fmt.Sprintf("%s   # on %s", inspect.CreateNamespace(c.Namespace, cause), cluster)
+		var p problem
 		switch {
-		case inspect.NamespaceMissing(c):
-			p.what = "the cluster has no namespace " + c.Namespace
-		case inspect.NamespaceDeleted(c):
-			p.what = "the cluster is deleting the namespace " + c.Namespace
-			p.next += fmt.Sprintf("\n  If it is not gone by then, see what holds it: kubectl describe namespace %s   # on %s", c.Namespace, cluster)
+		case cause == v1alpha1.CauseNamespaceMissing:
+			p = problem{"the cluster has no namespace " + c.Namespace + ", which these Cinders need", create}
+		case cause == v1alpha1.CauseNamespaceTerminating:
+			p = problem{"the cluster is deleting the namespace " + c.Namespace + ", which these Cinders need",
+				fmt.Sprintf("%s\n  If the wait times out, find out what blocks the deletion: kubectl describe namespace %s   # on %s", create, c.Namespace, cluster)}
+		case cause == v1alpha1.CauseAnotherCluster:
+			p = problem{"the registration points to a different cluster than before, so the operator changes nothing for these Cinders",
+				"register the previous cluster again: " + registerAgain(cluster) + ". If that cluster is lost, set the annotation from the message of Ready on each Cinder to use the new one"}
+		case unavailable && !explained:
+			p = problem{"the operator reports the cluster as unavailable for these Cinders", "read the message of their condition Ready: kubectl describe cinders -n " + c.Namespace}
 		default:
 			continue
 		}
-		needed[p] = append(needed[p], client.ObjectKeyFromObject(c).String())
+		affected[p] = append(affected[p], client.ObjectKeyFromObject(c).String())
 	}
 	var out []problem
-	for p, names := range needed {
-		p.what += ", which these Cinders need: " + strings.Join(names, ", ")
-		out = append(out, p)
+	for p, names := range affected {
+		out = append(out, problem{p.what + ": " + strings.Join(names, ", "), p.next})
 	}
 	slices.SortFunc(out, func(a, b problem) int { return strings.Compare(a.what, b.what) })
 	return out
-}
-
-// anotherCluster returns a problem if the children of some Cinders are on another cluster than the
-// registered one.
-func anotherCluster(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []problem {
-	var held []string
-	for i := range cinders {
-		if inspect.OnAnotherCluster(&cinders[i]) {
-			held = append(held, client.ObjectKeyFromObject(&cinders[i]).String())
-		}
-	}
-	if len(held) == 0 {
-		return nil
-	}
-	return []problem{{
-		"the registration leads to another cluster than the one that holds the children of these Cinders, so the operator changes nothing: " + strings.Join(held, ", "),
-		fmt.Sprintf("register the former cluster again: %s. If that cluster is lost, use the new one: set the annotation that the message of Ready shows on each Cinder", registerAgain(tc.Name)),
-	}}
 }
 
 // shutOut returns problems for Cinders that refer to the cluster but may not use it.

@@ -78,45 +78,39 @@ func TestFindProblems_NamesTheNextStepForEach(t *testing.T) {
 	}
 }
 
-func TestFindProblems_NamesANamespaceThatTheClusterLacks(t *testing.T) {
+func TestFindProblems_NamesTheCausesThatCindersReport(t *testing.T) {
 	target := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "edge-1"}, Status: v1alpha1.TargetClusterStatus{Conditions: []metav1.Condition{
 		{Type: v1alpha1.ConditionAccepted, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionConnected, Status: metav1.ConditionTrue},
 	}}}
-	cinder := func(namespace, name, message string) v1alpha1.Cinder {
+	cinder := func(namespace, name string, cause v1alpha1.Cause) v1alpha1.Cinder {
 		c := v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-		c.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: message}}
+		c.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSecretsReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonTargetClusterUnavailable}}
+		if cause != "" {
+			c.Status.Causes = []v1alpha1.ConditionCause{{Condition: v1alpha1.ConditionSecretsReady, Cause: cause}}
+		}
 		return c
 	}
-	const (
-		missing = `namespace "openstack" does not exist on target cluster "edge-1": create it there`
-		deleted = `target cluster "edge-1" is deleting the namespace "volumes": create it again after the deletion has finished`
-	)
+	withoutCause := cinder("older", "cinder", "")
 	want := []problem{
 		{"the cluster has no namespace openstack, which these Cinders need: openstack/a, openstack/b", "kubectl create namespace openstack   # on edge-1"},
 		{"the cluster is deleting the namespace volumes, which these Cinders need: volumes/cinder",
 			"kubectl wait --for=delete namespace/volumes --timeout=5m && kubectl create namespace volumes   # on edge-1\n" +
-				"  If it is not gone by then, see what holds it: kubectl describe namespace volumes   # on edge-1"},
+				"  If the wait times out, find out what blocks the deletion: kubectl describe namespace volumes   # on edge-1"},
+		{"the operator reports the cluster as unavailable for these Cinders: older/cinder", "kubectl describe cinders -n older"},
+		{": moved/cinder", "register the previous cluster again: "},
 	}
 	got := findProblems(target, []v1alpha1.Cinder{
-		cinder("volumes", "cinder", deleted), cinder("openstack", "a", missing), cinder("openstack", "b", missing), cinder("other", "cinder", "crashes"),
+		cinder("volumes", "cinder", v1alpha1.CauseNamespaceTerminating), cinder("moved", "cinder", v1alpha1.CauseAnotherCluster), withoutCause,
+		cinder("openstack", "a", v1alpha1.CauseNamespaceMissing), cinder("openstack", "b", v1alpha1.CauseNamespaceMissing),
+		{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "ready"}},
 	})
-	if !slices.Equal(got, want) {
+	if !slices.EqualFunc(got, want, func(g, w problem) bool { return strings.HasSuffix(g.what, w.what) && strings.Contains(g.next, w.next) }) {
 		t.Errorf("got %q", got)
 	}
-}
 
-func TestFindProblems_NamesCindersWhoseChildrenAreOnAnotherCluster(t *testing.T) {
-	target := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "edge-1"}, Status: v1alpha1.TargetClusterStatus{Conditions: []metav1.Condition{
-		{Type: v1alpha1.ConditionAccepted, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionConnected, Status: metav1.ConditionTrue},
-	}}}
-	held := v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "held"}}
-	held.Status.Conditions = []metav1.Condition{{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonTargetClusterUnavailable,
-		Message: `target cluster "edge-1" is another cluster than the one that holds the children: its kube-system UID is b, the children's is a`,
-	}}
-	got := findProblems(target, []v1alpha1.Cinder{held, {ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "ready"}}})
-	if len(got) != 1 || !strings.HasSuffix(got[0].what, ": openstack/held") || !strings.HasPrefix(got[0].next, "register the former cluster again: ") {
-		t.Errorf("got %q", got)
+	target.Status.Conditions[1].Status = metav1.ConditionFalse
+	if got := findProblems(target, []v1alpha1.Cinder{withoutCause}); len(got) != 1 {
+		t.Errorf("a cluster that is not connected has the problems %q, want one", got)
 	}
 }
 

@@ -12,7 +12,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -25,13 +24,12 @@ const refusalStands = 5 * time.Second
 func (r *register) waitConnected(ctx context.Context) error {
 	written := time.Now()
 	err := r.progress.Wait(ctx, r.timeout, "the operator to connect", func(ctx context.Context) (string, error) {
-		tc := &v1alpha1.TargetCluster{}
-		err := r.hub.Get(ctx, client.ObjectKeyFromObject(r.registration.secret), tc)
+		tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
 		if apierrors.IsNotFound(err) {
 			return fmt.Sprintf("the operator has not reported on the cluster. Is it running on the hub, with --clusters-namespace=%s?", r.env.ClustersNamespace), nil
 		}
 		if err != nil {
-			return "", fmt.Errorf("get TargetCluster %s on the hub: %w", r.name, err)
+			return "", err
 		}
 		accepted := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionAccepted)
 		if accepted != nil && accepted.Status == metav1.ConditionFalse && time.Since(written) > refusalStands {

@@ -72,17 +72,9 @@ func table(env *cli.Env, items []v1alpha1.TargetCluster, wide bool) *output.Tabl
 	}
 	for i := range items {
 		tc := &items[i]
-		status, reason, style := "Unknown", "NotReported", output.Warn
-		if c := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionReady); c != nil {
-			status, reason = string(c.Status), c.Reason
-			switch c.Status {
-			case metav1.ConditionTrue:
-				style = output.Good
-			case metav1.ConditionFalse:
-				style = output.Bad
-			}
-		}
-		row := []any{tc.Name, output.Cell{Text: status, Style: style}, reason, tc.Status.KubernetesVersion, tc.Status.Cinders, cmp.Or(tc.Status.Admits, "-"), env.Age(tc.CreationTimestamp)}
+		ready := cmp.Or(meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionReady), &metav1.Condition{Status: metav1.ConditionUnknown, Reason: "NotReported"})
+		status := output.Cell{Text: string(ready.Status), Style: output.StyleOf(ready.Status)}
+		row := []any{tc.Name, status, ready.Reason, tc.Status.KubernetesVersion, tc.Status.Cinders, cmp.Or(tc.Status.Admits, "-"), env.Age(tc.CreationTimestamp)}
 		if wide {
 			row = append(row, tc.Status.Source, tc.Status.Server, listOr(tc.Status.Namespaces, "*"))
 		}

@@ -147,11 +147,11 @@ func (r *register) connect(ctx context.Context) error {
 	if r.target, err = r.admin.Connect(r.env, r.name); err != nil {
 		return err
 	}
-	hub, err := clusterUID(ctx, r.hub)
+	hub, err := r.hub.UID(ctx)
 	if err != nil {
 		return err
 	}
-	if r.targetUID, err = clusterUID(ctx, r.target); err != nil {
+	if r.targetUID, err = r.target.UID(ctx); err != nil {
 		return err
 	}
 	if r.targetUID == hub {
@@ -210,13 +210,12 @@ func (r *register) check(ctx context.Context) error {
 		return err
 	}
 	if !r.registration.exists {
-		tc := &v1alpha1.TargetCluster{}
-		err := r.hub.Get(ctx, client.ObjectKeyFromObject(r.registration.secret), tc)
+		tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
 		if err == nil && tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI && !r.force {
 			return fmt.Errorf("cluster %q is registered already, by the Cluster %s/%s of Cluster API. Change its annotations instead, or choose another name. To register it by a Secret all the same, add --force", r.name, tc.Namespace, r.name)
 		}
 		if client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("get TargetCluster %s on the hub: %w", r.name, err)
+			return err
 		}
 	}
 	known, err := authorities(ctx, r.target)

@@ -119,7 +119,7 @@ func (r *registration) connection() (*clusters.Registration, *clusters.Refusal) 
 	for _, key := range []string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs} {
 		delete(only.Data, key)
 	}
-	return clusters.ParseRegistrationSecret(only, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+	return cli.ParseRegistration(only)
 }
 
 // connectTo writes a kubeconfig for the endpoint into the Secret.
@@ -202,16 +202,7 @@ func registeredUID(ctx context.Context, env *cli.Env, name string, reg *clusters
 	if err != nil {
 		return "", err
 	}
-	return clusterUID(ctx, c)
-}
-
-// clusterUID returns the identity of a cluster, which is the UID of its namespace kube-system.
-func clusterUID(ctx context.Context, c *cli.Cluster) (types.UID, error) {
-	ns := &corev1.Namespace{}
-	if err := c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, ns); err != nil {
-		return "", fmt.Errorf("get namespace %s on %s: %w", metav1.NamespaceSystem, c, err)
-	}
-	return ns.UID, nil
+	return c.UID(ctx)
 }
 
 // cindersOn returns the Cinders that refer to the cluster.

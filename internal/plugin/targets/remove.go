@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -62,7 +61,7 @@ func (r *remove) run(ctx context.Context) error {
 	if err := checkHub(ctx, r.hub, r.env.ClustersNamespace); err != nil {
 		return err
 	}
-	if r.hubUID, err = clusterUID(ctx, r.hub); err != nil {
+	if r.hubUID, err = r.hub.UID(ctx); err != nil {
 		return err
 	}
 	cinders, err := cindersOn(ctx, r.hub, r.name)
@@ -122,7 +121,7 @@ func (r *remove) account(ctx context.Context) (*access, error) {
 	if err != nil {
 		return nil, err
 	}
-	uid, err := clusterUID(ctx, target)
+	uid, err := target.UID(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -158,17 +157,11 @@ func (r *remove) deregister(ctx context.Context) (bool, error) {
 		r.progress.Done("Deleted the registration, %s, on the hub", r.registration)
 		return true, nil
 	}
-	tc := &v1alpha1.TargetCluster{}
-	err := r.hub.Get(ctx, client.ObjectKeyFromObject(r.registration.secret), tc)
-	switch {
-	case apierrors.IsNotFound(err):
-		return false, nil
-	case err != nil:
-		return false, fmt.Errorf("get TargetCluster %s on the hub: %w", r.name, err)
-	case tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI:
+	tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
+	if tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI {
 		return false, fmt.Errorf("cluster %q is registered by a label on the Cluster of Cluster API. Take it off: kubectl label clusters.cluster.x-k8s.io %s -n %s %s-", r.name, r.name, tc.Namespace, v1alpha1.LabelTarget)
 	}
-	return false, nil
+	return false, client.IgnoreNotFound(err)
 }
 
 // id returns the ID of the registration. The tokens on the target have it in an annotation.
