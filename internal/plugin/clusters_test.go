@@ -207,7 +207,7 @@ func TestClustersRegister_RefusesAndSaysWhatToDo(t *testing.T) {
 		{"a namespace that is missing", "missing on target cluster \"edge-9\": namespace absent. Create it there, or add --create-namespaces", func() result {
 			return register(t, "edge-9", two, "--namespaces", "absent")
 		}},
-		{"no target", "name the target with --target-context", func() result { return run(t, "clusters", "register", "edge-9") }},
+		{"no target", "select the target cluster with --target-context", func() result { return run(t, "clusters", "register", "edge-9") }},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			if got := tc.run(); got.Code != cli.ExitFailed || !strings.Contains(got.Err, tc.want) {

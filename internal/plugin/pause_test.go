@@ -30,8 +30,8 @@ func TestPauseAndResume_AnnotateTheCinder(t *testing.T) {
 	}{
 		{[]string{"pause", "cinder", "--reason", "storage is moved"}, "Cinder plugin-pause/cinder is paused. ", "true", "storage is moved"},
 		{[]string{"pause", "cinder"}, "Cinder plugin-pause/cinder is paused. ", "true", "storage is moved"},
-		{[]string{"resume", "cinder"}, "Cinder plugin-pause/cinder is not paused any more\n", "", ""},
-		{[]string{"resume", "cinder"}, "Cinder plugin-pause/cinder is not paused any more\n", "", ""},
+		{[]string{"resume", "cinder"}, "Cinder plugin-pause/cinder is resumed\n", "", ""},
+		{[]string{"resume", "cinder"}, "Cinder plugin-pause/cinder is resumed\n", "", ""},
 	} {
 		got := run(t, append(tc.args, "-n", ns)...)
 		if got.Code != cli.ExitOK || !strings.HasPrefix(got.Out, tc.out) {

@@ -204,7 +204,7 @@ func TestReport_TakesNoLogWithoutTheSecretsThatItMayQuote(t *testing.T) {
 		if taken != (refused == "") {
 			t.Errorf("without the Secrets of namespace %q the archive has the log %q", refused, log)
 		}
-		if refused != "" && !strings.Contains(files["README.txt"], "Logs of the operator: they may quote Secrets") {
+		if refused != "" && !strings.Contains(files["README.txt"], "Logs of the operator: left out") {
 			t.Errorf("README.txt says:\n%s", files["README.txt"])
 		}
 	}

@@ -26,11 +26,11 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "kubectl-cinder",
 		Short: "Show and operate the Cinders of a hub",
-		Long: `kubectl cinder shows and operates the Cinders of a hub, and what runs for them on target clusters.
+		Long: `kubectl cinder shows and operates the Cinders of a hub, and their workloads on target clusters.
 
-The kubeconfig names the hub. Target clusters are reached with the credentials of
-their registration, where you may read them. What you may not see is named in the
-output, and the rest is shown.`,
+The current context of your kubeconfig must be the hub. For a target cluster, the
+commands use the credentials of its registration. If you lack a permission, they
+list the objects that they could not read, and show the others.`,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl cinder"},
 		// Main prints errors once and without the usage text.
 		SilenceErrors: true,

@@ -54,7 +54,7 @@ func TestClustersRemove_DeletesNoAccountOnAnotherCluster(t *testing.T) {
 		{"the hub, with --force", "the target is the hub itself", []string{"edge-1", "--target-kubeconfig", lab.Hub.Kubeconfig, "--force"}},
 		{"the hub, for a name that is not registered", "the target is the hub itself", []string{"edge-3", "--target-kubeconfig", lab.Hub.Kubeconfig}},
 		{"another cluster, with --force", "registers another cluster", []string{"edge-1", "--target-kubeconfig", two.Kubeconfig, "--force"}},
-		{"a name that is not registered", "has no token that was made for it", []string{"edge-9", "--target-kubeconfig", two.Kubeconfig}},
+		{"a name that is not registered", "has no token of this registration", []string{"edge-9", "--target-kubeconfig", two.Kubeconfig}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			got := run(t, append([]string{"clusters", "remove"}, tc.args...)...)

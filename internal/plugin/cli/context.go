@@ -16,8 +16,8 @@ type AdminFlags struct{ context, kubeconfig string }
 
 // Add adds the flags to a flag set.
 func (f *AdminFlags) Add(flags *pflag.FlagSet) {
-	flags.StringVar(&f.context, "target-context", "", "Context of the kubeconfig with an administrator's access to the target")
-	flags.StringVar(&f.kubeconfig, "target-kubeconfig", "", "Kubeconfig with that context, if it is not the hub's")
+	flags.StringVar(&f.context, "target-context", "", "Kubeconfig context with administrator permissions on the target cluster")
+	flags.StringVar(&f.kubeconfig, "target-kubeconfig", "", "Kubeconfig file for the target cluster. Defaults to the kubeconfig file of the hub")
 }
 
 // Given reports whether the user set one of the flags.
@@ -26,7 +26,7 @@ func (f *AdminFlags) Given() bool { return f.context != "" || f.kubeconfig != ""
 // Connect connects to the target cluster. The output of the command shows name for it.
 func (f *AdminFlags) Connect(env *Env, name string) (*Cluster, error) {
 	if !f.Given() {
-		return nil, errors.New("name the target with --target-context, or with --target-kubeconfig")
+		return nil, errors.New("select the target cluster with --target-context or --target-kubeconfig")
 	}
 	return env.Context(name, f.kubeconfig, f.context)
 }

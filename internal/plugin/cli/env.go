@@ -86,7 +86,7 @@ func age(t metav1.Time) string {
 // AddFlags adds the flags that all commands have.
 func (e *Env) AddFlags(flags *pflag.FlagSet) {
 	e.flags.AddFlags(flags)
-	flags.Lookup("request-timeout").Usage = "How long to wait for one answer of a cluster, such as 30s; 0 stands for " + callTimeout.String()
+	flags.Lookup("request-timeout").Usage = "Timeout of a single request to a cluster, such as 30s. Defaults to " + callTimeout.String()
 	flags.StringVar(&e.ClustersNamespace, "clusters-namespace", clusters.DefaultClustersNamespace,
 		"Namespace on the hub that holds the registrations of target clusters")
 }
@@ -94,7 +94,7 @@ func (e *Env) AddFlags(flags *pflag.FlagSet) {
 // AddTargetFlag adds --target-context. Commands that read one Cinder use it.
 func (e *Env) AddTargetFlag(flags *pflag.FlagSet) {
 	flags.StringVar(&e.TargetContext, "target-context", "",
-		"Context of your kubeconfig for the Cinder's target cluster; by default the credentials of its registration are used, which may not read logs")
+		"Kubeconfig context for the Cinder's target cluster. Defaults to the credentials of its registration, which cannot read logs")
 }
 
 // Namespace returns the value of --namespace. Without the flag, it returns the namespace of the

@@ -43,7 +43,7 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("target cluster %q is not registered: there is no Secret %s on the hub", name, key)
 	case apierrors.IsForbidden(err):
-		return nil, fmt.Errorf("target cluster %q: you may not read its registration: %w", name, err)
+		return nil, fmt.Errorf("target cluster %q: you have no permission to read its registration: %w", name, err)
 	case err != nil:
 		return nil, fmt.Errorf("read the registration of target cluster %q: %w", name, err)
 	}

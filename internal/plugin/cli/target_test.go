@@ -65,7 +65,7 @@ func TestTarget_SaysWhyItIsNotShown(t *testing.T) {
 		want         string
 	}{
 		{"not registered", "edge-9", nil, `target cluster "edge-9" is not registered: there is no Secret c5c3-clusters/edge-9 on the hub`},
-		{"no right to read", "edge-1", []string{"--as", "somebody"}, `target cluster "edge-1": you may not read its registration: secrets "edge-1" is forbidden`},
+		{"no right to read", "edge-1", []string{"--as", "somebody"}, `target cluster "edge-1": you have no permission to read its registration: secrets "edge-1" is forbidden`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			env := environment(t, c.args...)

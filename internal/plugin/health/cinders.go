@@ -24,7 +24,7 @@ func (c *checker) readCinders(ctx context.Context) error {
 	switch err := c.hub.List(ctx, list); {
 	case meta.IsNoMatchError(err):
 		c.add(Finding{
-			Level: Critical, Check: "CRDs", Message: "the hub does not know what a Cinder is: the CustomResourceDefinitions are missing",
+			Level: Critical, Check: "CRDs", Message: "the hub does not serve the kind Cinder: the CustomResourceDefinitions are missing",
 			Next: "kubectl apply --server-side -f config/crd",
 		})
 		return nil
@@ -48,7 +48,7 @@ func (c *checker) checkCinders(ctx context.Context) {
 func (c *checker) checkCinder(cinder *v1alpha1.Cinder) {
 	f := Finding{Level: Warning, Check: "Cinder", Namespace: cinder.Namespace, Name: cinder.Name}
 	if cinder.Paused() {
-		f.Message = fmt.Sprintf("Cinder %s/%s is paused: the operator changes nothing there", cinder.Namespace, cinder.Name)
+		f.Message = fmt.Sprintf("Cinder %s/%s is paused: the operator does not change its objects", cinder.Namespace, cinder.Name)
 		f.Next = fmt.Sprintf("kubectl cinder resume %s -n %s", cinder.Name, cinder.Namespace)
 		c.add(f)
 	}

@@ -63,7 +63,7 @@ func (c *checker) checkClusters(ctx context.Context) {
 func (c *checker) checkCredentials(ctx context.Context) {
 	list := &corev1.SecretList{}
 	if err := c.hub.List(ctx, list, client.InNamespace(c.env.ClustersNamespace), client.MatchingLabels{v1alpha1.LabelKubeconfig: "true"}); err != nil {
-		c.unchecked("When the credentials of the registrations end: %s", inspect.Short(err))
+		c.unchecked("Expiry of the registered credentials: %s", inspect.Short(err))
 		return
 	}
 	for i := range list.Items {

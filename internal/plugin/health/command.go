@@ -21,18 +21,19 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	var format output.Format
 	cmd := &cobra.Command{
 		Use:   "health",
-		Short: "Say whether the hub needs somebody, and what to do next",
-		Long: `health looks at the whole hub: whether an operator runs and its
-CustomResourceDefinitions are up to date, whether the target clusters are connected,
-their accounts may do what the operator needs and their credentials stay valid, whether
-every Cinder is ready, and whether something was left behind on a cluster.
+		Short: "Check the operator, the target clusters and all Cinders",
+		Long: `health checks that:
+  - the operator runs, and its CustomResourceDefinitions are up to date
+  - the target clusters are connected, with valid credentials and all permissions
+  - every Cinder is ready
+  - deleted Cinders have left no objects on target clusters
 
-The answer is OK, Warning or Critical, with the next command for each finding. A
-Cinder that is not ready is a warning for 15 minutes, and critical after that. The
-Cinders of a cluster that is away are counted there, and not listed one by one.
+The result is OK, Warning or Critical. Each finding names the command to run next. A
+Cinder that is not ready is a warning for 15 minutes, and critical after that. A target
+cluster that is not ready is one finding, with the number of its Cinders.
 
-Exit codes: 0 OK, 1 Warning, 2 Critical, 3 when the hub cannot be read or the command
-line is wrong.`,
+Exit codes: 0 OK, 1 Warning, 2 Critical, 3 if the hub cannot be read or the command
+line is invalid.`,
 		Example: `  kubectl cinder health
 
   # For a monitoring system

@@ -31,7 +31,7 @@ func (c *checker) checkOperator(ctx context.Context) {
 	f := Finding{Level: Critical, Check: "Operator"}
 	deployments := &appsv1.DeploymentList{}
 	if err := c.hub.List(ctx, deployments, client.MatchingLabels{render.LabelName: render.ManagedBy}); err != nil {
-		c.unchecked("Whether the operator runs: %s", inspect.Short(err))
+		c.unchecked("Deployments of the operator: %s", inspect.Short(err))
 		return
 	}
 	c.operators = deployments.Items
@@ -56,7 +56,7 @@ func (c *checker) checkOperator(ctx context.Context) {
 	}
 	leases := &coordinationv1.LeaseList{}
 	if err := c.hub.List(ctx, leases, client.MatchingFields{"metadata.name": leaseName}); err != nil {
-		c.unchecked("Whether an operator leads: %s", inspect.Short(err))
+		c.unchecked("Lease of the operator: %s", inspect.Short(err))
 		return
 	}
 	for i := range leases.Items {
@@ -68,7 +68,7 @@ func (c *checker) checkOperator(ctx context.Context) {
 	f.Next = fmt.Sprintf("kubectl logs -n %s -l %s=%s --tail 50", f.Namespace, render.LabelName, render.ManagedBy)
 	switch {
 	case len(leases.Items) > 0:
-		f.Message = "no operator is active: nobody renews the Lease " + f.Namespace + "/" + f.Name
+		f.Message = "no operator is active: no leader renews the Lease " + f.Namespace + "/" + f.Name
 	case len(deployments.Items) > 0:
 		f.Message = "no operator is active: there is no Lease " + leaseName
 	default:

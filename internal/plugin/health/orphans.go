@@ -31,7 +31,7 @@ func (c *checker) checkOrphans(ctx context.Context) {
 	}
 	hubID, known := hubIDOf(c.operators)
 	if !known {
-		c.unchecked("Orphans on target clusters: no Deployment on the hub says whether the operator runs with --hub-id. Run: kubectl cinder orphans list, with the same --hub-id if it has one")
+		c.unchecked("Orphans on target clusters: cannot read --hub-id from a Deployment of the operator. Run kubectl cinder orphans list, with the operator's --hub-id if it has one")
 		return
 	}
 	option := ""

@@ -90,7 +90,7 @@ func (r *Result) print(env *cli.Env, looked string) {
 		fmt.Fprintf(env.Out, "Next: %s\n", paint.Paint(output.Bold, env.Command(f.Next, f.On)))
 	}
 	if len(r.Unchecked) > 0 {
-		fmt.Fprintln(env.Out, "\nNot looked at:")
+		fmt.Fprintln(env.Out, "\nNot checked:")
 		for _, line := range r.Unchecked {
 			fmt.Fprintln(env.Out, "  "+line)
 		}

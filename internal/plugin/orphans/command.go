@@ -30,11 +30,10 @@ type command struct {
 func NewCommand(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "orphans",
-		Short: "List or delete what Cinders left on target clusters",
-		Long: `When a Cinder is deleted while its target cluster is not registered, what ran for it stays on
-the cluster. The operator never deletes it later: it may be all that is left of somebody's volumes.
-These commands list it, and delete it when asked. They look at all namespaces, or at that of
---namespace.`,
+		Short: "List or delete the objects that deleted Cinders left on target clusters",
+		Long: `If you delete a Cinder while its target cluster is not registered, its objects stay on that
+cluster as orphans. The operator never deletes them, because volumes may still depend on them.
+These commands list and delete orphans. They search all namespaces unless you set --namespace.`,
 		Args: cobra.NoArgs,
 	}
 	cmd.AddCommand(newListCommand(env), newDeleteCommand(env))
@@ -43,7 +42,7 @@ These commands list it, and delete it when asked. They look at all namespaces, o
 
 func (c *command) addFlags(flags *pflag.FlagSet) {
 	c.admin.Add(flags)
-	flags.StringVar(&c.hubID, "hub-id", "", "Identity of the hub, if the operator runs with the flag of the same name")
+	flags.StringVar(&c.hubID, "hub-id", "", "Value of the operator's --hub-id, if it runs with that flag")
 }
 
 func (c *command) connect(ctx context.Context) error {
@@ -56,7 +55,7 @@ func (c *command) connect(ctx context.Context) error {
 		return fmt.Errorf("list the Cinders on the hub: %w", err)
 	}
 	if c.hubID != "" && len(cinders.Items) == 0 {
-		return errors.New("the hub has no Cinder. If it replaces a lost hub, restore the Cinders first: until then everything that runs for them looks like an orphan")
+		return errors.New("the hub has no Cinder. If it replaces a lost hub, restore the Cinders first: until then all their objects look like orphans")
 	}
 	c.search.hubID, err = projection.HubID(ctx, c.hub, c.hubID)
 	return err
@@ -89,7 +88,7 @@ func newListCommand(env *cli.Env) *cobra.Command {
 	c := &command{env: env}
 	cmd := &cobra.Command{
 		Use:               "list [CLUSTER]",
-		Short:             "List them on one cluster, or on all",
+		Short:             "List the orphans on one cluster, or on all clusters",
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: env.CompleteClusters,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -106,7 +105,7 @@ func (c *command) list(ctx context.Context, names []string) error {
 	}
 	if len(names) == 0 {
 		if c.admin.Given() {
-			return errors.New("name the cluster that --target-context is for")
+			return errors.New("--target-context needs the name of a cluster")
 		}
 		list := &v1alpha1.TargetClusterList{}
 		if err := c.hub.List(ctx, list, client.InNamespace(c.env.ClustersNamespace)); err != nil {
@@ -123,7 +122,7 @@ func (c *command) list(ctx context.Context, names []string) error {
 		if err != nil {
 			// The results of the other clusters are still useful.
 			failed = true
-			fmt.Fprintf(c.env.ErrOut, "cluster %s is not searched: %v\n", name, err)
+			fmt.Fprintf(c.env.ErrOut, "cannot search cluster %s: %v\n", name, err)
 			continue
 		}
 		addRows(t, name, found)

@@ -36,16 +36,16 @@ func newDeleteCommand(env *cli.Env) *cobra.Command {
 	d := &deletion{command: command{env: env}}
 	cmd := &cobra.Command{
 		Use:   "delete CLUSTER",
-		Short: "Delete them on one cluster",
-		Long: `Show the orphans on a cluster, ask, and delete them.
+		Short: "Delete the orphans on one cluster",
+		Long: `List the orphans on a cluster, ask for confirmation, and delete them.
 
-Only objects with the label of this hub are deleted, and only while the hub says that their
-Cinder does not exist; that is asked again before each one. Databases and volume claims stay
-unless you add --delete-data: their content is lost with them.
+The command deletes only objects with the label of this hub. Before each deletion, it checks
+again that the Cinder does not exist on the hub. It keeps databases and PersistentVolumeClaims
+unless you add --delete-data, which destroys their data.
 
-What belongs to a Cinder that still has pods stays as well. A hub that was rebuilt, and has not
-all of its Cinders back, takes services for orphans that volumes depend on. If such a Cinder was
-deleted for good, name it with --running.`,
+It also keeps all objects of a Cinder that still has pods. On a rebuilt hub, such a Cinder may
+not be restored yet, and volumes depend on its services. If you deleted the Cinder on purpose,
+name it with --running.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: env.CompleteClusters,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -54,8 +54,8 @@ deleted for good, name it with --running.`,
 	}
 	d.addFlags(cmd.Flags())
 	cmd.Flags().BoolVar(&d.yes, "yes", false, "Delete without asking for confirmation")
-	cmd.Flags().BoolVar(&d.data, "delete-data", false, "Delete databases and volume claims too, with all that they hold")
-	cli.ListVar(cmd.Flags(), &d.running, "running", "Cinder, as NAMESPACE/NAME, to delete the objects of although it still has pods; its volumes can no longer be used")
+	cmd.Flags().BoolVar(&d.data, "delete-data", false, "Also delete databases and PersistentVolumeClaims, with all their data")
+	cli.ListVar(cmd.Flags(), &d.running, "running", "Delete the objects of this Cinder (NAMESPACE/NAME) even if it still has pods. Its volumes become unusable")
 	return cmd
 }
 
@@ -186,12 +186,12 @@ func (d *deletion) delete(ctx context.Context, on *cli.Cluster, o projection.Orp
 	case err != nil:
 		return fmt.Errorf("read %s on %s: %w", o.Ref, on, err)
 	case now.UID != o.UID, !labelled(now, o, d.search.hubID):
-		fmt.Fprintf(d.env.ErrOut, "%s has changed and stays\n", o.Ref)
+		fmt.Fprintf(d.env.ErrOut, "%s was not deleted, because it has changed\n", o.Ref)
 		return nil
 	}
 	exists, err := d.exists(ctx, o.OwnerKind, o.OwnerNamespace, o.OwnerName)
 	if err != nil {
-		return fmt.Errorf("ask the hub for %s %s/%s: %w", o.OwnerKind, o.OwnerNamespace, o.OwnerName, err)
+		return fmt.Errorf("get %s %s/%s on the hub: %w", o.OwnerKind, o.OwnerNamespace, o.OwnerName, err)
 	}
 	if exists {
 		return fmt.Errorf("%s %s/%s exists again on the hub; nothing more is deleted", o.OwnerKind, o.OwnerNamespace, o.OwnerName)

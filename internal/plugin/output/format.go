@@ -29,7 +29,7 @@ func (f *Format) AddFlag(flags *pflag.FlagSet, known ...Format) {
 	for i, name := range known {
 		names[i] = string(name)
 	}
-	flags.VarP(&formatValue{f, names}, "output", "o", "Output format: "+strings.Join(names, ", ")+"; by default text for people")
+	flags.VarP(&formatValue{f, names}, "output", "o", "Output format: "+strings.Join(names, ", ")+". Defaults to human-readable text")
 }
 
 type formatValue struct {

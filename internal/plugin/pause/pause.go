@@ -36,11 +36,12 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	reason, w := "", waiting{}
 	cmd := &cobra.Command{
 		Use:   "pause NAME",
-		Short: "Stop the operator from changing what runs for a Cinder",
-		Long: `Pause a Cinder: the operator goes on reporting its state, and changes nothing that runs for it.
-A deletion waits until the Cinder is resumed.
+		Short: "Stop the operator from changing the objects of a Cinder",
+		Long: `Pause a Cinder. The operator still reports its status, but does not change its objects.
+A deletion waits until you resume the Cinder.
 
-The command ends when the operator has stopped. Change nothing by hand before.`,
+The command ends when the operator confirms the pause. Wait for that before you change
+objects by hand.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: env.CompleteCinders,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -67,12 +68,12 @@ The command ends when the operator has stopped. Change nothing by hand before.`,
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(env.Out, "Cinder %s is paused. To go on: kubectl cinder resume %s -n %s\n", client.ObjectKeyFromObject(cinder), cinder.Name, cinder.Namespace)
+			fmt.Fprintf(env.Out, "Cinder %s is paused. To resume it: kubectl cinder resume %s -n %s\n", client.ObjectKeyFromObject(cinder), cinder.Name, cinder.Namespace)
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "Why, for whoever finds the Cinder paused")
-	w.addFlags(cmd.Flags(), "has stopped")
+	cmd.Flags().StringVar(&reason, "reason", "", "Reason for the pause, shown in the status of the Cinder")
+	w.addFlags(cmd.Flags(), "confirms the pause")
 	return cmd
 }
 
@@ -81,9 +82,9 @@ func NewResumeCommand(env *cli.Env) *cobra.Command {
 	w := waiting{}
 	cmd := &cobra.Command{
 		Use:   "resume NAME",
-		Short: "Let the operator work on a paused Cinder again",
-		Long: `Resume a paused Cinder. The command ends when the operator works on it again: Ready of the Cinder
-no longer has the reason Paused.`,
+		Short: "Resume the reconciliation of a paused Cinder",
+		Long: `Resume a paused Cinder. The command ends when the operator reconciles it again. The condition
+Ready then has another reason than Paused.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: env.CompleteCinders,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -103,11 +104,11 @@ no longer has the reason Paused.`,
 					return err
 				}
 			}
-			fmt.Fprintf(env.Out, "Cinder %s is not paused any more\n", client.ObjectKeyFromObject(cinder))
+			fmt.Fprintf(env.Out, "Cinder %s is resumed\n", client.ObjectKeyFromObject(cinder))
 			return nil
 		},
 	}
-	w.addFlags(cmd.Flags(), "works on the Cinder again")
+	w.addFlags(cmd.Flags(), "reconciles the Cinder again")
 	return cmd
 }
 

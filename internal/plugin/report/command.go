@@ -23,20 +23,19 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
 		Use:   "report [NAME]",
-		Short: "Collect what concerns one Cinder, for somebody who helps you",
-		Long: `report writes an archive (tar.gz) with everything that concerns one Cinder on the hub
-and on its target cluster: custom resources, what the operator made of them, pods,
-events, the logs of the operator and of Cinder, and versions. The name may be left out
-where a namespace has one Cinder.
+		Short: "Write a support bundle for one Cinder",
+		Long: `report writes a support bundle (tar.gz) for one Cinder. It contains the custom resources,
+the objects that the operator created for them, pods, events, versions, and the logs
+of the operator and of Cinder. You can omit the name if the namespace has one Cinder.
 
-Secrets are listed by their keys, and their values are removed from everything else. A
-value that is very short, a number, or a common word such as "cinder" or "admin" cannot
-be told from other text, and may still stand in a log: do not send a report while such a
-password is in use. Names of hosts, networks and people stay. The README.txt in the
-archive says what was left out and what could not be read.
+The archive lists only the keys of Secrets. Their values are removed from all files.
+Very short values, numbers and common words such as "cinder" or "admin" look like other
+text, so a log may still contain them: do not send a report while you use such a
+password. Names of hosts, networks and people are not removed. README.txt in the archive
+lists the removed data and the objects that could not be read.
 
-The credentials of a registration may not read the logs of pods. To have those of
-Cinder in the archive, name a context of your own for the target cluster.`,
+The account of a registration has no permission to read pod logs. To include the logs
+of Cinder, pass your own context for the target cluster with --target-context.`,
 		Example: `  kubectl cinder report cinder -n openstack --target-context edge-1`,
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -108,9 +107,9 @@ func save(env *cli.Env, b *bundle, key client.ObjectKey, file string) error {
 	if err := f.Close(); err != nil {
 		return fmt.Errorf("write %s: %w", file, err)
 	}
-	fmt.Fprintf(env.Out, "Wrote %s with %d files. Look through it before you send it to anybody.\n", file, len(files))
+	fmt.Fprintf(env.Out, "Wrote %s with %d files. Review it before you share it.\n", file, len(files))
 	if len(b.unread) > 0 {
-		fmt.Fprintln(env.Out, "\nNot in it, because it could not be read:")
+		fmt.Fprintln(env.Out, "\nLeft out, because it could not be read:")
 		for _, line := range b.unread {
 			fmt.Fprintln(env.Out, "  "+line)
 		}

@@ -37,7 +37,7 @@ func (c *collector) logs(ctx context.Context) {
 	switch {
 	case len(c.operator) == 0:
 	case !c.secretsKnown || !c.hubSecretsKnown:
-		c.unread = append(c.unread, "Logs of the operator: they may quote Secrets, which could not be read and so not be removed")
+		c.unread = append(c.unread, "Logs of the operator: left out, because they may contain values of Secrets that could not be read")
 	default:
 		c.logsOf(ctx, c.hub, "hub/logs", c.operator)
 	}
@@ -60,7 +60,7 @@ func (c *collector) logsOf(ctx context.Context, on *cli.Cluster, folder string, 
 		return
 	}
 	if len(pods) > maxPods {
-		c.unread = append(c.unread, fmt.Sprintf("Logs of %d more pods on %s: the archive takes those of %d pods at most", len(pods)-maxPods, on, maxPods))
+		c.unread = append(c.unread, fmt.Sprintf("Logs of %d more pods on %s: the archive is limited to the logs of %d pods", len(pods)-maxPods, on, maxPods))
 		pods = pods[:maxPods]
 	}
 	for i := range pods {
@@ -81,7 +81,7 @@ func (c *collector) logsOf(ctx context.Context, on *cli.Cluster, folder string, 
 				if apierrors.IsForbidden(err) {
 					// The account may read no logs on this cluster, so the other requests would
 					// fail too. This is normal for the account of a registration.
-					c.unread = append(c.unread, fmt.Sprintf("Logs on %s: %s. Name a context of your own with --target-context", on, inspect.Short(err)))
+					c.unread = append(c.unread, fmt.Sprintf("Logs on %s: %s. Pass your own context with --target-context", on, inspect.Short(err)))
 					return
 				}
 				if err != nil {

@@ -12,23 +12,23 @@ import (
 
 const readmeText = `This archive describes the Cinder %s/%s. "kubectl cinder report" wrote it.
 
-  status.txt    what "kubectl cinder status" shows; begin here
+  status.txt    the output of "kubectl cinder status"; begin here
   versions.txt  the plugin, the clusters, the operator and Cinder
   hub/          custom resources, their events, the operator's pods and logs
-  target/       what runs for the Cinder on its cluster (%s), with events and logs
+  target/       the objects of the Cinder on its cluster (%s), with events and logs
 
-What was removed, and shows as ***:
+This data is replaced with ***:
   - every value of a Secret; Secrets are listed by their keys
-  - these values wherever else they stand, also in base64 and URL encoding
+  - these values in all other files, also in base64 and URL encoding
   - the values of environment variables
   - the values of options that hold a password, a token or a key
   - user names and passwords in URLs, private keys, tokens
 
-What may still be there: a value of a Secret that has fewer than %d characters, is a number
-of up to 5 digits, or is a common word such as "cinder", "admin" or the name of the
-Cinder. If such a password is in use, change it before you send this archive to anybody.
-Names of hosts, networks and people are still there, too. The end of each log is taken:
-%d lines, and no more than %d KiB.
+The archive may still contain a value of a Secret that has fewer than %d characters, is a
+number of up to 5 digits, or is a common word such as "cinder", "admin" or the name of the
+Cinder. If you use such a password, change it before you share this archive.
+Names of hosts, networks and people are not removed. Each log is limited to its last
+%d lines and %d KiB.
 
 `
 
@@ -41,7 +41,7 @@ func (c *collector) readme() {
 	if len(c.unread) == 0 {
 		text += "Everything could be read.\n"
 	} else {
-		text += "What could not be read:\n  - " + strings.Join(c.unread, "\n  - ") + "\n"
+		text += "These could not be read:\n  - " + strings.Join(c.unread, "\n  - ") + "\n"
 	}
 	c.addText("README.txt", text)
 }

@@ -26,27 +26,27 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	o := options{}
 	cmd := &cobra.Command{
 		Use:   "status [NAME]",
-		Short: "Show the fleet, or one Cinder with all that belongs to it",
-		Long: `Without a name, status lists the Cinders of a namespace, those that are not ready
-first, and the target clusters that are not ready.
+		Short: "List Cinders, or show one Cinder with its objects",
+		Long: `Without a name, status lists the Cinders of a namespace and the target clusters that
+are not ready. Cinders that are not ready come first.
 
-With a name, it shows one Cinder as a tree over the hub and its target cluster. The
-first lines say why the Cinder is not ready, and the command that comes next. Parts
-that are well share one line.
+With a name, it shows one Cinder and its objects on the hub and on the target cluster
+as a tree. The first lines say why the Cinder is not ready, and which command to run
+next. Healthy objects share one line.
 
 --wait shows the progress until the Cinder is ready, and --watch until you press
-Ctrl-C. On a terminal the tree is drawn again at each change; elsewhere each change
-is one line.
+Ctrl-C. On a terminal, each change updates the tree. Otherwise each change prints
+one line.
 
-Exit codes: 0, also when something is not ready; 1 when the hub cannot be read or
---timeout has passed.`,
+Exit codes: 0, even if a Cinder is not ready; 1 if the hub cannot be read or --timeout
+expires.`,
 		Example: `  # All Cinders of the hub
   kubectl cinder status -A
 
   # Why is this one not ready?
   kubectl cinder status cinder -n openstack
 
-  # Wait until it is
+  # Wait until it is ready
   kubectl cinder status cinder -n openstack --wait --timeout 10m`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -68,7 +68,7 @@ Exit codes: 0, also when something is not ready; 1 when the hub cannot be read o
 				return fleet(cmd.Context(), env, hub, namespace)
 			}
 			if o.allNamespaces {
-				return errors.New("--all-namespaces does not go together with the name of a Cinder; give its namespace with -n")
+				return errors.New("--all-namespaces cannot be used with the name of a Cinder; set its namespace with -n")
 			}
 			key := client.ObjectKey{Namespace: namespace, Name: args[0]}
 			if o.wait || o.watch {
@@ -87,6 +87,6 @@ Exit codes: 0, also when something is not ready; 1 when the hub cannot be read o
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Show the Cinders of all namespaces")
 	flags.BoolVar(&o.wait, "wait", false, "Show the progress until the Cinder is ready")
 	flags.BoolVarP(&o.watch, "watch", "w", false, "Show every change until you press Ctrl-C")
-	flags.DurationVar(&o.timeout, "timeout", 0, "How long --wait may take; 0 has no limit")
+	flags.DurationVar(&o.timeout, "timeout", 0, "How long --wait may take; 0 means no limit")
 	return cmd
 }

@@ -33,7 +33,7 @@ func fleet(ctx context.Context, env *cli.Env, hub *cli.Cluster, namespace string
 	paint := output.NewPainter(env.Out)
 	switch {
 	case len(cinders.Items) == 0 && namespace != "":
-		fmt.Fprintf(env.ErrOut, "No Cinders in namespace %s. \"kubectl cinder status -A\" looks in all.\n", namespace)
+		fmt.Fprintf(env.ErrOut, "No Cinders in namespace %s. \"kubectl cinder status -A\" lists all namespaces.\n", namespace)
 	case len(cinders.Items) == 0:
 		fmt.Fprintln(env.ErrOut, "No Cinders on this hub.")
 	}

@@ -57,7 +57,7 @@ func follow(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.Obje
 		case last == nil && ctx.Err() == nil:
 			return fmt.Errorf("read Cinder %s: %w", key, err)
 		case client.IgnoreNotFound(err) == nil:
-			fmt.Fprintf(env.Out, "Cinder %s is deleted.\n", key)
+			fmt.Fprintf(env.Out, "Cinder %s was deleted.\n", key)
 			if o.wait {
 				return &cli.ExitError{Code: cli.ExitFailed}
 			}

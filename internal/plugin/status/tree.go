@@ -55,7 +55,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 		root.Text += ", release " + c.Status.InstalledRelease
 	}
 	if c.Status.UpgradePhase != "" {
-		root.Text += fmt.Sprintf(", on its way to %s (%s)", c.Status.TargetRelease, c.Status.UpgradePhase)
+		root.Text += fmt.Sprintf(", upgrading to %s (%s)", c.Status.TargetRelease, c.Status.UpgradePhase)
 	}
 	if c.Paused() {
 		root.Text += ", paused"
@@ -109,7 +109,7 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 		}
 	}
 	if pending > 0 {
-		parent.Add(output.Faint, "%s not looked at yet", output.Count(pending, "condition"))
+		parent.Add(output.Faint, "%s not checked yet", output.Count(pending, "condition"))
 	}
 	if good > 0 {
 		parent.Add(output.Good, "%s True", output.Count(good, "condition"))
@@ -196,7 +196,7 @@ func (t *treeBuilder) children(parent *output.Node) {
 		case ended(job, batchv1.JobFailed):
 			t.pods(parent.Add(output.Bad, "Job %s has failed", job.Name), job.Spec.Selector)
 		default:
-			t.pods(parent.Add(output.Warn, "Job %s runs for %s", job.Name, t.env.Age(job.CreationTimestamp)), job.Spec.Selector)
+			t.pods(parent.Add(output.Warn, "Job %s has been running for %s", job.Name, t.env.Age(job.CreationTimestamp)), job.Spec.Selector)
 		}
 	}
 	fold(parent, prefixed("Job ", done), "done")
@@ -220,7 +220,7 @@ func deploymentLacks(d *appsv1.Deployment) string {
 	var lacks string
 	switch {
 	case s.ObservedGeneration < d.Generation:
-		return "was changed, and the cluster has not acted on the change yet"
+		return "was changed, and its rollout has not started yet"
 	case s.Replicas > s.UpdatedReplicas:
 		lacks = fmt.Sprintf("is replacing its pods: %d of %d new, %d old", s.UpdatedReplicas, want, s.Replicas-s.UpdatedReplicas)
 	case s.UpdatedReplicas < want || s.AvailableReplicas < want:

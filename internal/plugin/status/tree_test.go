@@ -86,7 +86,7 @@ func TestDeploymentLacks(t *testing.T) {
 		{"one old pod is left", appsv1.DeploymentStatus{ObservedGeneration: 2, Replicas: 4, UpdatedReplicas: 3, AvailableReplicas: 3},
 			"is replacing its pods: 3 of 3 new, 1 old"},
 		{"the change is not seen yet", appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 3, UpdatedReplicas: 3, AvailableReplicas: 3},
-			"was changed, and the cluster has not acted on the change yet"},
+			"was changed, and its rollout has not started yet"},
 		{"no pod may be made", appsv1.DeploymentStatus{ObservedGeneration: 2, Conditions: quota}, "has 0 of 3 pods ready: exceeded quota: small"},
 		{"no new pod may be made", appsv1.DeploymentStatus{ObservedGeneration: 2, Replicas: 3, AvailableReplicas: 3, Conditions: quota},
 			"is replacing its pods: 0 of 3 new, 3 old: exceeded quota: small"},

@@ -216,7 +216,7 @@ func (a *access) bound(ctx context.Context, role string) (bool, error) {
 	everywhere, inNamespaces := &rbacv1.ClusterRoleBindingList{}, &rbacv1.RoleBindingList{}
 	for _, list := range []client.ObjectList{everywhere, inNamespaces} {
 		if err := a.target.List(ctx, list); err != nil {
-			return false, fmt.Errorf("ask the target who has ClusterRole %s: %w", role, err)
+			return false, fmt.Errorf("list the bindings of ClusterRole %s on the target: %w", role, err)
 		}
 	}
 	refers := func(ref rbacv1.RoleRef) bool { return ref.Kind == "ClusterRole" && ref.Name == role }

@@ -25,10 +25,10 @@ import (
 func newCheckCommand(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use:   "check NAME",
-		Short: "Say whether the hub can use a cluster, and what to do if not",
-		Long: `Show what the operator reports of a target cluster: whether it is connected, which permissions
-its account lacks, which optional APIs the cluster serves, and whose Cinders may use it.
-For each problem the next step is named. The exit code is 1 if there is a problem.`,
+		Short: "Check whether the hub can use a target cluster",
+		Long: `Show the status of a target cluster: the connection, the missing permissions of its account,
+its optional APIs, and the namespaces whose Cinders may use it.
+Each problem comes with a next step. The exit code is 1 if there is a problem.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: env.CompleteClusters,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -75,7 +75,7 @@ func unreported(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("cluster %q is not registered in namespace %s. To register it: %s", name, env.ClustersNamespace, registerAgain(name))
 	}
-	return fmt.Errorf("the operator does not report on cluster %q, although there is a Secret %s/%s. Is the operator running, with --clusters-namespace=%s, and has the Secret the label %s=true?",
+	return fmt.Errorf("cluster %q has the Secret %s/%s, but no TargetCluster. Check that the operator runs with --clusters-namespace=%s, and that the Secret has the label %s=true",
 		name, env.ClustersNamespace, name, env.ClustersNamespace, v1alpha1.LabelKubeconfig)
 }
 
@@ -88,7 +88,7 @@ func describe(env *cli.Env, tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinde
 		t.Add("Registered by:", owner.Kind+" "+tc.Namespace+"/"+owner.Name)
 	}
 	t.Add("Open to:", openTo(&tc.Status))
-	t.Add("Limited to:", listOr(tc.Status.Namespaces, "nothing: all namespaces of the cluster"))
+	t.Add("Limited to:", listOr(tc.Status.Namespaces, "no limit: all namespaces of the cluster"))
 	t.Add("Used by:", listOr(cinderNames(cinders), "no Cinder"))
 	if c := tc.Status.Capabilities; c != nil {
 		has, lacks := reported(c)
@@ -128,12 +128,12 @@ func registerAgain(name string) string {
 // nextSteps maps a reason of the conditions Accepted and Connected to the next step for the user.
 // Each %s becomes the command that registers the cluster again.
 var nextSteps = map[string]string{
-	v1alpha1.ReasonLocalAddressRefused: "give the address by which the hub reaches the cluster: %s --server https://HOST:PORT",
+	v1alpha1.ReasonLocalAddressRefused: "set an address that the hub can reach: %s --server https://HOST:PORT",
 	v1alpha1.ReasonNamespacesInvalid:   "correct the namespaces: %s --namespaces NAME,NAME --allowed-namespaces NAME,NAME",
 	v1alpha1.ReasonUnauthorized:        "renew the token: %s",
-	v1alpha1.ReasonUnreachable:         "look at the API server of the cluster, and at the network between it and the hub. If its address has changed: %s --server https://HOST:PORT",
-	v1alpha1.ReasonConnecting:          "wait a moment. If it stays like this, look at the network between the hub and the cluster; if its address has changed: %s --server https://HOST:PORT",
-	v1alpha1.ReasonCacheSyncFailed:     "check on the cluster what the message names. The operator then connects by itself; you need not register the cluster again (%s)",
+	v1alpha1.ReasonUnreachable:         "check the API server of the cluster, and the network between it and the hub. If its address has changed: %s --server https://HOST:PORT",
+	v1alpha1.ReasonConnecting:          "wait a moment. If the problem persists, check the network between the hub and the cluster. If its address has changed: %s --server https://HOST:PORT",
+	v1alpha1.ReasonCacheSyncFailed:     "fix the reported problem on the cluster. The operator then reconnects automatically; you do not need to register the cluster again (%s)",
 }
 
 func findProblems(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []problem {
@@ -155,7 +155,7 @@ func findProblems(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []probl
 	}
 	if missing := tc.Status.MissingPermissions; len(missing) > 0 {
 		out = append(out, problem{
-			"the registered account may not do all that the operator needs. It lacks:\n" + permissionList(missing),
+			"the registered account lacks these permissions:\n" + permissionList(missing),
 			"apply its roles again: " + registerAgain(tc.Name),
 		})
 	}
@@ -214,13 +214,13 @@ func shutOut(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []problem {
 	var out []problem
 	if len(notAllowed) > 0 {
 		out = append(out, problem{
-			"these Cinders name the cluster and may not use it: " + strings.Join(notAllowed, ", "),
+			"these Cinders refer to the cluster, but their namespaces are not allowed to use it: " + strings.Join(notAllowed, ", "),
 			fmt.Sprintf("list their namespaces too: %s --allowed-namespaces %s", registerAgain(tc.Name), strings.Join(with(allowed, notAllowed), ",")),
 		})
 	}
 	if len(notServed) > 0 {
 		out = append(out, problem{
-			"the account is limited to other namespaces than those of these Cinders: " + strings.Join(notServed, ", "),
+			"the account has no permissions in the namespaces of these Cinders: " + strings.Join(notServed, ", "),
 			fmt.Sprintf("list their namespaces too: %s --namespaces %s", registerAgain(tc.Name), strings.Join(with(served, notServed), ",")),
 		})
 	}

@@ -34,7 +34,7 @@ func TestFindProblems_NamesTheNextStepForEach(t *testing.T) {
 				condition(v1alpha1.ConditionAccepted, metav1.ConditionFalse, v1alpha1.ReasonLocalAddressRefused),
 				condition(v1alpha1.ConditionConnected, metav1.ConditionUnknown, v1alpha1.ReasonPending),
 			}},
-			[]string{"give the address by which the hub reaches the cluster: " + register + " --server https://HOST:PORT"},
+			[]string{"set an address that the hub can reach: " + register + " --server https://HOST:PORT"},
 		},
 		{
 			"a token that is not accepted",

@@ -43,7 +43,7 @@ func checkHub(ctx context.Context, hub *cli.Cluster, clustersNamespace string) e
 	}
 	err = hub.Get(ctx, client.ObjectKey{Name: clustersNamespace}, &corev1.Namespace{})
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("namespace %s for the registrations does not exist on the hub. Create it, or give the same --clusters-namespace as the operator has", clustersNamespace)
+		return fmt.Errorf("namespace %s for the registrations does not exist on the hub. Create it, or set --clusters-namespace to the operator's value", clustersNamespace)
 	}
 	if err != nil && !apierrors.IsForbidden(err) {
 		return fmt.Errorf("get namespace %s on the hub: %w", clustersNamespace, err)

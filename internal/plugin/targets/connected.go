@@ -48,7 +48,7 @@ func (r *register) waitConnected(ctx context.Context) error {
 		return "", nil
 	})
 	if err != nil {
-		return fmt.Errorf("%w\nThe registration stays, and the operator goes on trying. See what it finds: kubectl cinder clusters check %s", err, r.name)
+		return fmt.Errorf("%w\nThe registration is kept, and the operator keeps retrying. To see the status: kubectl cinder clusters check %s", err, r.name)
 	}
 	return nil
 }

@@ -93,7 +93,7 @@ func checkScope(cluster string, before, after *clusters.Registration, cinders []
 	if len(lost) == 0 {
 		return nil
 	}
-	return fmt.Errorf("nothing was changed, because Cinders could not use cluster %q any more: %s. List their namespaces too. To shut these Cinders out all the same, add --force: what runs for them then stays on the cluster, and the operator does not look after it any more",
+	return fmt.Errorf("nothing was changed, because Cinders would lose access to cluster %q: %s. List their namespaces too. To exclude these Cinders anyway, add --force: their objects then stay on the cluster, and the operator stops managing them",
 		cluster, strings.Join(lost, "; "))
 }
 

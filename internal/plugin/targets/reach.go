@@ -159,12 +159,12 @@ func (c candidate) explain(err error) error {
 	var hostname x509.HostnameError
 	switch {
 	case errors.As(err, &hostname):
-		return fmt.Errorf("the hub could not trust %s: the server's certificate is valid for %s, and not for %q. Use one of these names with --server, or name one with --tls-server-name",
+		return fmt.Errorf("the hub would not trust %s: the server's certificate is valid for %s, and not for %q. Use one of these names in --server or --tls-server-name",
 			c.server, names(hostname.Certificate), hostname.Host)
 	case isUnknownAuthority(err) && !c.named:
 		return fmt.Errorf("the server %s of the existing registration is not the target cluster: another CA signed its certificate. Give the address of the target with --server: %w", c.server, err)
 	case isUnknownAuthority(err):
-		return fmt.Errorf("the hub could not trust %s: neither the cluster's own certificate authority nor that of the kubeconfig signed the server's certificate: %w", c.server, err)
+		return fmt.Errorf("the hub would not trust %s: neither the cluster's own certificate authority nor that of the kubeconfig signed the server's certificate: %w", c.server, err)
 	case isNetwork(err):
 		return fmt.Errorf("no API server answers at %s; give the address that the hub reaches with --server: %w", c.server, err)
 	}
@@ -199,10 +199,10 @@ func permitted(ctx context.Context, account client.Client, needs []clusters.Perm
 	case apierrors.IsUnauthorized(err):
 		return "the target does not accept the new token: " + err.Error(), nil
 	case err != nil:
-		return "", fmt.Errorf("ask the target what the new account may do: %w", err)
+		return "", fmt.Errorf("check the permissions of the new account on the target: %w", err)
 	case len(missing) == 0:
 		return "", nil
 	}
-	return fmt.Sprintf("the account %s/%s on the target has the roles that it needs, and the target still refuses this:\n%s\nAsk the administrator of the target what refuses it beside RBAC",
+	return fmt.Sprintf("the account %s/%s on the target has its roles, but the target still denies these permissions:\n%s\nAsk the administrator of the target whether another authorizer than RBAC denies them",
 		accountNamespace, accountName, permissionList(missing)), nil
 }

@@ -67,19 +67,19 @@ func newRegisterCommand(env *cli.Env) *cobra.Command {
 		Short: "Register a target cluster, or renew its registration",
 		Long: `Register a cluster under NAME, so that Cinders can name it in spec.targetClusterRef.
 
-The command makes an account for the operator on the target, with the rights that the operator
-uses and no others, checks the access with that account, and writes the registration on the hub.
+The command creates a ServiceAccount for the operator on the target, with only the permissions
+that the operator needs. It tests this account, and writes the registration on the hub.
 It ends when the operator is connected.
 
-Run it again to renew the token, to change the namespaces, or after it broke off. What you do
-not say again stays as it is.`,
+Run it again to renew the token, to change the namespaces, or to finish an interrupted run.
+Flags that you omit keep their registered values.`,
 		Example: `  # The cluster of the context edge-1, for the Cinders of two namespaces of the hub
   kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack,staging
 
-  # The account gets rights in the namespace openstack only, which is created if it is missing
+  # The account gets permissions in the namespace openstack only, which is created if it is missing
   kubectl cinder clusters register edge-1 --target-context edge-1 --namespaces openstack --create-namespaces
 
-  # A cluster of kind: the hub reaches it by another address than you
+  # A kind cluster, which the hub reaches at a different address than your machine does
   kubectl cinder clusters register edge-1 --target-context kind-edge-1 --server https://edge-1-control-plane:6443`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -90,18 +90,18 @@ not say again stays as it is.`,
 	flags := cmd.Flags()
 	r.admin.Add(flags)
 	r.scope(flags)
-	flags.StringVar(&r.server, "server", "", "Address by which the hub reaches the target (default for a new registration: that of the context)")
-	flags.StringVar(&r.serverName, "tls-server-name", "", "Name to look for in the server's certificate, if it is not the host of the address")
-	flags.BoolVar(&r.allowLocal, "allow-local-targets", false, "Allow a loopback or link-local address, for an operator that runs with the flag of the same name")
-	flags.BoolVar(&r.dryRun, "dry-run", false, "Check, print what would be written without the token, and write nothing")
-	flags.BoolVar(&r.force, "force", false, "Write over the registration of another cluster, or shut out Cinders that use this one")
+	flags.StringVar(&r.server, "server", "", "Address at which the hub reaches the target. For a new registration, defaults to the server of the context")
+	flags.StringVar(&r.serverName, "tls-server-name", "", "Server name for the validation of the certificate. Defaults to the host of the address")
+	flags.BoolVar(&r.allowLocal, "allow-local-targets", false, "Allow a loopback or link-local address, if the operator also runs with this flag")
+	flags.BoolVar(&r.dryRun, "dry-run", false, "Run the checks and print the manifests without the token, but change nothing")
+	flags.BoolVar(&r.force, "force", false, "Overwrite the registration of another cluster, or exclude Cinders that use this one")
 	flags.DurationVar(&r.timeout, "timeout", 2*time.Minute, "How long to wait until the operator is connected")
 	return cmd
 }
 
 func (r *register) scope(flags *pflag.FlagSet) {
-	cli.ListVar(flags, &r.allowedNamespaces, "allowed-namespaces", "Namespaces of the hub whose Cinders may use the cluster; * is all")
-	cli.ListVar(flags, &r.namespaces, "namespaces", "Namespaces of the target that the account is limited to; * is all")
+	cli.ListVar(flags, &r.allowedNamespaces, "allowed-namespaces", "Namespaces of the hub whose Cinders may use the cluster; * means all")
+	cli.ListVar(flags, &r.namespaces, "namespaces", "Namespaces of the target that the account is limited to; * means all")
 	flags.BoolVar(&r.createNamespaces, "create-namespaces", false, "Create the namespaces that are missing: --namespaces on the target, --allowed-namespaces on both")
 }
 
@@ -212,7 +212,7 @@ func (r *register) check(ctx context.Context) error {
 	if !r.registration.exists {
 		tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
 		if err == nil && tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI && !r.force {
-			return fmt.Errorf("cluster %q is registered already, by the Cluster %s/%s of Cluster API. Change its annotations instead, or choose another name. To register it by a Secret all the same, add --force", r.name, tc.Namespace, r.name)
+			return fmt.Errorf("cluster %q is registered already, by the Cluster %s/%s of Cluster API. Change its annotations instead, or choose another name. To register it with a Secret anyway, add --force", r.name, tc.Namespace, r.name)
 		}
 		if client.IgnoreNotFound(err) != nil {
 			return err
@@ -226,7 +226,7 @@ func (r *register) check(ctx context.Context) error {
 	var cinders []v1alpha1.Cinder
 	if !r.force {
 		if err := r.registration.checkSame(ctx, r.env, r.targetUID, r.endpoint.server, known); err != nil {
-			return fmt.Errorf("%w. To write over it all the same, add --force", err)
+			return fmt.Errorf("%w. To overwrite it anyway, add --force", err)
 		}
 		if cinders, err = cindersOn(ctx, r.hub, r.name); err != nil {
 			return err
@@ -289,7 +289,7 @@ func (r *register) grant(ctx context.Context, account *access) error {
 	if err != nil {
 		return err
 	}
-	err = r.progress.Wait(ctx, grantTimeout, "the rights of the account", func(ctx context.Context) (string, error) {
+	err = r.progress.Wait(ctx, grantTimeout, "the permissions of the account", func(ctx context.Context) (string, error) {
 		return permitted(ctx, as, account.needs, r.limits())
 	})
 	if err != nil {
@@ -299,7 +299,7 @@ func (r *register) grant(ctx context.Context, account *access) error {
 	if err != nil {
 		return err
 	}
-	r.progress.Done("The account may do all that the operator needs")
+	r.progress.Done("The account has all permissions that the operator needs")
 	r.progress.Done("Optional APIs of the target: %s. Not served: %s", listOr(has, "none"), listOr(lacks, "none"))
 	return r.registration.connectTo(r.endpoint)
 }
@@ -317,7 +317,7 @@ func (r *register) tidy(ctx context.Context, account *access) error {
 	if len(others) == 0 {
 		return account.narrow(ctx)
 	}
-	r.progress.Warn("The account has other tokens on the target, and keeps the rights that it had: %s. Delete these Secrets if no other hub uses them, and run the command again", secretNames(others))
+	r.progress.Warn("The account has other tokens on the target, so it keeps its previous permissions: %s. Delete these Secrets if no other hub uses them, and run the command again", secretNames(others))
 	return nil
 }
 

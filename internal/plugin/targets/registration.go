@@ -150,7 +150,7 @@ func (r *registration) validate(allowLocal bool) error {
 	}
 	next := ""
 	if refusal.Reason == v1alpha1.ReasonLocalAddressRefused {
-		next = ". Give the address by which the hub reaches the cluster with --server; for a cluster of kind that is https://NAME-control-plane:6443. For an operator that runs with --allow-local-targets, as in a lab, add --allow-local-targets here too"
+		next = ". Set --server to an address that the hub can reach; for a kind cluster, that is https://NAME-control-plane:6443. For an operator that runs with --allow-local-targets, as in a lab, add --allow-local-targets here too"
 	}
 	return fmt.Errorf("the operator would refuse this registration: %s%s", refusal, next)
 }
@@ -166,7 +166,7 @@ func (r *registration) write(ctx context.Context) error {
 	}
 	switch {
 	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
-		return fmt.Errorf("somebody else changed %s on the hub at the same time; look at it, and run the command again: %w", r, err)
+		return fmt.Errorf("another client changed %s on the hub at the same time; review the change, and run the command again: %w", r, err)
 	case err != nil:
 		return fmt.Errorf("write %s on the hub: %w", r, err)
 	}
@@ -194,7 +194,7 @@ func (r *registration) checkSame(ctx context.Context, env *cli.Env, target types
 		// The old token may have expired. Users run this command to replace it.
 		return nil
 	}
-	return fmt.Errorf("%s on the hub registers the cluster at %s. Whether this is the target cannot be checked: %w", r, old.Host(), err)
+	return fmt.Errorf("%s on the hub registers the cluster at %s. The command cannot verify that this is the target: %w", r, old.Host(), err)
 }
 
 func registeredUID(ctx context.Context, env *cli.Env, name string, reg *clusters.Registration) (types.UID, error) {

@@ -35,12 +35,12 @@ func newRemoveCommand(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "remove NAME",
 		Aliases: []string{"deregister"},
-		Short:   "Take a target cluster out",
-		Long: `Delete the registration of a cluster. Nothing on the cluster is deleted, but for the operator's
-account if you name the cluster with --target-context.
+		Short:   "Remove the registration of a target cluster",
+		Long: `Delete the registration of a cluster. With --target-context, also delete the operator's account
+on that cluster. The command deletes nothing else there.
 
-While a Cinder names the cluster the command refuses: delete these Cinders first, and what runs
-for them goes with them.`,
+It fails while Cinders use the cluster. Delete these Cinders first, so that the operator removes
+their objects.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: env.CompleteClusters,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -49,7 +49,7 @@ for them goes with them.`,
 		},
 	}
 	r.admin.Add(cmd.Flags())
-	cmd.Flags().BoolVar(&r.force, "force", false, "Remove it although Cinders name it; what runs for them stays on the cluster, and nobody looks after it")
+	cmd.Flags().BoolVar(&r.force, "force", false, "Remove the registration even if Cinders use the cluster. Their objects stay there, and the operator stops managing them")
 	return cmd
 }
 
@@ -105,9 +105,9 @@ func (r *remove) notRegistered() error {
 func (r *remove) inUse(cinders []v1alpha1.Cinder) error {
 	names := strings.Join(cinderNames(cinders), ", ")
 	if !r.force {
-		return fmt.Errorf("cluster %q is in use by these Cinders: %s. Delete them first and wait until they are gone, or add --force: what runs for them then stays on the cluster, and the operator changes and deletes nothing there any more", r.name, names)
+		return fmt.Errorf("cluster %q is in use by these Cinders: %s. Delete them first and wait until they are gone, or add --force: their objects then stay on the cluster, and the operator stops managing them", r.name, names)
 	}
-	r.progress.Warn("These Cinders name cluster %q: %s. What runs for them stays on the cluster, and the operator changes and deletes nothing there until the cluster is registered again. A Cinder that you delete meanwhile leaves it behind for good; kubectl cinder orphans lists it when the cluster is registered again", r.name, names)
+	r.progress.Warn("These Cinders use cluster %q: %s. Their objects stay there, and the operator does not manage them until you register the cluster again. If you delete such a Cinder before that, its objects become orphans; kubectl cinder orphans lists them once the cluster is registered", r.name, names)
 	return nil
 }
 
@@ -139,7 +139,7 @@ func (r *remove) account(ctx context.Context) (*access, error) {
 		}
 		err = r.registration.checkSame(ctx, r.env, uid, server, known)
 		if err != nil {
-			return nil, fmt.Errorf("%w. Nothing was deleted. To delete the registration alone, leave out the options that name the target", err)
+			return nil, fmt.Errorf("%w. Nothing was deleted. To delete only the registration, omit --target-context and --target-kubeconfig", err)
 		}
 	}
 	return newAccess(target, nil)
@@ -159,7 +159,7 @@ func (r *remove) deregister(ctx context.Context) (bool, error) {
 	}
 	tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
 	if tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI {
-		return false, fmt.Errorf("cluster %q is registered by a label on the Cluster of Cluster API. Take it off: kubectl label clusters.cluster.x-k8s.io %s -n %s %s-", r.name, r.name, tc.Namespace, v1alpha1.LabelTarget)
+		return false, fmt.Errorf("cluster %q is registered by a label on the Cluster of Cluster API. Remove the label: kubectl label clusters.cluster.x-k8s.io %s -n %s %s-", r.name, r.name, tc.Namespace, v1alpha1.LabelTarget)
 	}
 	return false, client.IgnoreNotFound(err)
 }
@@ -177,12 +177,12 @@ func (r *remove) revokeLeft(ctx context.Context, account *access) error {
 		return err
 	}
 	if len(ours) == 0 {
-		return fmt.Errorf("%w, and the target has no token that was made for it. Nothing was deleted", r.notRegistered())
+		return fmt.Errorf("%w, and the target has no token of this registration. Nothing was deleted", r.notRegistered())
 	}
 	if err := account.revoke(ctx, ours, ""); err != nil {
 		return err
 	}
-	r.progress.Done("Deleted the tokens that were made for cluster %q on the target: %s", r.name, secretNames(ours))
+	r.progress.Done("Deleted the tokens of cluster %q on the target: %s", r.name, secretNames(ours))
 	r.progress.Warn("The account %s/%s stays on the target, because cluster %q is not registered any more. If no other hub uses the account, delete it: kubectl delete serviceaccount %s -n %s",
 		accountNamespace, accountName, r.name, accountName, accountNamespace)
 	return nil

@@ -38,7 +38,7 @@ func (a *access) filled(ctx context.Context, s *corev1.Secret) (lacks string, er
 		return "", fmt.Errorf("get Secret %s/%s on the target: %w", s.Namespace, s.Name, err)
 	}
 	if len(s.Data[corev1.ServiceAccountTokenKey]) == 0 {
-		return fmt.Sprintf("Secret %s/%s on the target has no token. The kube-controller-manager of the target writes it; look at its log", s.Namespace, s.Name), nil
+		return fmt.Sprintf("Secret %s/%s on the target has no token. Check the log of the target's kube-controller-manager, which writes the token", s.Namespace, s.Name), nil
 	}
 	return "", nil
 }
