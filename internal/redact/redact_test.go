@@ -49,6 +49,7 @@ func TestRedactor_RemovesWhatLooksLikeACredential(t *testing.T) {
 		{"password in a URL", "connect to mysql+pymysql://cinder:geheim@db:3306/cinder", "connect to mysql+pymysql://***@db:3306/cinder"},
 		{"password with an @ in a URL", "rabbit://a:b@c@host/v", "rabbit://***@host/v"},
 		{"assignment", "password=geheim, next", "password=***, next"},
+		{"two options", "san_password = geheim, x-auth-token: abc", "san_password = ***, x-auth-token: ***"},
 		{"header", "X-Auth-Token: gAAAA-1 end", "X-Auth-Token: *** end"},
 		{"private key", "-----BEGIN RSA PRIVATE KEY-----\nabc\n-----END RSA PRIVATE KEY-----\nend", "***\nend"},
 		{"private key that is cut", "-----BEGIN PRIVATE KEY-----\nabc", "***"},

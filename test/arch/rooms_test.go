@@ -41,7 +41,7 @@ const steps = "controllers/cinder/internal/"
 
 // belowSteps is what each of these parts may import.
 var belowSteps = join(api, []string{
-	"clusters", "projection", "internal/render", "internal/podstatus", "internal/secrettext", "internal/redact", "controllers/pipeline", steps + "pass",
+	"clusters", "projection", "internal/render", "internal/podstatus", "internal/redact", "controllers/pipeline", steps + "pass",
 })
 
 // rooms is the table. Imports point downwards only:
@@ -75,7 +75,6 @@ var rooms = []room{
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: join(clients, multicluster)},
 
-	{folder: "internal/secrettext", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/redact"
 )
 
 // maxPodsRead and maxEventsRead limit the lists for one workload.
@@ -44,7 +45,7 @@ func (p *Pass) Pods(ctx context.Context, labels map[string]string) ([]corev1.Pod
 		return nil, err
 	}
 	for i := range pods {
-		redactPod(&pods[i], hide)
+		hide.Pod(&pods[i])
 	}
 	return pods, nil
 }
@@ -63,9 +64,23 @@ func (p *Pass) Events(ctx context.Context, about types.UID) ([]corev1.Event, err
 		return nil, err
 	}
 	for i := range list.Items {
-		list.Items[i].Message = hide(list.Items[i].Message)
+		list.Items[i].Message = hide.Text(list.Items[i].Message)
 	}
 	return list.Items, nil
+}
+
+// redactor returns a Redactor for the Secrets of this Cinder. If they cannot be read, no message of a
+// pod may be used.
+func (p *Pass) redactor(ctx context.Context) (*redact.Redactor, error) {
+	var list corev1.SecretList
+	if err := p.Scope.List(ctx, &list, nil); err != nil {
+		return nil, err
+	}
+	var credentials []string
+	for i := range list.Items {
+		credentials = append(credentials, redact.InSecret(list.Items[i].Data)...)
+	}
+	return redact.New(credentials), nil
 }
 
 // Explain says why the pods of a workload do not run. If their events cannot be read, the cause only
