@@ -58,7 +58,7 @@ func Explain(pods []corev1.Pod, oneAtATime bool, now time.Time, events func(*cor
 	explained := 0
 	for i := range pods {
 		pod := &pods[i]
-		if !pod.DeletionTimestamp.IsZero() || podReady(pod) || pod.Status.Phase == corev1.PodSucceeded {
+		if !pod.DeletionTimestamp.IsZero() || Healthy(pod) {
 			continue
 		}
 		why := podReason(pod, now)

@@ -52,8 +52,9 @@ func TerminatingPod(pods []corev1.Pod, now time.Time) Cause {
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-func podReady(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+// Healthy reports whether a pod is ready or has succeeded.
+func Healthy(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodSucceeded || slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})
 }

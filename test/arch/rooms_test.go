@@ -97,7 +97,7 @@ var rooms = []room{
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
-	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/redact", "config"})},
+	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/redact", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",

@@ -86,7 +86,7 @@ func age(t metav1.Time) string {
 // AddFlags adds the flags that all commands have.
 func (e *Env) AddFlags(flags *pflag.FlagSet) {
 	e.flags.AddFlags(flags)
-	flags.Lookup("request-timeout").Usage = "Timeout of a single request to a cluster, such as 30s. Defaults to " + callTimeout.String()
+	flags.Lookup("request-timeout").Usage = "Timeout of a single request to a cluster, such as 30s; 0 means " + callTimeout.String()
 	flags.StringVar(&e.ClustersNamespace, "clusters-namespace", clusters.DefaultClustersNamespace,
 		"Namespace on the hub that holds the registrations of target clusters")
 }

@@ -4,97 +4,74 @@
 package inspect
 
 import (
-	"fmt"
+	"context"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/catalog"
+	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/redact"
 )
 
-// troubled returns the pods that are neither ready nor completed.
-func (s *Subject) troubled() []*corev1.Pod {
-	var out []*corev1.Pod
-	for i := range s.Pods {
-		if pod := &s.Pods[i]; !PodFine(pod) {
-			out = append(out, pod)
-		}
-	}
-	return out
-}
-
-// PodFine reports whether a pod is ready or has succeeded.
-func PodFine(pod *corev1.Pod) bool {
-	return pod.Status.Phase == corev1.PodSucceeded || slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
-}
-
 // TroubledBy returns the pods that match the selector and are neither ready nor completed.
-func (s *Subject) TroubledBy(selector *metav1.LabelSelector) []*corev1.Pod {
+func (s *Subject) TroubledBy(selector *metav1.LabelSelector) []corev1.Pod {
 	match, err := metav1.LabelSelectorAsSelector(selector)
 	if err != nil {
 		return nil
 	}
-	return slices.DeleteFunc(s.troubled(), func(pod *corev1.Pod) bool { return !match.Matches(labels.Set(pod.Labels)) })
+	return slices.DeleteFunc(slices.Clone(s.Pods), func(pod corev1.Pod) bool {
+		return podstatus.Healthy(&pod) || !match.Matches(labels.Set(pod.Labels))
+	})
 }
 
-// PodTrouble returns one line that says why a pod does not run. The line contains the state of its
-// containers and the last warning event of the pod.
+// PodTrouble returns the phase of a pod and the cause of its problem, on one line.
 func (s *Subject) PodTrouble(pod *corev1.Pod) string {
-	said := []string{string(pod.Status.Phase)}
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			// The scheduler appends details about preemption. They do not explain the cause.
-			cause, _, _ := strings.Cut(c.Message, ". ")
-			said = append(said, strings.TrimSuffix(cause, "."))
+	// The redaction comes first, because Explain may cut a message inside a credential.
+	hide, pod := s.Redactor(), pod.DeepCopy()
+	hide.Pod(pod)
+	var events []corev1.Event
+	for _, e := range s.PodEvents {
+		if e.InvolvedObject.UID == pod.UID {
+			e.Message = hide.Text(e.Message)
+			events = append(events, e)
 		}
 	}
-	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		switch ended := c.LastTerminationState.Terminated; {
-		case c.State.Terminated != nil && c.State.Terminated.ExitCode != 0:
-			said = append(said, endOf(c.Name, c.State.Terminated))
-		case c.State.Waiting != nil && c.State.Waiting.Reason != "PodInitializing":
-			said = append(said, strings.TrimSuffix(fmt.Sprintf("container %s waits: %s: %s", c.Name, c.State.Waiting.Reason, c.State.Waiting.Message), ": "))
-			if ended != nil {
-				said = append(said, endOf(c.Name, ended))
-			}
-		}
+	cause := podstatus.Explain([]corev1.Pod{*pod}, false, time.Now(), func(*corev1.Pod) []corev1.Event { return events })
+	if cause.Message == "" && len(events) > 0 {
+		// Explain knows only some reasons of events. Any other warning is better than no cause.
+		last := slices.MaxFunc(events, func(a, b corev1.Event) int { return a.LastTimestamp.Compare(b.LastTimestamp.Time) })
+		cause.Message = last.Reason + ": " + strings.Join(strings.Fields(last.Message), " ")
 	}
-	if e := s.lastWarning(pod); e != nil && e.Reason != "FailedScheduling" {
-		said = append(said, e.Reason+": "+e.Message)
-	}
-	return strings.Join(strings.Fields(s.Redact(strings.Join(said, "; "))), " ")
+	return cause.After(string(pod.Status.Phase)).Message
 }
 
-func endOf(container string, ended *corev1.ContainerStateTerminated) string {
-	text := fmt.Sprintf("container %s ended with exit code %d", container, ended.ExitCode)
-	if lines := strings.Split(strings.TrimSpace(ended.Message), "\n"); lines[len(lines)-1] != "" {
-		text += ": " + lines[len(lines)-1]
+// readCredentials reads the credentials in the Secrets that the operator has rendered. A user who may
+// not read them still gets the status: the messages of the pods are open to that user anyway.
+func (s *Subject) readCredentials(ctx context.Context, opts ...client.ListOption) {
+	list := &corev1.SecretList{}
+	s.unseen("Secrets on "+s.On.String()+", whose values the messages above may quote", s.On.List(ctx, list, opts...))
+	for i := range list.Items {
+		s.credentials = append(s.credentials, redact.InSecret(list.Items[i].Data)...)
 	}
-	return text
 }
 
-func (s *Subject) lastWarning(pod *corev1.Pod) *corev1.Event {
-	var last *corev1.Event
-	for i := range s.PodEvents {
-		e := &s.PodEvents[i]
-		if e.InvolvedObject.UID == pod.UID && (last == nil || seen(last).Before(seen(e))) {
-			last = e
-		}
+// Redactor returns a Redactor for the credentials in the specs and in the Secrets of the Cinder.
+func (s *Subject) Redactor() *redact.Redactor {
+	known := slices.Clone(s.credentials)
+	for section, options := range s.Cinder.Spec.ExtraConfig {
+		known = append(known, redact.InSection(section, options)...)
 	}
-	return last
-}
-
-func seen(e *corev1.Event) *metav1.Time {
-	switch {
-	case e.Series != nil:
-		return &metav1.Time{Time: e.Series.LastObservedTime.Time}
-	case !e.LastTimestamp.IsZero():
-		return &e.LastTimestamp
-	case !e.EventTime.IsZero():
-		return &metav1.Time{Time: e.EventTime.Time}
+	for i := range s.Backends {
+		known = append(known, redact.InSection(s.Backends[i].Name, s.Backends[i].Spec.ExtraOptions)...)
 	}
-	return &e.CreationTimestamp
+	for i := range s.BackupBackends {
+		known = append(known, redact.InSection(catalog.DefaultSection, s.BackupBackends[i].Spec.ExtraOptions)...)
+	}
+	return redact.New(known)
 }

@@ -17,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -54,7 +55,7 @@ type Subject struct {
 	// Unseen lists the failed reads with their errors.
 	Unseen []string
 
-	// credentials are the values of Secrets that Redact hides.
+	// credentials are the values of Secrets that the Redactor hides.
 	credentials []string
 }
 
@@ -148,7 +149,7 @@ func (s *Subject) readTarget(ctx context.Context, env *cli.Env, hub *cli.Cluster
 	s.unseen("CronJobs on "+on.String(), on.List(ctx, cronJobs, here, owned))
 	s.unseen("Pods on "+on.String(), on.List(ctx, pods, here, client.MatchingLabels(render.InstanceLabels(s.Cinder.Name))))
 	s.Jobs, s.CronJobs, s.Pods = jobs.Items, cronJobs.Items, pods.Items
-	if len(s.troubled()) > 0 {
+	if len(s.TroubledBy(&metav1.LabelSelector{})) > 0 {
 		s.unseen("Events on "+on.String(), on.List(ctx, events, here,
 			client.MatchingFields{"involvedObject.kind": "Pod", "type": corev1.EventTypeWarning}))
 		s.readCredentials(ctx, here, owned)

@@ -184,7 +184,7 @@ func (t *treeBuilder) children(parent *output.Node) {
 			ready = append(ready, d.Name)
 			continue
 		}
-		t.pods(parent.Add(output.Bad, "Deployment %s %s", d.Name, s.Redact(lacks)), d.Spec.Selector)
+		t.pods(parent.Add(output.Bad, "Deployment %s %s", d.Name, s.Redactor().Text(lacks)), d.Spec.Selector)
 	}
 	fold(parent, prefixed("Deployment ", ready), "ready")
 	var done []string
@@ -245,6 +245,6 @@ func ended(job *batchv1.Job, how batchv1.JobConditionType) bool {
 // pods adds the pods with problems. A nil selector matches no pod.
 func (t *treeBuilder) pods(node *output.Node, selector *metav1.LabelSelector) {
 	for _, pod := range t.s.TroubledBy(selector) {
-		node.Add(output.Bad, "Pod %s, %s old: %s", pod.Name, t.env.Age(pod.CreationTimestamp), t.s.PodTrouble(pod))
+		node.Add(output.Bad, "Pod %s, %s old: %s", pod.Name, t.env.Age(pod.CreationTimestamp), t.s.PodTrouble(&pod))
 	}
 }

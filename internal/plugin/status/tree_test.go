@@ -53,7 +53,7 @@ func TestShow_APodThatCannotMountItsExport(t *testing.T) {
 			Status:     batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue}}},
 		}},
 		Pods: []corev1.Pod{
-			{ObjectMeta: metav1.ObjectMeta{Name: "cinder-volume-nfs-a-7d4b", UID: "a", Labels: labels}, Status: corev1.PodStatus{
+			{ObjectMeta: metav1.ObjectMeta{Name: "cinder-volume-nfs-a-7d4b", UID: "uid-1", Labels: labels}, Status: corev1.PodStatus{
 				Phase:             corev1.PodPending,
 				ContainerStatuses: []corev1.ContainerStatus{{Name: "cinder-volume", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}}}},
 			}},
@@ -63,7 +63,7 @@ func TestShow_APodThatCannotMountItsExport(t *testing.T) {
 					ExitCode: 1, Message: "first line\nAccess denied for mysql+pymysql://cinder:topsecret@db/cinder"}}}},
 			}},
 		},
-		PodEvents: []corev1.Event{{Reason: "FailedMount", Message: mount, InvolvedObject: corev1.ObjectReference{UID: "a"}}},
+		PodEvents: []corev1.Event{{Reason: "FailedMount", Message: mount, InvolvedObject: corev1.ObjectReference{UID: "uid-1"}}},
 	}
 	env := cli.New(genericiooptions.NewTestIOStreamsDiscard())
 	env.Age = func(metav1.Time) string { return "5m" }
