@@ -17,7 +17,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -100,12 +99,12 @@ func TestClustersRegister_CanBreakOffAtEveryWrite(t *testing.T) {
 // lose the cluster.
 func registeredTokenWorks(t *testing.T, key client.ObjectKey) {
 	t.Helper()
-	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret, key, clusters.ParseOptions{AllowLocal: true})
+	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret, key)
 	if apierrors.IsNotFound(err) {
 		return
 	}
-	if err != nil {
-		t.Fatal(err)
+	if err != nil || reg.Insecure {
+		t.Fatalf("want a registration that verifies the server, got error %v", err)
 	}
 	c, err := client.New(cli.RESTConfig(reg), client.Options{Scheme: cli.Scheme})
 	if err != nil {

@@ -19,7 +19,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -149,9 +148,9 @@ func TestClusters_LeaveTheOperatorOfTheTargetAlone(t *testing.T) {
 		t.Fatalf("register: %d\n%s", got.Code, got.both())
 	}
 	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret,
-		client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-2"}, clusters.ParseOptions{AllowLocal: true})
-	if err != nil {
-		t.Fatal(err)
+		client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-2"})
+	if err != nil || reg.Insecure {
+		t.Fatalf("want a registration that verifies the server, got error %v", err)
 	}
 	hub, err := client.New(cli.RESTConfig(reg), client.Options{Scheme: cli.Scheme})
 	if err != nil {
