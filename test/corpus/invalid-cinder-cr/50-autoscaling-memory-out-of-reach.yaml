@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: autoscaling-reach
-# expect: spec.autoscaling.targetMemoryUtilization: can never be reached: the memory limit is 720Mi and the request is 720Mi
+# expect: spec.autoscaling.targetMemoryUtilization: can never be reached: the memory limit is 720Mi and the request is 720Mi; lower the target or raise the limit
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

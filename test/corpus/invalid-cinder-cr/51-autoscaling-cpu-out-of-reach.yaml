@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: autoscaling-reach
-# expect: spec.autoscaling.targetCPUUtilization: can never be reached: the cpu limit is 1 and the request is 500m
+# expect: spec.autoscaling.targetCPUUtilization: can never be reached: the cpu limit is 1 and the request is 500m; lower the target or raise the limit
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

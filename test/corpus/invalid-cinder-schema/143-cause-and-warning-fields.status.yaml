@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: status.causes[0].cause: Required value
+# expect: status.causes[0].condition: Required value
+# expect: status.warnings[0].reason: Required value
+# valid: {status: {causes: [{condition: SecretsReady, cause: SecretMissing}], warnings: [{reason: SharedDatabase}]}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: Cinder
+metadata:
+  name: cinder
+spec:
+  openStackRelease: '2026.1'
+  image:
+    repository: registry.example.org/openstack/cinder
+    tag: '2026.1'
+  database:
+    host: mariadb.example.org
+    database: cinder
+    secretRef:
+      name: cinder-db
+  cache:
+    servers:
+    - memcached.example.org:11211
+  messaging:
+    secretRef:
+      name: cinder-bus
+status:
+  causes:
+  - {}
+  warnings:
+  - {}
