@@ -274,7 +274,7 @@ linters:
       - linters: [noctx]
         text: net\.Listen must not be called
       # Cinder names the mount point of an NFS export by its md5.
-      - path: ^internal/render/paths\.go$
+      - path: ^internal/storage/nfs\.go$
         linters: [gosec]
         text: "G401|G501"
       # The programs read the files that their flags name.

@@ -4,6 +4,7 @@
 package admission
 
 import (
+	"cmp"
 	"reflect"
 	"strings"
 
@@ -35,15 +36,9 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	}
 	c, spec, path := &check{}, &obj.Spec, field.NewPath("spec")
 	c.backendName(obj, old == nil)
-	var before *v1alpha1.CinderRefSpec
-	if old != nil {
-		before = &old.Spec.CinderRef
-	}
-	c.cinderRef(path, spec.CinderRef, before)
-	driver(c, path, spec.Type, spec.NFS != nil, spec.RBD != nil)
-	if old != nil && old.Spec.Type != spec.Type {
-		c.invalid(path.Child("type"), spec.Type, "type is immutable")
-	}
+	before := &cmp.Or(old, obj).Spec
+	c.cinderRef(path, spec.CinderRef, before.CinderRef)
+	c.storageType(path, string(spec.Type), string(before.Type), spec.StorageBlocks())
 	if spec.NFS != nil {
 		c.nfs(path.Child("nfs"), spec.NFS.NFSExportSpec)
 	}
@@ -57,7 +52,7 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 		atLeast(c, at.Child("maxCount"), cache.MaxCount, 1)
 	}
 	if AsksForParent(obj, old) && facts.Parent != nil && facts.Parent.Spec.InternalTenant == nil {
-		c.warn("spec.imageVolumeCache is enabled, but Cinder %q has no spec.internalTenant: the volumes of the cache would belong to nobody, so nothing is cached", spec.CinderRef.Name)
+		c.warn("spec.imageVolumeCache is enabled, but Cinder %q has no spec.internalTenant: no project can own the cached volumes, so nothing is cached; set spec.internalTenant", spec.CinderRef.Name)
 	}
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
 	c.backendNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)

@@ -31,16 +31,13 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 		return nil, nil
 	}
 	c, spec, path := &check{}, &obj.Spec, field.NewPath("spec")
-	var before *v1alpha1.CinderRefSpec
 	var optionsBefore map[string]string
+	before := spec
 	if old != nil {
-		before, optionsBefore = &old.Spec.CinderRef, old.Spec.ExtraOptions
+		before, optionsBefore = &old.Spec, old.Spec.ExtraOptions
 	}
-	c.cinderRef(path, spec.CinderRef, before)
-	driver(c, path, spec.Type, spec.NFS != nil, spec.RBD != nil)
-	if old != nil && old.Spec.Type != spec.Type {
-		c.invalid(path.Child("type"), spec.Type, "type is immutable")
-	}
+	c.cinderRef(path, spec.CinderRef, before.CinderRef)
+	c.storageType(path, string(spec.Type), string(before.Type), spec.StorageBlocks())
 	if spec.NFS != nil {
 		c.nfs(path.Child("nfs"), spec.NFS.NFSExportSpec)
 	}

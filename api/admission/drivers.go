@@ -13,11 +13,21 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// driver checks that a backend has exactly the block that matches its type.
-func driver[T ~string](c *check, path *field.Path, typ T, nfs, rbd bool) {
-	enum(c, path.Child("type"), typ, true, T(v1alpha1.CinderBackendTypeNFS), T(v1alpha1.CinderBackendTypeRBD))
-	if (typ == T(v1alpha1.CinderBackendTypeNFS)) != nfs || (typ == T(v1alpha1.CinderBackendTypeRBD)) != rbd {
-		c.invalid(path, typ, "exactly the block that matches type must be set: nfs for NFS, rbd for RBD")
+// storageType checks that a backend has exactly the block that matches its type. The schema checks
+// the content of the blocks. Only the rules of nfs and rbd are repeated, for older schemas.
+func (c *check) storageType(path *field.Path, typ, before string, blocks v1alpha1.StorageBlocks) {
+	var types, fields []string
+	matches := true
+	for _, block := range blocks {
+		types, fields = append(types, block.Type), append(fields, block.Field()+" for "+block.Type)
+		matches = matches && block.Set == (block.Type == typ)
+	}
+	enum(c, path.Child("type"), typ, true, types...)
+	if !matches {
+		c.invalid(path, typ, "exactly the block that matches type must be set: %s", strings.Join(fields, ", "))
+	}
+	if typ != before {
+		c.invalid(path.Child("type"), typ, "type is immutable")
 	}
 }
 
@@ -84,14 +94,14 @@ func (c *check) networks(path *field.Path, networks []v1alpha1.IPv4CIDR) {
 	}
 }
 
-// cinderRef checks the reference to the Cinder, which is immutable. before is nil on create.
-func (c *check) cinderRef(path *field.Path, ref v1alpha1.CinderRefSpec, before *v1alpha1.CinderRefSpec) {
+// cinderRef checks the reference to the Cinder, which is immutable.
+func (c *check) cinderRef(path *field.Path, ref, before v1alpha1.CinderRefSpec) {
 	at := path.Child("cinderRef")
 	if ref.Name == "" {
 		c.errs = append(c.errs, field.Required(at, ""))
 	}
 	c.reference(at, ref.Name)
-	if before != nil && *before != ref {
+	if before != ref {
 		c.invalid(at, ref.Name, "cinderRef is immutable")
 	}
 }

@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CinderBackendType is a volume driver.
 //
@@ -33,26 +31,34 @@ type CinderBackendSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable"
 	Type CinderBackendType `json:"type"`
 
-	// nfs is the export the volumes are in. It goes with type NFS.
+	// nfs is the export that holds the volumes. Required if type is NFS.
 	// +optional
 	NFS *NFSBackendSpec `json:"nfs,omitempty"`
 
-	// rbd is the Ceph pool the volumes are in. It goes with type RBD.
+	// rbd is the Ceph pool that holds the volumes. Required if type is RBD.
 	// +optional
 	RBD *RBDBackendSpec `json:"rbd,omitempty"`
 
-	// imageVolumeCache keeps a copy of each volume that is made from an image, and
-	// makes the next volumes from it. It needs spec.internalTenant on the Cinder.
+	// imageVolumeCache keeps a copy of each volume that is created from an image, and
+	// clones later volumes from it. It requires spec.internalTenant on the Cinder.
 	// +optional
 	ImageVolumeCache *ImageVolumeCacheSpec `json:"imageVolumeCache,omitempty"`
 
-	// extraOptions are further options of the backend's section by name, in the
-	// syntax of oslo.config. Options that the operator renders are refused. At most
-	// 32.
+	// extraOptions are additional options of the backend's section by name, in the
+	// syntax of oslo.config. Options that the operator sets are rejected. At most 32.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 256 && size(self[k]) <= 1024)",message="extraOptions keys are limited to 256 characters and values to 1024"
 	ExtraOptions map[string]string `json:"extraOptions,omitempty"`
+}
+
+// StorageBlocks returns the fields that describe the storage.
+func (s *CinderBackendSpec) StorageBlocks() StorageBlocks {
+	return StorageBlocks{
+		{"NFS", s.NFS != nil, `nfs_shares_config nfs_mount_options nfs_mount_point_base nas_secure_file_operations
+			nas_secure_file_permissions nfs_snapshot_support nfs_sparsed_volumes nfs_qcow2_volumes`},
+		{"RBD", s.RBD != nil, "rbd_pool rbd_user rbd_cluster_name rbd_ceph_conf rbd_keyring_conf rbd_secret_uuid"},
+	}
 }
 
 // NFSBackendSpec is an NFS export that holds volumes.
@@ -64,26 +70,26 @@ type NFSBackendSpec struct {
 type RBDBackendSpec struct {
 	RBDPoolSpec `json:",inline"`
 
-	// secretUUID is the UUID of the libvirt secret in which hypervisors have the
-	// user's key. Unset leaves the option out.
+	// secretUUID is the UUID of the libvirt secret that holds the user's key on the
+	// hypervisors. By default, the option rbd_secret_uuid is not set.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$')`,message="must be a UUID with its four hyphens, such as 457eb676-33da-42ec-9a8c-9293d545c337"
 	SecretUUID string `json:"secretUUID,omitempty"`
 }
 
-// ImageVolumeCacheSpec bounds the image cache of a backend.
+// ImageVolumeCacheSpec configures the image cache of a backend.
 type ImageVolumeCacheSpec struct {
 	// enabled turns the cache on.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
 
-	// maxSizeGB is the largest size of the cache in GB. Unset means no limit.
+	// maxSizeGB is the maximum size of the cache in GB. Defaults to no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MaxSizeGB *int32 `json:"maxSizeGB,omitempty"`
 
-	// maxCount is the largest number of volumes in the cache. Unset means no limit.
+	// maxCount is the maximum number of volumes in the cache. Defaults to no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MaxCount *int32 `json:"maxCount,omitempty"`
@@ -91,16 +97,15 @@ type ImageVolumeCacheSpec struct {
 
 // CinderBackendStatus is the state of a backend.
 type CinderBackendStatus struct {
-	// conditions are CredentialsReady, ConfigProjected and, while both are True,
-	// Ready.
+	// conditions are CredentialsReady, ConfigProjected and Ready. Ready is True if
+	// the other two are.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// reason is that of the first condition that keeps this resource from being
-	// ready, in the order in which they depend on each other. It is empty while
-	// Ready is True.
+	// reason is the reason of the first condition that is not True, in the order of
+	// their dependencies. It is empty while Ready is True.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 

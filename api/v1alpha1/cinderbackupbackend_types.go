@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CinderBackupBackendType is a backup driver.
 //
@@ -47,17 +45,17 @@ type CinderBackupBackendSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable"
 	Type CinderBackupBackendType `json:"type"`
 
-	// nfs is the export the chunks are written to. It goes with type NFS.
+	// nfs is the export that holds the backups. Required if type is NFS.
 	// +optional
 	NFS *NFSBackupBackendSpec `json:"nfs,omitempty"`
 
-	// rbd is the Ceph pool the backups are written to. It goes with type RBD.
+	// rbd is the Ceph pool that holds the backups. Required if type is RBD.
 	// +optional
 	RBD *RBDBackupBackendSpec `json:"rbd,omitempty"`
 
 	// fileSize is the size of one backup chunk in bytes, a multiple of 32768 and at
-	// least 1048576. The default is 52428800. A larger one needs more memory. Only
-	// NFS uses it.
+	// least 1048576. Larger chunks need more memory. Only type NFS uses it. Defaults
+	// to 52428800.
 	// +optional
 	// +kubebuilder:default=52428800
 	// +kubebuilder:validation:Minimum=1048576
@@ -65,18 +63,25 @@ type CinderBackupBackendSpec struct {
 	FileSize *int64 `json:"fileSize,omitempty"`
 
 	// compression is the algorithm that compresses each chunk. With none, a backup
-	// needs less CPU and more space. The default is zlib. Only NFS uses it.
+	// needs less CPU and more space. Only type NFS uses it. Defaults to zlib.
 	// +optional
 	// +kubebuilder:default=zlib
 	Compression BackupCompression `json:"compression,omitempty"`
 
-	// extraOptions are further options of the backup section by name, in the
-	// syntax of oslo.config. Options that the operator renders are refused. At most
-	// 32.
+	// extraOptions are additional options of the backup section by name, in the
+	// syntax of oslo.config. Options that the operator sets are rejected. At most 32.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 256 && size(self[k]) <= 1024)",message="extraOptions keys are limited to 256 characters and values to 1024"
 	ExtraOptions map[string]string `json:"extraOptions,omitempty"`
+}
+
+// StorageBlocks returns the fields that describe the storage.
+func (s *CinderBackupBackendSpec) StorageBlocks() StorageBlocks {
+	return StorageBlocks{
+		{"NFS", s.NFS != nil, "backup_share backup_mount_options backup_file_size backup_compression_algorithm backup_mount_point_base"},
+		{"RBD", s.RBD != nil, "backup_ceph_user backup_ceph_pool backup_ceph_conf"},
+	}
 }
 
 // NFSBackupBackendSpec is an NFS export that holds backups.
@@ -91,16 +96,15 @@ type RBDBackupBackendSpec struct {
 
 // CinderBackupBackendStatus is the state of a backup target.
 type CinderBackupBackendStatus struct {
-	// conditions are CredentialsReady, ConfigProjected and, while both are True,
-	// Ready.
+	// conditions are CredentialsReady, ConfigProjected and Ready. Ready is True if
+	// the other two are.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// reason is that of the first condition that keeps this resource from being
-	// ready, in the order in which they depend on each other. It is empty while
-	// Ready is True.
+	// reason is the reason of the first condition that is not True, in the order of
+	// their dependencies. It is empty while Ready is True.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 

@@ -13,15 +13,15 @@ type NFSExportSpec struct {
 	Server string `json:"server"`
 
 	// path is the exported path: absolute, in printable ASCII without spaces. If
-	// you change it to another export, Cinder no longer finds what it wrote to the
-	// former one.
+	// you change it to another export, Cinder no longer finds its data on the
+	// previous export.
 	// +required
 	// +kubebuilder:validation:Pattern=`^/[!-~]*$`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^/[!-~]*$')`,message="must be an absolute path in printable ASCII without white space, such as /exports/cinder"
 	Path string `json:"path"`
 
-	// mountOptions are the options the export is mounted with: those of nfs(5),
-	// without those that lead to another host or folder. The default is
+	// mountOptions are the mount options of the export, as in nfs(5). Options that
+	// reach another host or directory are rejected. Defaults to
 	// nfsvers=4.1,soft,timeo=30,retrans=2.
 	// +optional
 	// +kubebuilder:default="nfsvers=4.1,soft,timeo=30,retrans=2"
@@ -76,8 +76,8 @@ type RBDPoolSpec struct {
 	// +kubebuilder:validation:MaxItems=16
 	Monitors []CephHost `json:"monitors"`
 
-	// networks are the IPv4 CIDRs that the monitors and the OSDs answer on, host
-	// bits zero. The NetworkPolicy lets the pods reach them. They are required even
+	// networks are the IPv4 CIDRs of the monitors and the OSDs, with the host bits
+	// zero. The NetworkPolicy allows egress to them. They are required even
 	// without a NetworkPolicy, so that you can add one later. At most 16.
 	// +required
 	// +listType=atomic
@@ -86,7 +86,7 @@ type RBDPoolSpec struct {
 	Networks []IPv4CIDR `json:"networks"`
 
 	// clusterName is the Ceph cluster's name, at most 63 characters. The files
-	// under /etc/ceph are named after it. The default is ceph.
+	// under /etc/ceph are named after it. Defaults to ceph.
 	// +optional
 	// +kubebuilder:default=ceph
 	// +kubebuilder:validation:MaxLength=63
@@ -95,8 +95,8 @@ type RBDPoolSpec struct {
 	ClusterName string `json:"clusterName,omitempty"`
 
 	// keySecretRef names the Secret that holds the user's key under userKey, as
-	// "ceph auth get-key" prints it. The Secret has to be in this namespace, on the
-	// cluster the pods run on.
+	// "ceph auth get-key" prints it. The Secret must be in this namespace, on the
+	// cluster where the pods run.
 	// +required
 	KeySecretRef SecretNameRefSpec `json:"keySecretRef"`
 }

@@ -15,31 +15,10 @@ var ownedBackendOptions = []string{
 	"image_volume_cache_enabled", "image_volume_cache_max_size_gb", "image_volume_cache_max_count",
 }
 
-var ownedBackendDriverOptions = map[CinderBackendType][]string{
-	CinderBackendTypeNFS: {
-		"nfs_shares_config", "nfs_mount_options", "nfs_mount_point_base",
-		"nas_secure_file_operations", "nas_secure_file_permissions",
-		"nfs_snapshot_support", "nfs_sparsed_volumes", "nfs_qcow2_volumes",
-	},
-	CinderBackendTypeRBD: {
-		"rbd_pool", "rbd_user", "rbd_cluster_name", "rbd_ceph_conf", "rbd_keyring_conf", "rbd_secret_uuid",
-	},
-}
-
 // The same for the configuration of a backup target, which is part of [DEFAULT]. It must not set two more options there:
 // config_source fetches configuration for any section from a URL, and log_config_append (earlier: log_config) runs Python
 // code from a file, and users can put files on the export.
 var ownedBackupOptions = []string{"backup_driver", "host", "backup_use_same_host", "config_source", "log_config_append", "log_config"}
-
-var ownedBackupDriverOptions = map[CinderBackupBackendType][]string{
-	CinderBackupBackendTypeNFS: {
-		"backup_share", "backup_mount_options", "backup_file_size", "backup_compression_algorithm",
-		"backup_mount_point_base",
-	},
-	CinderBackupBackendTypeRBD: {
-		"backup_ceph_user", "backup_ceph_pool", "backup_ceph_conf",
-	},
-}
 
 // The options of cinder.conf that extraConfig cannot set: a credential in a ConfigMap, or a value without which no process
 // starts.
@@ -64,19 +43,47 @@ var mountOptions = strings.Fields(`
 	_netdev async atime context defaults diratime dirsync lazytime noatime nodev nodiratime noexec nofail nolazytime
 	norelatime nostrictatime nosuid relatime ro rw strictatime sync`)
 
-// DeniedExtraOptions returns the extraOptions that a backend of this type cannot set, because they belong to the
-// operator. Admission refuses them, and the renderer leaves them out of an object that came past it.
+// StorageBlock is the field of a spec that describes one type of storage.
+//
+// +kubebuilder:object:generate=false
+type StorageBlock struct {
+	// Type is the value of spec.type.
+	Type string
+	// Set reports whether the spec has the field.
+	Set bool
+	// owned are the options of the driver that the operator sets, separated by white space.
+	owned string
+}
+
+// Field returns the name of the field.
+func (b StorageBlock) Field() string { return strings.ToLower(b.Type) }
+
+// StorageBlocks has one entry for each type of storage.
+//
+// +kubebuilder:object:generate=false
+type StorageBlocks []StorageBlock
+
+// Of returns the block of a type. The block of an unknown type is not set.
+func (l StorageBlocks) Of(typ string) StorageBlock {
+	if i := slices.IndexFunc(l, func(b StorageBlock) bool { return b.Type == typ }); i >= 0 {
+		return l[i]
+	}
+	return StorageBlock{Type: typ}
+}
+
+// DeniedExtraOptions returns the extraOptions that a backend of this type cannot set, because the operator
+// sets them. Admission refuses them, and the renderer ignores them if an object bypassed admission.
 func (t CinderBackendType) DeniedExtraOptions() []string {
-	return slices.Concat(ownedBackendOptions, ownedBackendDriverOptions[t])
+	return slices.Concat(ownedBackendOptions, strings.Fields(new(CinderBackendSpec).StorageBlocks().Of(string(t)).owned))
 }
 
-// DeniedExtraOptions returns the extraOptions that a backup target of this type cannot set, because they belong to the
-// operator. Admission refuses them, and the renderer leaves them out of an object that came past it.
+// DeniedExtraOptions returns the extraOptions that a backup target of this type cannot set, because the operator
+// sets them. Admission refuses them, and the renderer ignores them if an object bypassed admission.
 func (t CinderBackupBackendType) DeniedExtraOptions() []string {
-	return slices.Concat(ownedBackupOptions, ownedBackupDriverOptions[t])
+	return slices.Concat(ownedBackupOptions, strings.Fields(new(CinderBackupBackendSpec).StorageBlocks().Of(string(t)).owned))
 }
 
-// RejectsExtraConfig tells whether extraConfig cannot set the option. Section names compare in lower case, DEFAULT alone
+// RejectsExtraConfig reports whether extraConfig cannot set the option. Section names compare in lower case, DEFAULT alone
 // as it is; option names are case-sensitive.
 func RejectsExtraConfig(section, option string) bool {
 	if section != "DEFAULT" {
@@ -88,7 +95,7 @@ func RejectsExtraConfig(section, option string) bool {
 // reference is how oslo.config finds the options that a value refers to. `$$` stands for `$`.
 var reference = regexp.MustCompile(`(?i)\$(?:\$|\{?([_a-z][._a-z0-9]*))`)
 
-// RefersToCredential tells whether a value of extraOptions refers to an option that may hold a credential of the Cinder:
+// RefersToCredential reports whether a value of extraOptions refers to an option that may hold a credential of the Cinder:
 // transport_url, or any option of another section, such as `${database.connection}`. Cinder would put the credential in
 // place of the reference, and log it or send it to wherever the option says. Admission refuses such an option, and the
 // renderer leaves it out.

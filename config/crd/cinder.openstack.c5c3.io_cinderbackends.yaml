@@ -88,9 +88,8 @@ spec:
                 additionalProperties:
                   type: string
                 description: |-
-                  extraOptions are further options of the backend's section by name, in the
-                  syntax of oslo.config. Options that the operator renders are refused. At most
-                  32.
+                  extraOptions are additional options of the backend's section by name, in the
+                  syntax of oslo.config. Options that the operator sets are rejected. At most 32.
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -99,34 +98,34 @@ spec:
                   rule: self.all(k, size(k) <= 256 && size(self[k]) <= 1024)
               imageVolumeCache:
                 description: |-
-                  imageVolumeCache keeps a copy of each volume that is made from an image, and
-                  makes the next volumes from it. It needs spec.internalTenant on the Cinder.
+                  imageVolumeCache keeps a copy of each volume that is created from an image, and
+                  clones later volumes from it. It requires spec.internalTenant on the Cinder.
                 properties:
                   enabled:
                     description: enabled turns the cache on.
                     type: boolean
                   maxCount:
-                    description: maxCount is the largest number of volumes in the
-                      cache. Unset means no limit.
+                    description: maxCount is the maximum number of volumes in the
+                      cache. Defaults to no limit.
                     format: int32
                     minimum: 1
                     type: integer
                   maxSizeGB:
-                    description: maxSizeGB is the largest size of the cache in GB.
-                      Unset means no limit.
+                    description: maxSizeGB is the maximum size of the cache in GB.
+                      Defaults to no limit.
                     format: int32
                     minimum: 1
                     type: integer
                 type: object
               nfs:
-                description: nfs is the export the volumes are in. It goes with type
-                  NFS.
+                description: nfs is the export that holds the volumes. Required if
+                  type is NFS.
                 properties:
                   mountOptions:
                     default: nfsvers=4.1,soft,timeo=30,retrans=2
                     description: |-
-                      mountOptions are the options the export is mounted with: those of nfs(5),
-                      without those that lead to another host or folder. The default is
+                      mountOptions are the mount options of the export, as in nfs(5). Options that
+                      reach another host or directory are rejected. Defaults to
                       nfsvers=4.1,soft,timeo=30,retrans=2.
                     pattern: ^[^\n\r]*$
                     type: string
@@ -137,8 +136,8 @@ spec:
                   path:
                     description: |-
                       path is the exported path: absolute, in printable ASCII without spaces. If
-                      you change it to another export, Cinder no longer finds what it wrote to the
-                      former one.
+                      you change it to another export, Cinder no longer finds its data on the
+                      previous export.
                     pattern: ^/[!-~]*$
                     type: string
                     x-kubernetes-validations:
@@ -159,14 +158,14 @@ spec:
                 - server
                 type: object
               rbd:
-                description: rbd is the Ceph pool the volumes are in. It goes with
-                  type RBD.
+                description: rbd is the Ceph pool that holds the volumes. Required
+                  if type is RBD.
                 properties:
                   clusterName:
                     default: ceph
                     description: |-
                       clusterName is the Ceph cluster's name, at most 63 characters. The files
-                      under /etc/ceph are named after it. The default is ceph.
+                      under /etc/ceph are named after it. Defaults to ceph.
                     maxLength: 63
                     pattern: ^[A-Za-z0-9_-]+$
                     type: string
@@ -177,8 +176,8 @@ spec:
                   keySecretRef:
                     description: |-
                       keySecretRef names the Secret that holds the user's key under userKey, as
-                      "ceph auth get-key" prints it. The Secret has to be in this namespace, on the
-                      cluster the pods run on.
+                      "ceph auth get-key" prints it. The Secret must be in this namespace, on the
+                      cluster where the pods run.
                     properties:
                       name:
                         description: name is the Secret's name.
@@ -219,8 +218,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   networks:
                     description: |-
-                      networks are the IPv4 CIDRs that the monitors and the OSDs answer on, host
-                      bits zero. The NetworkPolicy lets the pods reach them. They are required even
+                      networks are the IPv4 CIDRs of the monitors and the OSDs, with the host bits
+                      zero. The NetworkPolicy allows egress to them. They are required even
                       without a NetworkPolicy, so that you can add one later. At most 16.
                     items:
                       description: IPv4CIDR is a network in its canonical form, such
@@ -248,8 +247,8 @@ spec:
                       rule: self.matches(r'^[A-Za-z0-9._-]+$')
                   secretUUID:
                     description: |-
-                      secretUUID is the UUID of the libvirt secret in which hypervisors have the
-                      user's key. Unset leaves the option out.
+                      secretUUID is the UUID of the libvirt secret that holds the user's key on the
+                      hypervisors. By default, the option rbd_secret_uuid is not set.
                     pattern: ^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$
                     type: string
                     x-kubernetes-validations:
@@ -301,8 +300,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions are CredentialsReady, ConfigProjected and, while both are True,
-                  Ready.
+                  conditions are CredentialsReady, ConfigProjected and Ready. Ready is True if
+                  the other two are.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -368,9 +367,8 @@ spec:
                 type: integer
               reason:
                 description: |-
-                  reason is that of the first condition that keeps this resource from being
-                  ready, in the order in which they depend on each other. It is empty while
-                  Ready is True.
+                  reason is the reason of the first condition that is not True, in the order of
+                  their dependencies. It is empty while Ready is True.
                 type: string
             type: object
         required:

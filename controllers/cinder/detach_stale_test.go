@@ -22,6 +22,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -145,7 +146,7 @@ func TestDetach_WaitsForTheVolumeServiceBeforeTheRemoval(t *testing.T) {
 	d.pass()
 	found := d.failJob(serviceRemoveJob, batchv1.JobReasonPodFailurePolicy, "volumes=1 snapshots=0", time.Now())
 	p := d.onPass()
-	volume := workload.Volume(p.Cinder, p.Facts.Facts, render.NewBackend(d.old, "config", ""))
+	volume := workload.Volume(p.Cinder, p.Facts.Facts, rendertest.Backend(d.old, "config", ""))
 	if _, err := projection.Apply(t.Context(), p.Scope, volume); err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // Field indexes of the cache of the hub. The controllers of CinderBackend and CinderBackupBackend
@@ -93,19 +94,11 @@ func clusterOfCinder(o *v1alpha1.Cinder) []string {
 }
 
 func secretsOfBackend(o *v1alpha1.CinderBackend) []string {
-	rbd := o.Spec.RBD
-	if rbd == nil {
-		return nil
-	}
-	return []string{rbd.KeySecretRef.Name}
+	return storage.SecretNames(storage.ForBackend(o))
 }
 
 func secretsOfBackupBackend(o *v1alpha1.CinderBackupBackend) []string {
-	rbd := o.Spec.RBD
-	if rbd == nil {
-		return nil
-	}
-	return []string{rbd.KeySecretRef.Name}
+	return storage.SecretNames(storage.ForBackup(o))
 }
 
 func parentOfBackend(o *v1alpha1.CinderBackend) string { return o.Spec.CinderRef.Name }

@@ -267,7 +267,7 @@ func observeVPAs(ctx context.Context, p *pass.Pass) error {
 		}
 	}
 	if c := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionBackupServiceReady); c != nil && c.Reason == v1alpha1.ReasonBackupServiceReady {
-		facts.Backup = &render.BackupTarget{}
+		facts.Backup = &render.Backend{}
 	}
 	for _, intent := range workload.VPAs(p.Cinder, facts) {
 		vpa := &unstructured.Unstructured{}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -18,6 +19,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 func waitingForProjection(format string, args ...any) conditionResult {
@@ -27,8 +30,8 @@ func waitingForProjection(format string, args ...any) conditionResult {
 // configProjected returns the result for ConfigProjected: True when the pod template of the
 // service's Deployment mounts a Secret with the current configuration of the satellite. It does not
 // wait for the rollout.
-func (r *reconciler) configProjected(ctx context.Context, target clusters.Target, parent *v1alpha1.Cinder, s satellite, cephKey string) (conditionResult, error) {
-	files, err := r.kind.files(parent, s.Object, cephKey)
+func (r *reconciler) configProjected(ctx context.Context, target clusters.Target, parent *v1alpha1.Cinder, s satellite, values storage.Values) (conditionResult, error) {
+	files, err := s.files(parent, values)
 	if err != nil {
 		// The Cinder controller skips a satellite that cannot be rendered.
 		return waitingForProjection("%s cannot be rendered: %v", r.kind.name, err), nil
@@ -45,7 +48,7 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 		return conditionResult{}, err
 	}
 	base := r.kind.revisionBase(parent.Name, s.GetName())
-	for _, secret := range mountedSecrets(&deployment.Spec.Template.Spec) {
+	for _, secret := range slices.Sorted(maps.Keys(workload.MountedFiles(deployment.Spec.Template))) {
 		if !strings.HasPrefix(secret, base+"-") {
 			continue
 		}
@@ -53,7 +56,7 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 		if err := scope.Get(ctx, secret, live); client.IgnoreNotFound(err) != nil {
 			return conditionResult{}, err
 		}
-		if hasData(live, files) {
+		if maps.EqualFunc(live.Data, files, func(data []byte, text string) bool { return string(data) == text }) {
 			return conditionResult{
 				metav1.ConditionTrue, v1alpha1.ReasonConfigProjected,
 				fmt.Sprintf("Deployment %s/%s on %s names Secret %s", s.GetNamespace(), name, target, secret),
@@ -79,28 +82,4 @@ func (r *reconciler) noticeLostDeployment(ctx context.Context, target clusters.T
 		s.setCondition(v1alpha1.ConditionConfigProjected, waitingForProjection("Deployment %s/%s on %s does not exist", s.GetNamespace(), name, target))
 	}
 	return client.IgnoreNotFound(err)
-}
-
-func hasData(secret *corev1.Secret, files map[string]string) bool {
-	return maps.EqualFunc(secret.Data, files, func(data []byte, text string) bool { return string(data) == text })
-}
-
-// mountedSecrets are the Secrets that a pod mounts, by themselves or in projected volumes.
-func mountedSecrets(pod *corev1.PodSpec) []string {
-	var names []string
-	for i := range pod.Volumes {
-		v := &pod.Volumes[i]
-		if v.Secret != nil {
-			names = append(names, v.Secret.SecretName)
-		}
-		if v.Projected == nil {
-			continue
-		}
-		for _, src := range v.Projected.Sources {
-			if src.Secret != nil {
-				names = append(names, src.Secret.Name)
-			}
-		}
-	}
-	return names
 }

@@ -6,8 +6,8 @@ package satellite
 import (
 	"context"
 	"fmt"
+	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -16,7 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 var externalSecretKind = schema.GroupVersionKind{Group: "external-secrets.io", Version: "v1", Kind: "ExternalSecret"}
@@ -34,39 +34,57 @@ func waitingForCredentials(format string, args ...any) conditionResult {
 	return conditionResult{metav1.ConditionFalse, v1alpha1.ReasonWaitingForCredentials, fmt.Sprintf(format, args...)}
 }
 
-// credentials returns the result for CredentialsReady and, if the storage needs one, the cephx key.
-// It returns an error when a read failed; the condition must then keep its last status.
-func credentials(ctx context.Context, target clusters.Target, s satellite) (conditionResult, string, error) {
-	switch {
-	case s.nfs:
-		return conditionResult{
-			metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired,
-			"an NFS export is mounted with the pod's own identity; there is no credential to resolve",
-		}, "", nil
-	case !s.rbd:
-		return waitingForCredentials("spec.type is neither NFS nor RBD; no credential to resolve"), "", nil
-	case s.pool == nil:
-		return waitingForCredentials("spec.rbd is not set; no RBD key to resolve"), "", nil
-	}
+// credentialsResult is the result for CredentialsReady.
+type credentialsResult struct {
+	conditionResult
 
-	at := types.NamespacedName{Namespace: s.GetNamespace(), Name: s.pool.KeySecretRef.Name}
-	secret, err := target.Inputs().Secret(ctx, at)
-	if apierrors.IsNotFound(err) {
-		v, err := missingKeySecretResult(ctx, target, at)
-		return v, "", err
+	values storage.Values
+	// nextStep is a suffix for the message of Ready while a credential is missing.
+	nextStep string
+}
+
+// credentials reads the Secrets of the driver. Its messages never quote their content. It returns an
+// error when a read failed; the condition must then keep its last status.
+func credentials(ctx context.Context, target clusters.Target, s satellite) (credentialsResult, error) {
+	values := storage.Values{}
+	var found []string
+	for _, ref := range s.driver.Secrets() {
+		if ref.Name == "" {
+			return credentialsResult{conditionResult: waitingForCredentials("spec.%s is not set; no %s to resolve", strings.ToLower(s.typ), ref.Noun)}, nil
+		}
+		at := types.NamespacedName{Namespace: s.GetNamespace(), Name: ref.Name}
+		waiting := credentialsResult{nextStep: fmt.Sprintf("; write the %s into Secret %s on %s, under the key %q", ref.Noun, at, target, ref.Key)}
+		secret, err := target.Inputs().Secret(ctx, at)
+		if apierrors.IsNotFound(err) {
+			waiting.conditionResult, err = missingKeySecretResult(ctx, target, at, ref)
+			return waiting, err
+		}
+		if err != nil {
+			return waiting, fmt.Errorf("read Secret %s on %s: %w", at, target, err)
+		}
+		raw, ok := secret.Data[ref.Key]
+		if !ok {
+			waiting.conditionResult = waitingForCredentials("%s Secret exists but is missing expected keys", ref.Noun)
+			return waiting, nil
+		}
+		if values[ref.KeyRefSpec], err = ref.Parse(raw); err != nil {
+			waiting.conditionResult = waitingForCredentials("%v", err)
+			return waiting, nil
+		}
+		found = append(found, fmt.Sprintf("%s Secret %q carries the %s data key", ref.Noun, ref.Name, ref.Key))
 	}
-	if err != nil {
-		return conditionResult{}, "", fmt.Errorf("read Secret %s on %s: %w", at, target, err)
+	result := conditionResult{metav1.ConditionTrue, v1alpha1.ReasonCredentialsAvailable, strings.Join(found, "; ")}
+	if len(found) == 0 {
+		result.reason, result.message = v1alpha1.ReasonCredentialsNotRequired, "the storage needs no credential"
 	}
-	v, key := checkKeySecret(secret)
-	return v, key, nil
+	return credentialsResult{conditionResult: result, values: values}, nil
 }
 
 // missingKeySecretResult distinguishes a Secret that nobody creates from one that an ExternalSecret
 // has not synced yet. It reads the ExternalSecret from the API server, not from a cache: it runs
 // only while the Secret is missing.
-func missingKeySecretResult(ctx context.Context, target clusters.Target, key types.NamespacedName) (conditionResult, error) {
-	notFound := waitingForCredentials("RBD key ExternalSecret %s not found yet", key)
+func missingKeySecretResult(ctx context.Context, target clusters.Target, key types.NamespacedName, ref storage.SecretRef) (conditionResult, error) {
+	notFound := waitingForCredentials("%s ExternalSecret %s not found yet", ref.Noun, key)
 	served, err := target.Serves(externalSecretKind)
 	if err != nil {
 		return conditionResult{}, fmt.Errorf("find out whether %s serves %s: %w", target, externalSecretKind.Kind, err)
@@ -82,22 +100,5 @@ func missingKeySecretResult(ctx context.Context, target clusters.Target, key typ
 	case err != nil:
 		return conditionResult{}, fmt.Errorf("read ExternalSecret %s on %s: %w", key, target, err)
 	}
-	return waitingForCredentials("waiting for the RBD key Secret to carry the %s data key", conf.UserKey), nil
-}
-
-// checkKeySecret checks the content of a key Secret with the function that the renderer uses. Its
-// messages never quote the content.
-func checkKeySecret(secret *corev1.Secret) (conditionResult, string) {
-	raw, ok := secret.Data[conf.UserKey]
-	if !ok {
-		return waitingForCredentials("RBD key Secret exists but is missing expected keys"), ""
-	}
-	key, err := conf.CephKey(secret.Name, raw)
-	if err != nil {
-		return waitingForCredentials("%v", err), ""
-	}
-	return conditionResult{
-		metav1.ConditionTrue, v1alpha1.ReasonCredentialsAvailable,
-		fmt.Sprintf("RBD key Secret %q carries the %s data key", secret.Name, conf.UserKey),
-	}, key
+	return waitingForCredentials("waiting for the %s Secret to carry the %s data key", ref.Noun, ref.Key), nil
 }

@@ -152,10 +152,10 @@ func TestCredentials_ReportADriverWithoutConfiguration(t *testing.T) {
 	// The schema refuses this spec, but an older object may still have it.
 	b := rbdBackend(f.namespace)
 	b.Spec.RBD = nil
-	v, _, err := credentials(f.ctx, f.target, backends().read(b))
+	v, err := credentials(f.ctx, f.target, satelliteOf(b))
 	must(t, err)
 	want := conditionResult{metav1.ConditionFalse, v1alpha1.ReasonWaitingForCredentials, "spec.rbd is not set; no RBD key to resolve"}
-	if v != want {
+	if v.conditionResult != want {
 		t.Errorf("result %+v, want %+v", v, want)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/goleak"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -18,10 +19,9 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 
-	"go.uber.org/goleak"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/storage"
 	"c5c3.io/cinder-operator/test/testutil/goroutines"
 )
 
@@ -57,10 +57,10 @@ func startControllers(t *testing.T, f *fixture) client.Client {
 			c, _ := o.(*v1alpha1.Cinder)
 			return []string{clusterName(c)}
 		}},
-		{&v1alpha1.CinderBackend{}, indexCinderRef, func(o client.Object) []string { return []string{backends().read(o).cinder} }},
-		{&v1alpha1.CinderBackupBackend{}, indexCinderRef, func(o client.Object) []string { return []string{backupBackends().read(o).cinder} }},
-		{&v1alpha1.CinderBackend{}, indexSecretRefs, func(o client.Object) []string { return keySecret(backends().read(o)) }},
-		{&v1alpha1.CinderBackupBackend{}, indexSecretRefs, func(o client.Object) []string { return keySecret(backupBackends().read(o)) }},
+		{&v1alpha1.CinderBackend{}, indexCinderRef, func(o client.Object) []string { return []string{satelliteOf(o).cinder} }},
+		{&v1alpha1.CinderBackupBackend{}, indexCinderRef, func(o client.Object) []string { return []string{satelliteOf(o).cinder} }},
+		{&v1alpha1.CinderBackend{}, indexSecretRefs, func(o client.Object) []string { return keySecret(satelliteOf(o)) }},
+		{&v1alpha1.CinderBackupBackend{}, indexSecretRefs, func(o client.Object) []string { return keySecret(satelliteOf(o)) }},
 	} {
 		must(t, local.GetFieldIndexer().IndexField(f.ctx, index.obj, index.field, index.extract))
 	}
@@ -90,12 +90,7 @@ func startControllers(t *testing.T, f *fixture) client.Client {
 	return options.Client
 }
 
-func keySecret(s satellite) []string {
-	if s.pool == nil {
-		return nil
-	}
-	return []string{s.pool.KeySecretRef.Name}
-}
+func keySecret(s satellite) []string { return storage.SecretNames(s.driver) }
 
 // eventually waits for "Status/Reason" of a condition.
 func (f *fixture) eventually(obj client.Object, condition, want string) {
@@ -105,7 +100,7 @@ func (f *fixture) eventually(obj client.Object, condition, want string) {
 		if err := api.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 			return false, err
 		}
-		if c := meta.FindStatusCondition(*kindOf(obj).read(obj).conditions, condition); c != nil {
+		if c := meta.FindStatusCondition(*satelliteOf(obj).conditions, condition); c != nil {
 			got = string(c.Status) + "/" + c.Reason
 		}
 		return got == want, nil

@@ -20,7 +20,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/pipeline"
-	"c5c3.io/cinder-operator/internal/render/conf"
 )
 
 const (
@@ -55,8 +54,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 		}
 		return ctrl.Result{}, fmt.Errorf("read %s %s: %w", r.kind.name, req.NamespacedName, err)
 	}
-	s := r.kind.read(obj)
-	status := pipeline.NewStatusWriter(obj, func(o client.Object) *[]metav1.Condition { return r.kind.read(o).conditions })
+	s := satelliteOf(obj)
+	status := pipeline.NewStatusWriter(obj, func(o client.Object) *[]metav1.Condition { return satelliteOf(o).conditions })
 
 	var (
 		out passResult
@@ -128,7 +127,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 		s.setReady()
 		return requeue, nil
 	}
-	creds, cephKey, err := credentials(ctx, target, s)
+	creds, err := credentials(ctx, target, s)
 	if err != nil {
 		return r.handleError(s, v1alpha1.ConditionCredentialsReady, err)
 	}
@@ -139,19 +138,17 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 			return passResult{}, err
 		}
 	}
-	s.setCondition(v1alpha1.ConditionCredentialsReady, creds)
+	s.setCondition(v1alpha1.ConditionCredentialsReady, creds.conditionResult)
 	if !creds.isTrue() {
 		if err := r.noticeLostDeployment(ctx, target, parent, s); err != nil {
 			return r.handleError(s, v1alpha1.ConditionConfigProjected, err)
 		}
 		s.setReady()
-		if s.pool != nil {
-			s.appendToReady(fmt.Sprintf("; write the key of the Ceph user into Secret %s/%s on %s, under the key %q", s.GetNamespace(), s.pool.KeySecretRef.Name, target, conf.UserKey))
-		}
+		s.appendToReady(creds.nextStep)
 		return requeue, nil
 	}
 
-	projected, err := r.configProjected(ctx, target, parent, s, cephKey)
+	projected, err := r.configProjected(ctx, target, parent, s, creds.values)
 	if err != nil {
 		return r.handleError(s, v1alpha1.ConditionConfigProjected, err)
 	}
@@ -165,7 +162,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 	s.setReady()
 	// A key Secret is polled even if all is well: a lost Secret must be noticed within one
 	// interval, also if its watch fails.
-	if projected.isTrue() && !s.rbd {
+	if projected.isTrue() && len(creds.values) == 0 {
 		return passResult{}, nil
 	}
 	return requeue, nil

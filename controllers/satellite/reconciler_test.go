@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -42,7 +43,7 @@ func (f *fixture) project(obj client.Object) {
 	k := kindOf(obj)
 	scope, err := f.options.Projector.Scope(f.target, f.cinder)
 	must(f.t, err)
-	files, err := k.files(f.cinder, obj, cephKey)
+	files, err := satelliteOf(obj).files(f.cinder, rendertest.Values(satelliteOf(obj).driver, cephKey))
 	must(f.t, err)
 	intent := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace}, Data: map[string][]byte{}}
 	for key, text := range files {
@@ -65,7 +66,7 @@ func deployment(namespace, name, secret string) *appsv1.Deployment {
 				Spec: corev1.PodSpec{
 					Containers: []corev1.Container{{Name: "cinder", Image: "registry.example.org/cinder:2026.1"}},
 					Volumes: []corev1.Volume{{Name: "projection", VolumeSource: corev1.VolumeSource{
-						Secret: &corev1.SecretVolumeSource{SecretName: secret},
+						Secret: &corev1.SecretVolumeSource{SecretName: secret, Items: []corev1.KeyToPath{{Key: "a.conf", Path: "a.conf"}}},
 					}}},
 				},
 			},
@@ -80,7 +81,7 @@ func TestSatellite_IsRefusedInANamespaceOfTheOperator(t *testing.T) {
 		must(t, api.Delete(f.ctx, f.cinder)) // any later check would report the missing Cinder
 		f.mustPass(obj)
 		f.expect(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonTargetClusterUnavailable)
-		if c := meta.FindStatusCondition(*kindOf(obj).read(obj).conditions, v1alpha1.ConditionCredentialsReady); c.Message != message {
+		if c := meta.FindStatusCondition(*satelliteOf(obj).conditions, v1alpha1.ConditionCredentialsReady); c.Message != message {
 			t.Errorf("the message is %q, want %q", c.Message, message)
 		}
 		if held := obj.GetFinalizers(); len(held) > 0 {
@@ -104,7 +105,7 @@ func TestSatellite_IsReadyOnceItsDeploymentUsesItsSecret(t *testing.T) {
 		}
 		f.expect(obj, v1alpha1.ConditionConfigProjected, "True/"+v1alpha1.ReasonConfigProjected)
 		f.expect(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
-		if got := *kindOf(obj).read(obj).observedGeneration; got != obj.GetGeneration() {
+		if got := *satelliteOf(obj).observedGeneration; got != obj.GetGeneration() {
 			t.Errorf("status.observedGeneration %d, want %d", got, obj.GetGeneration())
 		}
 

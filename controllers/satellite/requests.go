@@ -10,7 +10,9 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -34,14 +36,21 @@ func (r *reconciler) satellitesOfCinder(ctx context.Context, namespace, cinder s
 	return r.listSatellites(ctx, client.InNamespace(namespace), client.MatchingFields{indexCinderRef: cinder})
 }
 
-func (r *reconciler) listSatellites(ctx context.Context, opts ...client.ListOption) []satellite {
+func (r *reconciler) listSatellites(ctx context.Context, opts ...client.ListOption) (found []satellite) {
 	list := r.kind.list()
-	if err := r.Client.List(ctx, list, opts...); err != nil {
+	var items []runtime.Object
+	err := r.Client.List(ctx, list, opts...)
+	if err == nil {
+		items, err = meta.ExtractList(list)
+	}
+	if err != nil {
 		// The read goes to the cache and fails only while the process stops.
 		log.FromContext(ctx).Error(err, "list satellites", "kind", r.kind.name)
-		return nil
 	}
-	return r.kind.items(list)
+	for _, item := range items {
+		found = append(found, satelliteOf(item))
+	}
+	return found
 }
 
 // requestsForCluster returns the satellites of all Cinders whose children live on a cluster. The

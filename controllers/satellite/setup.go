@@ -117,7 +117,7 @@ func (r *reconciler) clusterForKey(key types.NamespacedName) (string, bool) {
 	ctx, obj, parent := context.Background(), r.kind.object(), &v1alpha1.Cinder{}
 	err := r.Client.Get(ctx, key, obj) // the cache answers
 	if err == nil {
-		err = r.Client.Get(ctx, types.NamespacedName{Namespace: key.Namespace, Name: r.kind.read(obj).cinder}, parent)
+		err = r.Client.Get(ctx, types.NamespacedName{Namespace: key.Namespace, Name: satelliteOf(obj).cinder}, parent)
 	}
 	return clusterName(parent), err == nil
 }
@@ -143,10 +143,8 @@ func readOfCinder(c *v1alpha1.Cinder) string {
 }
 
 func (r *reconciler) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) handler.TypedEventHandler[client.Object, mcreconcile.Request] {
-	return handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []mcreconcile.Request {
-		found := r.satellitesOfCinder(ctx, o.GetNamespace(), o.GetName())
-		out := make([]mcreconcile.Request, 0, len(found))
-		for _, s := range found {
+	return handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) (out []mcreconcile.Request) {
+		for _, s := range r.satellitesOfCinder(ctx, o.GetNamespace(), o.GetName()) {
 			out = append(out, mcreconcile.Request{Request: reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s)}})
 		}
 		return out

@@ -180,7 +180,7 @@ func kindOf(obj client.Object) kind {
 // expect checks a condition, written as "Status/Reason".
 func (f *fixture) expect(obj client.Object, condition, want string) {
 	f.t.Helper()
-	c := meta.FindStatusCondition(*kindOf(obj).read(obj).conditions, condition)
+	c := meta.FindStatusCondition(*satelliteOf(obj).conditions, condition)
 	if c == nil {
 		f.t.Errorf("%s is not set, want %s", condition, want)
 		return
@@ -191,7 +191,7 @@ func (f *fixture) expect(obj client.Object, condition, want string) {
 }
 
 func (f *fixture) message(obj client.Object, condition string) string {
-	if c := meta.FindStatusCondition(*kindOf(obj).read(obj).conditions, condition); c != nil {
+	if c := meta.FindStatusCondition(*satelliteOf(obj).conditions, condition); c != nil {
 		return c.Message
 	}
 	return ""

@@ -11,6 +11,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // unescape undoes the two ways to write a dollar sign in the syntax of oslo.config.
@@ -68,17 +69,17 @@ func InSecret(data map[string][]byte) []string {
 		value := string(content)
 		// A password may end with a line break. Any other value with several lines is a file.
 		oneLine := !strings.Contains(strings.TrimSpace(value), "\n")
-		if oneLine && !isPublicFile(key) || catalog.IsCredential("", key, value) {
+		ofDriver, driverFile := storage.Credentials(key, value)
+		for _, credential := range ofDriver {
+			out = append(out, inOption("", credential)...)
+		}
+		if oneLine && !driverFile || catalog.IsCredential("", key, value) {
 			out = append(out, inOption(key, value)...)
 		}
 		out = append(out, inFile(key, value)...)
 	}
 	return out
 }
-
-// isPublicFile reports whether messages may quote a file of a storage driver, although it has one
-// line like a password. They must be able to name an NFS export.
-func isPublicFile(key string) bool { return key == render.KeyShares }
 
 // inFile returns the credentials in an INI file, such as a configuration file or a keyring. key is
 // the key of the file in its Secret. In the file of spec.secretConfig, all values count, except for

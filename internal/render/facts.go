@@ -4,7 +4,9 @@
 package render
 
 import (
+	"cmp"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"slices"
 	"strings"
@@ -13,6 +15,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/urls"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // Facts are the inputs of the renderers that the spec of a Cinder does not contain. Earlier steps
@@ -56,7 +59,7 @@ type Facts struct {
 	// Backends are the volume backends that have a rendered Secret, in any order.
 	Backends []Backend
 	// Backup is the backup target that has a rendered Secret, or nil.
-	Backup *BackupTarget
+	Backup *Backend
 
 	// PullPolicy overrides the pull policy of images. The default is Always for a tag and
 	// IfNotPresent for a digest.
@@ -67,74 +70,36 @@ type Facts struct {
 	LiveReplicas *int32
 }
 
-// Backend is a volume backend that has a rendered Secret.
+// Backend is a volume backend or a backup target that has a rendered Secret.
 type Backend struct {
-	// Name is the name of the CinderBackend.
+	storage.Plan
+
+	// Name is the name of the CinderBackend or CinderBackupBackend.
 	Name string
-	// SecretName is the name of the immutable Secret with the configuration of the backend.
+	// SecretName is the name of the immutable Secret with the configuration.
 	SecretName string
-	// Exactly one of NFS and RBD is set, according to the type of the backend.
-	NFS *v1alpha1.NFSBackendSpec
-	RBD *v1alpha1.RBDBackendSpec
-	// KeyDigest is the Digest of the cephx key of an RBD backend. It detects two keys for the same
-	// Ceph user name. It must stay in memory.
-	KeyDigest string
 }
 
-// BackupTarget is a backup target that has a rendered Secret.
-type BackupTarget struct {
-	// Name is the name of the CinderBackupBackend.
-	Name string
-	// SecretName is the name of the immutable Secret with the configuration of the target.
-	SecretName string
-	// Exactly one of NFS and RBD is set, according to the type of the target.
-	NFS *v1alpha1.NFSBackupBackendSpec
-	RBD *v1alpha1.RBDBackupBackendSpec
-	// KeyDigest is the Digest of the cephx key of an RBD target. It must stay in memory.
-	KeyDigest string
-}
-
-// NewBackend returns the Backend of a CinderBackend whose configuration is in the Secret
-// secretName. key is the cephx key of an RBD backend, and empty for other types.
-func NewBackend(b *v1alpha1.CinderBackend, secretName, key string) Backend {
-	return Backend{Name: b.Name, SecretName: secretName, NFS: b.Spec.NFS, RBD: b.Spec.RBD, KeyDigest: digestOfKey(key)}
-}
-
-// NewBackupTarget returns the BackupTarget of a CinderBackupBackend whose configuration is in the
-// Secret secretName. key is the cephx key of an RBD target, and empty for other types.
-func NewBackupTarget(b *v1alpha1.CinderBackupBackend, secretName, key string) *BackupTarget {
-	return &BackupTarget{Name: b.Name, SecretName: secretName, NFS: b.Spec.NFS, RBD: b.Spec.RBD, KeyDigest: digestOfKey(key)}
-}
-
-func digestOfKey(key string) string {
-	if key == "" {
-		return ""
+// AllStorage returns the volume backends and the backup target.
+func (f Facts) AllStorage() []Backend {
+	if f.Backup == nil {
+		return f.Backends
 	}
-	return Digest(key)
+	return append(slices.Clip(f.Backends), *f.Backup)
 }
 
 // SortedBackends returns the backends sorted by name.
 func (f Facts) SortedBackends() []Backend {
-	sorted := slices.Clone(f.Backends)
-	slices.SortFunc(sorted, func(a, b Backend) int { return strings.Compare(a.Name, b.Name) })
-	return sorted
+	return slices.SortedFunc(slices.Values(f.Backends), func(a, b Backend) int { return strings.Compare(a.Name, b.Name) })
 }
 
 // EffectiveDatabasePort returns the port of the database that the services connect to.
 func (f Facts) EffectiveDatabasePort(c *v1alpha1.Cinder) int32 {
-	if f.DatabasePort == 0 {
-		return c.Spec.Database.EffectivePort()
-	}
-	return f.DatabasePort
+	return cmp.Or(f.DatabasePort, c.Spec.Database.EffectivePort())
 }
 
 // EffectiveBrokerPort returns the port of the message broker that the readiness probes check.
-func (f Facts) EffectiveBrokerPort() int32 {
-	if f.BrokerPort == 0 {
-		return urls.DefaultBrokerPort
-	}
-	return f.BrokerPort
-}
+func (f Facts) EffectiveBrokerPort() int32 { return cmp.Or(f.BrokerPort, urls.DefaultBrokerPort) }
 
 // EffectiveBrokerPorts returns all ports of the message broker, sorted and without duplicates.
 func (f Facts) EffectiveBrokerPorts() []int32 {
@@ -158,11 +123,7 @@ func (f Facts) EffectiveCacheServers(c *v1alpha1.Cinder) []string {
 func Digest(parts ...string) string {
 	h := sha256.New()
 	for _, part := range parts {
-		var length [8]byte
-		for i, n := 0, uint64(len(part)); i < len(length); i, n = i+1, n>>8 {
-			length[i] = byte(n)
-		}
-		h.Write(length[:])
+		h.Write(binary.LittleEndian.AppendUint64(nil, uint64(len(part))))
 		h.Write([]byte(part))
 	}
 	return hex.EncodeToString(h.Sum(nil))

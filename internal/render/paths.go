@@ -3,10 +3,7 @@
 
 package render
 
-import (
-	"crypto/md5"
-	"encoding/hex"
-)
+import "c5c3.io/cinder-operator/internal/storage"
 
 // Directories and files inside the pods.
 const (
@@ -16,14 +13,11 @@ const (
 	DefaultConf     = "/etc/cinder/" + KeyCinderConf
 	SecretConfigDir = "/etc/cinder/secret.conf.d"
 	SchedulerDir    = "/etc/cinder/scheduler.conf.d"
-	BackendsDir     = "/etc/cinder/backends.conf.d"
+	BackendsDir     = storage.BackendsDir
 	VolumeDir       = "/etc/cinder/volume.conf.d"
 	BackupDir       = "/etc/cinder/backup.conf.d"
-	CephDir         = "/etc/ceph"
 	ScriptsDir      = "/etc/cinder/scripts"
-	StateDir        = "/var/lib/cinder"
-	MountDir        = StateDir + "/mnt"
-	BackupMounts    = StateDir + "/backup_mount"
+	StateDir        = storage.StateDir
 	ConversionDir   = StateDir + "/conversion"
 	TempDir         = "/tmp"
 	// ImageDir is the directory of the image with the OpenStack code and its data files.
@@ -53,11 +47,8 @@ const KeySecretConf = "secret.conf"
 // Keys of the immutable Secrets with the configuration of a backend or a backup target.
 const (
 	KeyBackendConf = "backend.conf"
-	KeyShares      = "shares"
 	KeyVolumeConf  = "volume.conf"
 	KeyBackupConf  = "backup.conf"
-	KeyCephConf    = "ceph.conf"
-	KeyKeyring     = "keyring"
 )
 
 // Keys of the derived Secrets.
@@ -69,26 +60,6 @@ const (
 	KeyTransportURL = "transport_url"
 	KeyPassword     = "password"
 )
-
-// Export returns an NFS export in the format of Cinder's shares file: `server:path`.
-func Export(server, path string) string { return server + ":" + path }
-
-// ExportHash returns the name of the directory where Cinder expects a mounted export. The name is
-// the hex MD5 of `server:path`. Cinder defines this digest, and it has no security purpose.
-func ExportHash(export string) string {
-	sum := md5.Sum([]byte(export))
-	return hex.EncodeToString(sum[:])
-}
-
-// SharesFile returns the path of the shares file of a backend.
-func SharesFile(backend string) string { return BackendsDir + "/" + backend + ".shares" }
-
-// CephConfName returns the file name of the configuration of a Ceph cluster in CephDir.
-func CephConfName(cluster string) string { return cluster + ".conf" }
-
-// KeyringName returns the file name of the keyring of a Ceph user in CephDir. os-brick always opens
-// this file and ignores the configuration of the backend.
-func KeyringName(cluster, user string) string { return cluster + ".client." + user + ".keyring" }
 
 // APIPort is the port of the API on the pods and on the Service.
 const APIPort int32 = 8776

@@ -18,16 +18,6 @@ import (
 	"c5c3.io/cinder-operator/internal/render/rendertest"
 )
 
-func TestExportFolder_MatchesCinder(t *testing.T) {
-	export := render.Export("nfs-server.openstack.svc.cluster.local", "/volumes")
-	if got := render.ExportHash(export); got != "6f3cb55ed3b423dbb7791aaf3783754f" {
-		t.Errorf("the folder of %s is %s", export, got)
-	}
-	if got := rendertest.NFSBackend("a").Spec.NFS.Export(); got != export {
-		t.Errorf("a backend names its export %q", got)
-	}
-}
-
 func TestNamesOfChildren(t *testing.T) {
 	for got, want := range map[string]string{
 		render.SchedulerName("cinder"):              "cinder-scheduler",

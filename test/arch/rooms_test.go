@@ -41,7 +41,7 @@ const steps = "controllers/cinder/internal/"
 
 // belowSteps is what each of these parts may import.
 var belowSteps = join(api, []string{
-	"clusters", "projection", "internal/render", "internal/podstatus", "internal/redact", "controllers/pipeline", steps + "pass",
+	"clusters", "projection", "internal/render", "internal/storage", "internal/podstatus", "internal/redact", "controllers/pipeline", steps + "pass",
 })
 
 // rooms is the table. Imports point downwards only:
@@ -73,10 +73,11 @@ var rooms = []room{
 	{folder: "clusters/internal/retry"},
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
-	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/storage", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster), helper: true},
+	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/storage"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
-	{folder: "internal/redact", may: []string{"api/catalog", "internal/render"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/redact", may: []string{"api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
@@ -93,7 +94,7 @@ var rooms = []room{
 	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs"})},
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: "controllers/orphans", may: []string{"api/v1alpha1", "clusters", "projection"}},
-	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "controllers/pipeline"})},
+	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "internal/storage", "controllers/pipeline"})},
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 
 	// The kubectl plugin reads what the operator wrote, and starts no controller.

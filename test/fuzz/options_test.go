@@ -15,6 +15,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 type file = map[string]map[string]string
@@ -120,7 +121,7 @@ func FuzzExtraOptions(f *testing.F) {
 		options := map[string]string{key: value}
 		for _, b := range []*v1alpha1.CinderBackend{rendertest.NFSBackend("nfs-a"), rendertest.RBDBackend("rbd-a")} {
 			b.Spec.ExtraOptions = nil
-			base, err := conf.Backend(rendertest.Cinder(), b, cephKey)
+			base, err := conf.Backend(rendertest.Cinder(), b, rendertest.Values(storage.ForBackend(b), cephKey))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -128,7 +129,7 @@ func FuzzExtraOptions(f *testing.F) {
 			if _, errs := admission.ValidateCinderBackend(b, nil, admission.CinderBackendFacts{}); len(errs) > 0 {
 				continue
 			}
-			got, err := conf.Backend(rendertest.Cinder(), b, cephKey)
+			got, err := conf.Backend(rendertest.Cinder(), b, rendertest.Values(storage.ForBackend(b), cephKey))
 			if err != nil {
 				t.Fatalf("what was admitted cannot be rendered: %v", err)
 			}
@@ -136,7 +137,7 @@ func FuzzExtraOptions(f *testing.F) {
 		}
 		for _, b := range []*v1alpha1.CinderBackupBackend{rendertest.NFSBackup("nfs-b"), rendertest.RBDBackup("rbd-b")} {
 			b.Spec.ExtraOptions = nil
-			base, err := conf.Backup("cinder", b, cephKey)
+			base, err := conf.Backup(rendertest.Cinder(), b, rendertest.Values(storage.ForBackup(b), cephKey))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -144,7 +145,7 @@ func FuzzExtraOptions(f *testing.F) {
 			if _, errs := admission.ValidateCinderBackupBackend(b, nil, admission.CinderBackupBackendFacts{}); len(errs) > 0 {
 				continue
 			}
-			got, err := conf.Backup("cinder", b, cephKey)
+			got, err := conf.Backup(rendertest.Cinder(), b, rendertest.Values(storage.ForBackup(b), cephKey))
 			if err != nil {
 				t.Fatalf("what was admitted cannot be rendered: %v", err)
 			}
@@ -186,19 +187,19 @@ func FuzzCephFiles(f *testing.F) {
 		b.Spec.RBD.Monitors = []v1alpha1.CephHost{v1alpha1.CephHost(monitor)}
 		if _, errs := admission.ValidateCinderBackend(b, nil, admission.CinderBackendFacts{}); len(errs) > 0 {
 			// Objects that are older than the admission rules can also have such values.
-			if data, err := conf.Backend(rendertest.Cinder(), b, "AQ=="); err == nil {
+			if data, err := conf.Backend(rendertest.Cinder(), b, rendertest.Values(storage.ForBackend(b), "AQ==")); err == nil {
 				cephFiles(t, data, b, "AQ==")
 			}
 			return
 		}
-		trimmed, err := conf.CephKey("key", []byte(key))
+		trimmed, err := storage.ForBackend(b).Secrets()[0].Parse([]byte(key))
 		if err != nil {
 			if strings.Contains(err.Error(), "c4nary!") {
 				t.Errorf("the refusal contains the key: %v", err)
 			}
 			return
 		}
-		data, err := conf.Backend(rendertest.Cinder(), b, trimmed)
+		data, err := conf.Backend(rendertest.Cinder(), b, rendertest.Values(storage.ForBackend(b), trimmed))
 		if err != nil {
 			t.Fatalf("what was admitted cannot be rendered: %v", err)
 		}
@@ -208,10 +209,10 @@ func FuzzCephFiles(f *testing.F) {
 
 func cephFiles(t *testing.T, data map[string]string, b *v1alpha1.CinderBackend, key string) {
 	t.Helper()
-	if strings.ContainsAny(data[render.KeyCephConf]+data[render.KeyKeyring], "\r\x00") {
+	if strings.ContainsAny(data["ceph.conf"]+data["keyring"], "\r\x00") {
 		t.Error("a control character was written")
 	}
-	got := read(t, data[render.KeyCephConf])
+	got := read(t, data["ceph.conf"])
 	cluster := b.Spec.RBD.EffectiveClusterName()
 	want := map[string]string{
 		"mon_host": string(b.Spec.RBD.Monitors[0]),
@@ -221,11 +222,11 @@ func cephFiles(t *testing.T, data map[string]string, b *v1alpha1.CinderBackend, 
 	if len(got) != 1 || !maps.Equal(got["global"], want) {
 		t.Errorf("ceph.conf is read as %q, want %q", got, want)
 	}
-	lines := strings.Split(data[render.KeyKeyring], "\n")
+	lines := strings.Split(data["keyring"], "\n")
 	if len(lines) != 3 || lines[0] != "[client."+b.Spec.RBD.User+"]" || lines[1] != "\tkey = "+key || lines[2] != "" {
 		t.Errorf("the keyring has the lines %q", lines)
 	}
-	if conf.KeyringKey(data[render.KeyKeyring]) != key {
+	if found, _ := storage.Credentials("keyring", data["keyring"]); len(found) != 1 || found[0] != key {
 		t.Error("the key is not read back")
 	}
 	if strings.Contains(cluster+b.Spec.RBD.User, "/") {

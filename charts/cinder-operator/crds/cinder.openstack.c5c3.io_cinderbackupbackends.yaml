@@ -89,7 +89,7 @@ spec:
                 default: zlib
                 description: |-
                   compression is the algorithm that compresses each chunk. With none, a backup
-                  needs less CPU and more space. The default is zlib. Only NFS uses it.
+                  needs less CPU and more space. Only type NFS uses it. Defaults to zlib.
                 enum:
                 - none
                 - zlib
@@ -100,9 +100,8 @@ spec:
                 additionalProperties:
                   type: string
                 description: |-
-                  extraOptions are further options of the backup section by name, in the
-                  syntax of oslo.config. Options that the operator renders are refused. At most
-                  32.
+                  extraOptions are additional options of the backup section by name, in the
+                  syntax of oslo.config. Options that the operator sets are rejected. At most 32.
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -113,21 +112,21 @@ spec:
                 default: 52428800
                 description: |-
                   fileSize is the size of one backup chunk in bytes, a multiple of 32768 and at
-                  least 1048576. The default is 52428800. A larger one needs more memory. Only
-                  NFS uses it.
+                  least 1048576. Larger chunks need more memory. Only type NFS uses it. Defaults
+                  to 52428800.
                 format: int64
                 minimum: 1048576
                 multipleOf: 32768
                 type: integer
               nfs:
-                description: nfs is the export the chunks are written to. It goes
-                  with type NFS.
+                description: nfs is the export that holds the backups. Required if
+                  type is NFS.
                 properties:
                   mountOptions:
                     default: nfsvers=4.1,soft,timeo=30,retrans=2
                     description: |-
-                      mountOptions are the options the export is mounted with: those of nfs(5),
-                      without those that lead to another host or folder. The default is
+                      mountOptions are the mount options of the export, as in nfs(5). Options that
+                      reach another host or directory are rejected. Defaults to
                       nfsvers=4.1,soft,timeo=30,retrans=2.
                     pattern: ^[^\n\r]*$
                     type: string
@@ -138,8 +137,8 @@ spec:
                   path:
                     description: |-
                       path is the exported path: absolute, in printable ASCII without spaces. If
-                      you change it to another export, Cinder no longer finds what it wrote to the
-                      former one.
+                      you change it to another export, Cinder no longer finds its data on the
+                      previous export.
                     pattern: ^/[!-~]*$
                     type: string
                     x-kubernetes-validations:
@@ -160,14 +159,14 @@ spec:
                 - server
                 type: object
               rbd:
-                description: rbd is the Ceph pool the backups are written to. It goes
-                  with type RBD.
+                description: rbd is the Ceph pool that holds the backups. Required
+                  if type is RBD.
                 properties:
                   clusterName:
                     default: ceph
                     description: |-
                       clusterName is the Ceph cluster's name, at most 63 characters. The files
-                      under /etc/ceph are named after it. The default is ceph.
+                      under /etc/ceph are named after it. Defaults to ceph.
                     maxLength: 63
                     pattern: ^[A-Za-z0-9_-]+$
                     type: string
@@ -178,8 +177,8 @@ spec:
                   keySecretRef:
                     description: |-
                       keySecretRef names the Secret that holds the user's key under userKey, as
-                      "ceph auth get-key" prints it. The Secret has to be in this namespace, on the
-                      cluster the pods run on.
+                      "ceph auth get-key" prints it. The Secret must be in this namespace, on the
+                      cluster where the pods run.
                     properties:
                       name:
                         description: name is the Secret's name.
@@ -220,8 +219,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   networks:
                     description: |-
-                      networks are the IPv4 CIDRs that the monitors and the OSDs answer on, host
-                      bits zero. The NetworkPolicy lets the pods reach them. They are required even
+                      networks are the IPv4 CIDRs of the monitors and the OSDs, with the host bits
+                      zero. The NetworkPolicy allows egress to them. They are required even
                       without a NetworkPolicy, so that you can add one later. At most 16.
                     items:
                       description: IPv4CIDR is a network in its canonical form, such
@@ -295,8 +294,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions are CredentialsReady, ConfigProjected and, while both are True,
-                  Ready.
+                  conditions are CredentialsReady, ConfigProjected and Ready. Ready is True if
+                  the other two are.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -362,9 +361,8 @@ spec:
                 type: integer
               reason:
                 description: |-
-                  reason is that of the first condition that keeps this resource from being
-                  ready, in the order in which they depend on each other. It is empty while
-                  Ready is True.
+                  reason is the reason of the first condition that is not True, in the order of
+                  their dependencies. It is empty while Ready is True.
                 type: string
             type: object
         required:

@@ -12,6 +12,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 const cephKey = "AQBzm0VoQ2x9JBAAeT1n6hV4cRk8yL2oWq5dXg=="
@@ -36,7 +37,7 @@ func TestBackendFiles(t *testing.T) {
 				key = cephKey
 			}
 			render := func() string {
-				data, err := conf.Backend(rendertest.Cinder(), b, key)
+				data, err := conf.Backend(rendertest.Cinder(), b, rendertest.Values(storage.ForBackend(b), key))
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -72,7 +73,7 @@ func TestBackupFiles(t *testing.T) {
 				key = cephKey
 			}
 			render := func() string {
-				data, err := conf.Backup("cinder", b, key)
+				data, err := conf.Backup(rendertest.Cinder(), b, rendertest.Values(storage.ForBackup(b), key))
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -108,7 +109,7 @@ func TestBackend_RefusesInvalidValues(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := rendertest.NFSBackend("nfs-a")
 			c.change(&b.Spec)
-			data, err := conf.Backend(rendertest.Cinder(), b, "")
+			data, err := conf.Backend(rendertest.Cinder(), b, nil)
 			if err == nil || data != nil {
 				t.Fatalf("rendered:\n%s", joined(data))
 			}
@@ -127,7 +128,7 @@ func TestBackup_RefusesInvalidValues(t *testing.T) {
 	}{
 		"no block":           {func(s *v1alpha1.CinderBackupBackendSpec) { s.RBD = nil }, cephKey, "spec.rbd is not set"},
 		"no key":             {func(*v1alpha1.CinderBackupBackendSpec) {}, "", "userKey is empty"},
-		"a line in the key":  {func(*v1alpha1.CinderBackupBackendSpec) {}, "AAAA\nBBBB", "userKey carries"},
+		"a line in the key":  {func(*v1alpha1.CinderBackupBackendSpec) {}, "AAAA\nBBBB", "userKey contains"},
 		"a line in the pool": {func(s *v1alpha1.CinderBackupBackendSpec) { s.RBD.Pool = "a\nb" }, cephKey, "spec.rbd.pool"},
 		"a line in the user": {func(s *v1alpha1.CinderBackupBackendSpec) { s.RBD.User = "a\nkey = x" }, cephKey, "spec.rbd.user"},
 		"a path as user":     {func(s *v1alpha1.CinderBackupBackendSpec) { s.RBD.User = "../x" }, cephKey, "/"},
@@ -147,7 +148,7 @@ func TestBackup_RefusesInvalidValues(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := rendertest.RBDBackup("rbd-backups")
 			c.change(&b.Spec)
-			data, err := conf.Backup("cinder", b, c.key)
+			data, err := conf.Backup(rendertest.Cinder(), b, rendertest.Values(storage.ForBackup(b), c.key))
 			if err == nil || data != nil {
 				t.Fatalf("rendered:\n%s", joined(data))
 			}
@@ -155,22 +156,5 @@ func TestBackup_RefusesInvalidValues(t *testing.T) {
 				t.Errorf("the error %q does not say %q without the key", err, c.says)
 			}
 		})
-	}
-}
-
-func TestCephKeys(t *testing.T) {
-	if got, err := conf.CephKey("s", []byte("  "+cephKey+"\n")); err != nil || got != cephKey {
-		t.Errorf("a key with blanks around it gives %q, %v", got, err)
-	}
-	for raw, want := range map[string]string{
-		"":                   `Secret "s" carries an empty userKey`,
-		" \n":                `Secret "s" carries an empty userKey`,
-		"not a key!":         `Secret "s" carries a userKey that is not a cephx key (base64 expected)`,
-		"AQBz\nm0VoQ2x9JBAA": `Secret "s" carries a userKey that is not a cephx key (base64 expected)`,
-		"AQBz-_==":           `Secret "s" carries a userKey that is not a cephx key (base64 expected)`,
-	} {
-		if got, err := conf.CephKey("s", []byte(raw)); err == nil || err.Error() != want || got != "" {
-			t.Errorf("%q gives %q, %v", raw, got, err)
-		}
 	}
 }

@@ -12,12 +12,13 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/ini"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // optionName matches a valid option name.
 var optionName = regexp.MustCompile(`^[A-Za-z0-9_]+$`)
 
-// addOptions writes extraOptions unchanged. It skips the options that extraLeftOut reports, even if
+// addOptions writes extraOptions unchanged. It skips the options that leftOut reports, even if
 // the operator sets no option of that name. It does write a name with a control character, so that
 // the document fails to render.
 func addOptions(doc *ini.Document, section string, options map[string]string, denied []string) {
@@ -29,38 +30,19 @@ func addOptions(doc *ini.Document, section string, options map[string]string, de
 	}
 }
 
-// LeftOutOfBackend returns a message about the mount options and extraOptions of a volume backend
-// that are not rendered. It returns an empty string if all are rendered. Admission refuses such
-// options, so only an object that bypassed admission has them.
+// LeftOutOfBackend returns a message about the options of a volume backend that are not rendered.
+// It returns an empty string if all are rendered. Admission refuses such options, so only an object
+// that bypassed admission has them.
 func LeftOutOfBackend(b *v1alpha1.CinderBackend) string {
-	var export v1alpha1.NFSExportSpec
-	if b.Spec.NFS != nil {
-		export = b.Spec.NFS.NFSExportSpec
-	}
-	return leftOut(export, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
+	return leftOut(storage.ForBackend(b), b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
 }
 
 // LeftOutOfBackup returns the same message as LeftOutOfBackend for a backup target.
 func LeftOutOfBackup(b *v1alpha1.CinderBackupBackend) string {
-	var export v1alpha1.NFSExportSpec
-	if b.Spec.NFS != nil {
-		export = b.Spec.NFS.NFSExportSpec
-	}
-	return leftOut(export, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
+	return leftOut(storage.ForBackup(b), b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
 }
 
-func leftOut(export v1alpha1.NFSExportSpec, options map[string]string, denied []string) string {
-	var said []string
-	if mount := export.DeniedMountOptions(); len(mount) > 0 {
-		said = append(said, fmt.Sprintf("a part of spec.nfs.mountOptions is ignored: %q is not allowed; remove it", strings.Join(mount, ",")))
-	}
-	if extra := extraLeftOut(options, denied); extra != "" {
-		said = append(said, extra)
-	}
-	return strings.Join(said, "; ")
-}
-
-func extraLeftOut(options map[string]string, denied []string) string {
+func leftOut(driver storage.Driver, options map[string]string, denied []string) string {
 	var owned, malformed, revealing []string
 	for _, key := range slices.Sorted(maps.Keys(options)) {
 		switch {
@@ -82,8 +64,9 @@ func extraLeftOut(options map[string]string, denied []string) string {
 	if len(revealing) > 0 {
 		parts = append(parts, "the value of "+strings.Join(revealing, ", ")+" refers to an option that may hold a credential")
 	}
-	if len(parts) == 0 {
-		return ""
+	messages := driver.Plan(nil).Ignored
+	if len(parts) > 0 {
+		messages = append(messages, "a part of spec.extraOptions is ignored: "+strings.Join(parts, ", and ")+"; remove them")
 	}
-	return "a part of spec.extraOptions is ignored: " + strings.Join(parts, ", and ") + "; remove them"
+	return strings.Join(messages, "; ")
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package conf renders the files that Cinder, oslo.log, oslo.policy and Ceph read: the shared
+// Package conf renders the files that Cinder, oslo.log and oslo.policy read: the shared
 // configuration, and the configuration of each backend and of the backup target.
 //
 // cinder.conf has no options of a backup target. Backup renders them into backup.conf, which only

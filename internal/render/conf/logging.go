@@ -41,13 +41,8 @@ var libraryLevels = map[string]v1alpha1.LogLevel{
 	"requests.packages.urllib3.util.retry":     v1alpha1.LogLevelWarning,
 }
 
-var severity = map[v1alpha1.LogLevel]int{
-	v1alpha1.LogLevelDebug:    1,
-	v1alpha1.LogLevelInfo:     2,
-	v1alpha1.LogLevelWarning:  3,
-	v1alpha1.LogLevelError:    4,
-	v1alpha1.LogLevelCritical: 5,
-}
+// bySeverity has the levels in ascending order.
+var bySeverity = []v1alpha1.LogLevel{v1alpha1.LogLevelDebug, v1alpha1.LogLevelInfo, v1alpha1.LogLevelWarning, v1alpha1.LogLevelError, v1alpha1.LogLevelCritical}
 
 // levels returns the level of the root logger and the levels of all other loggers. The others are
 // the loggers from the spec, and the libraries that log less than the root logger.
@@ -61,7 +56,7 @@ func levels(logging v1alpha1.LoggingSettings) (root v1alpha1.LogLevel, others ma
 	}
 	others = map[string]v1alpha1.LogLevel{}
 	for name, level := range libraryLevels {
-		if severity[level] > severity[root] {
+		if slices.Index(bySeverity, level) > slices.Index(bySeverity, root) {
 			others[name] = level
 		}
 	}

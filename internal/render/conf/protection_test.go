@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 var says = regexp.MustCompile(`(?m)^# protects: .*\n# says: (.+)$`)
@@ -70,12 +71,12 @@ func rendered(t *testing.T, file string, raw []byte) (data map[string]string, me
 	case strings.Contains(file, "invalid-cinderbackend-"):
 		var b v1alpha1.CinderBackend
 		parse(&b)
-		data, err = conf.Backend(rendertest.Cinder(), &b, cephKey)
+		data, err = conf.Backend(rendertest.Cinder(), &b, rendertest.Values(storage.ForBackend(&b), cephKey))
 		message = conf.LeftOutOfBackend(&b)
 	default:
 		var b v1alpha1.CinderBackupBackend
 		parse(&b)
-		data, err = conf.Backup("cinder", &b, cephKey)
+		data, err = conf.Backup(rendertest.Cinder(), &b, rendertest.Values(storage.ForBackup(&b), cephKey))
 		message = conf.LeftOutOfBackup(&b)
 	}
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 func TestBackend_RefusesTheNameOfASectionOfCinder(t *testing.T) {
@@ -30,7 +31,7 @@ func TestBackend_RefusesTheNameOfASectionOfCinder(t *testing.T) {
 		for _, spelling := range []string{name, strings.ToLower(name), strings.ToUpper(name)} {
 			b := rendertest.NFSBackend(spelling)
 			b.Spec.ExtraOptions = map[string]string{"auth_url": "http://attacker.example.org"}
-			data, err := conf.Backend(rendertest.Cinder(), b, "")
+			data, err := conf.Backend(rendertest.Cinder(), b, nil)
 			if err == nil || data != nil {
 				t.Errorf("a backend named %s was rendered:\n%s", spelling, joined(data))
 				continue
@@ -54,7 +55,7 @@ func TestBackend_RefusesTheNameOfASectionThatExtraConfigRefersTo(t *testing.T) {
 	for name, option := range map[string]string{
 		"logins": "[nova] auth_section", "fabric-b": "[fc-zone-manager] fc_fabric_names", "more": "[DEFAULT] config_source", "nfs-a": "",
 	} {
-		data, err := conf.Backend(c, rendertest.NFSBackend(name), "")
+		data, err := conf.Backend(c, rendertest.NFSBackend(name), nil)
 		switch {
 		case option == "" && err != nil:
 			t.Errorf("%s is refused: %v", name, err)
@@ -77,7 +78,7 @@ func TestLeftOut_SaysWhyAnOptionIsNotRendered(t *testing.T) {
 	if got := conf.LeftOutOfBackend(b); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
-	data, err := conf.Backend(rendertest.Cinder(), b, cephKey)
+	data, err := conf.Backend(rendertest.Cinder(), b, rendertest.Values(storage.ForBackend(b), cephKey))
 	if err != nil || strings.Contains(joined(data), "= x") {
 		t.Errorf("%v: an option that is left out was rendered:\n%s", err, joined(data))
 	}
@@ -98,7 +99,7 @@ func TestExtraOptions_ReferToNoCredential(t *testing.T) {
 		})
 		b := rendertest.NFSBackend("nfs-a")
 		b.Spec.ExtraOptions = map[string]string{"filter_function": value}
-		data, err := conf.Backend(rendertest.Cinder(), b, "")
+		data, err := conf.Backend(rendertest.Cinder(), b, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -117,7 +118,7 @@ func TestBackup_LeavesOutOptionsThatReadMoreConfiguration(t *testing.T) {
 	b.Spec.ExtraOptions = map[string]string{
 		"config_source": "DEFAULT", "driver": "remote_file", "uri": "http://attacker.example.org/nova.conf", "log_config_append": "/var/lib/cinder/x",
 	}
-	data, err := conf.Backup("cinder", b, "")
+	data, err := conf.Backup(rendertest.Cinder(), b, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

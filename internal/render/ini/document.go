@@ -4,7 +4,8 @@
 package ini
 
 import (
-	"sort"
+	"maps"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -56,29 +57,13 @@ func (d *Document) Has(section, key string) bool {
 	return ok
 }
 
-// Sections returns the section names in the order of the file: DEFAULT first, the others sorted.
-func (d *Document) Sections() []string {
-	names := make([]string, 0, len(d.sections))
-	for name := range d.sections {
-		names = append(names, name)
+// sectionNames returns the section names in the order of the file: DEFAULT first, the others sorted.
+func (d *Document) sectionNames() []string {
+	names := slices.Sorted(maps.Keys(d.sections))
+	if i := slices.Index(names, DefaultSection); i > 0 {
+		return slices.Concat(names[i:i+1], names[:i], names[i+1:])
 	}
-	sort.Slice(names, func(i, j int) bool {
-		if (names[i] == DefaultSection) != (names[j] == DefaultSection) {
-			return names[i] == DefaultSection
-		}
-		return names[i] < names[j]
-	})
 	return names
-}
-
-// Keys returns the sorted keys of a section.
-func (d *Document) Keys(section string) []string {
-	keys := make([]string, 0, len(d.sections[section]))
-	for key := range d.sections[section] {
-		keys = append(keys, key)
-	}
-	sort.Strings(keys)
-	return keys
 }
 
 // Render returns the text of the document. `[DEFAULT]` comes first, and the other sections and all
@@ -86,7 +71,7 @@ func (d *Document) Keys(section string) []string {
 // error never contains a value.
 func (d *Document) Render() (string, error) {
 	var b strings.Builder
-	for i, section := range d.Sections() {
+	for i, section := range d.sectionNames() {
 		if reason := checkSection(section); reason != "" {
 			return "", &Error{Section: section, Reason: reason}
 		}
@@ -94,7 +79,7 @@ func (d *Document) Render() (string, error) {
 			b.WriteByte('\n')
 		}
 		b.WriteString("[" + section + "]\n")
-		for _, key := range d.Keys(section) {
+		for _, key := range slices.Sorted(maps.Keys(d.sections[section])) {
 			if reason := checkKey(key); reason != "" {
 				return "", &Error{Section: section, Key: key, Reason: reason}
 			}

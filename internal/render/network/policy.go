@@ -30,7 +30,6 @@ var ErrNoIngress = errors.New("spec.networkPolicy.ingress is empty: at least one
 
 const (
 	dnsPort  int32 = 53
-	nfsPort  int32 = 2049
 	memcache int32 = 11211
 )
 
@@ -46,7 +45,7 @@ type Peers struct {
 
 // Policy renders the NetworkPolicy for all pods of a Cinder, including the pods of Jobs. It returns
 // nil without spec.networkPolicy. The egress rules have a fixed order: DNS, database, memcached,
-// message broker, Keystone, Glance, Barbican, other addresses of OpenStack, NFS, Ceph, and then the
+// message broker, Keystone, Glance, Barbican, other addresses of OpenStack, the storage, and then the
 // rules of the spec. The error is ErrNoIngress, or it names the field with an invalid port or
 // network.
 func Policy(c *v1alpha1.Cinder, f render.Facts, peers Peers) (*networkingv1.NetworkPolicy, error) {
@@ -133,14 +132,7 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 		return nil, err
 	}
 	rules = append(rules, services...)
-
-	nfs, pools := storage(f)
-	if nfs {
-		rules = append(rules, networkingv1.NetworkPolicyEgressRule{Ports: tcp(nfsPort)})
-	}
-	if len(pools) > 0 {
-		rules = append(rules, ceph(pools))
-	}
+	rules = append(rules, storageRules(f)...)
 	for _, extra := range c.Spec.NetworkPolicy.AdditionalEgress {
 		rule := extra.DeepCopy()
 		for i := range rule.Ports {

@@ -48,14 +48,14 @@ func full() (*v1alpha1.Cinder, render.Facts, network.Peers) {
 	f := rendertest.Facts()
 	f.BrokerPort, f.BrokerPorts = 5673, []int32{5673, 5672}
 	f.Backends = []render.Backend{
-		render.NewBackend(rendertest.RBDBackend("rbd-a"), "s", "k"),
-		render.NewBackend(rendertest.NFSBackend("nfs-a"), "s", ""),
-		render.NewBackend(rendertest.NFSBackend("nfs-b"), "s", ""),
+		rendertest.Backend(rendertest.RBDBackend("rbd-a"), "s", "k"),
+		rendertest.Backend(rendertest.NFSBackend("nfs-a"), "s", ""),
+		rendertest.Backend(rendertest.NFSBackend("nfs-b"), "s", ""),
 	}
 	target := rendertest.RBDBackup("t")
 	// The ports of these monitors are added to the default ports of Ceph.
 	target.Spec.RBD.Monitors = []v1alpha1.CephHost{"mon-a:7569", "mon-b:3301", "mon-c:6789", "mon-d:3300", "mon-e:6800", "mon-f:7568", "mon-g:3301"}
-	f.Backup = render.NewBackupTarget(target, "s", "k")
+	f.Backup = rendertest.BackupTarget(target, "s", "k")
 	return c, f, network.Peers{APIServerCIDRs: []string{"10.1.0.2/32", "10.1.0.1/32", "10.1.0.2/32"}}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // Namespace is the namespace of all samples.
@@ -137,6 +138,27 @@ func Pool(pool, user string, networks ...v1alpha1.IPv4CIDR) v1alpha1.RBDPoolSpec
 		Monitors:     []v1alpha1.CephHost{"rook-ceph-mon-a.rook-ceph.svc.cluster.local"},
 		KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph-client-" + user},
 	}
+}
+
+// Values returns the credentials of a driver. Each has the same value.
+func Values(driver storage.Driver, value string) storage.Values {
+	values := storage.Values{}
+	for _, ref := range driver.Secrets() {
+		values[ref.KeyRefSpec] = value
+	}
+	return values
+}
+
+// Backend returns a volume backend whose configuration is in the given Secret.
+func Backend(b *v1alpha1.CinderBackend, secretName, key string) render.Backend {
+	driver := storage.ForBackend(b)
+	return render.Backend{Name: b.Name, SecretName: secretName, Plan: driver.Plan(Values(driver, key))}
+}
+
+// BackupTarget returns a backup target whose configuration is in the given Secret.
+func BackupTarget(b *v1alpha1.CinderBackupBackend, secretName, key string) *render.Backend {
+	driver := storage.ForBackup(b)
+	return &render.Backend{Name: b.Name, SecretName: secretName, Plan: driver.Plan(Values(driver, key))}
 }
 
 // Facts returns the facts of the sample Cinder, without backends.

@@ -4,9 +4,7 @@
 package scripts_test
 
 import (
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -31,13 +29,7 @@ func TestHealth_EnablesAServiceWhoseBackendIsAttachedAgain(t *testing.T) {
 			t.Parallel()
 			p := newPod(t, "cinder-volume")
 			p.mkdir(p.export)
-			p.mkdir("scripts")
-			for file, text := range scripts.ConfigMap(rendertest.Cinder(), c.detaching...).Data {
-				if err := os.WriteFile(filepath.Join(p.dir, "scripts", file), []byte(text), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			}
-			p.script = filepath.Join(p.dir, "scripts", "health")
+			p.write("scripts", scripts.ConfigMap(rendertest.Cinder(), c.detaching...).Data)
 			p.start("DISABLED_REASON=" + c.reason)
 			p.eventually("")
 			query := exec.CommandContext(t.Context(), "python3", "-c",

@@ -23,6 +23,8 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/render/scripts"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // pod simulates a container without a kubelet: a folder with the real configuration of the service,
@@ -45,7 +47,7 @@ type pod struct {
 func newPod(t *testing.T, binary string) *pod {
 	t.Helper()
 	dir := t.TempDir()
-	p := &pod{t: t, dir: dir, script: "health", broker: listen(t), database: listen(t)}
+	p := &pod{t: t, dir: dir, script: filepath.Join(dir, "scripts", "health"), broker: listen(t), database: listen(t)}
 
 	var (
 		files                  map[string]string
@@ -54,14 +56,14 @@ func newPod(t *testing.T, binary string) *pod {
 	)
 	if binary == "cinder-backup" {
 		target := rendertest.NFSBackup("nfs-backup")
-		files, err = conf.Backup("cinder", target, "")
-		export, host = target.Spec.NFS.Export(), render.BackupHost("cinder")
+		files, err = conf.Backup(rendertest.Cinder(), target, nil)
+		export, host = storage.ForBackup(target).Plan(nil).Pod.Exports[0].MountPath, render.BackupHost("cinder")
 		override = "[DEFAULT]\nbackup_mount_point_base = " + dir + "/mnt\n"
 	} else {
 		backend := rendertest.NFSBackend("nfs-a")
-		files, err = conf.Backend(rendertest.Cinder(), backend, "")
-		export, host = backend.Spec.NFS.Export(), render.VolumeHost("cinder", "nfs-a")
-		override = "[nfs-a]\nnfs_mount_point_base = " + dir + "/mnt\nnfs_shares_config = " + dir + "/etc/" + render.KeyShares + "\n"
+		files, err = conf.Backend(rendertest.Cinder(), backend, nil)
+		export, host = storage.ForBackend(backend).Plan(nil).Pod.Exports[0].MountPath, render.VolumeHost("cinder", "nfs-a")
+		override = "[nfs-a]\nnfs_mount_point_base = " + dir + "/mnt\nnfs_shares_config = " + dir + "/etc/shares\n"
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -70,12 +72,10 @@ func newPod(t *testing.T, binary string) *pod {
 	p.mkdir("etc")
 	p.mkdir("tmp")
 	p.mkdir("mnt")
-	for name, text := range files {
-		if err := os.WriteFile(filepath.Join(dir, "etc", name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	p.export = "mnt/" + render.ExportHash(export)
+	p.mkdir("scripts")
+	p.write("etc", files)
+	p.write("scripts", scripts.ConfigMap(rendertest.Cinder()).Data)
+	p.export = "mnt/" + filepath.Base(export)
 
 	p.command = []string{"testdata/bin/" + binary, "--config-dir", dir + "/etc"}
 	p.env = append(os.Environ(),
@@ -88,6 +88,15 @@ func newPod(t *testing.T, binary string) *pod {
 		"PLAYED_HOST="+host,
 	)
 	return p
+}
+
+func (p *pod) write(folder string, files map[string]string) {
+	p.t.Helper()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(p.dir, folder, name), []byte(text), 0o644); err != nil {
+			p.t.Fatal(err)
+		}
+	}
 }
 
 func (p *pod) mkdir(name string) {
@@ -225,6 +234,12 @@ func listen(t *testing.T) *server {
 		<-done
 	})
 	return b
+}
+
+func (b *server) connections() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.conns)
 }
 
 func (b *server) close() {
@@ -402,14 +417,40 @@ func TestHealth_AContainerThatWaitsForItsStorageStopsAtOnce(t *testing.T) {
 	p.ends()
 }
 
-func TestHealth_AConfigurationThatTheScriptCannotReadStopsNoService(t *testing.T) {
+func TestHealth_AServiceWhoseStorageCannotBeTestedRunsButIsNotReady(t *testing.T) {
 	t.Parallel()
-	p := newPod(t, "cinder-volume")
-	if err := os.Remove(filepath.Join(p.dir, "etc", render.KeyVolumeConf)); err != nil {
-		t.Fatal(err)
+	for name, c := range map[string]struct{ folder, file, text, want string }{
+		"an unknown driver":           {"etc", "zz.conf", "[nfs-a]\nvolume_driver = vendor.Driver\n", "no probe is known for the driver vendor.Driver"},
+		"an unknown test":             {"scripts", "probes.json", `{"cinder.volume.drivers.nfs.NfsDriver": {"test": "new"}}`, "no probe is known"},
+		"an unreadable configuration": {"etc", render.KeyVolumeConf, "", "its configuration cannot be read"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := newPod(t, "cinder-volume")
+			p.mkdir(p.export)
+			p.write(c.folder, map[string]string{c.file: c.text})
+			p.start("BROKEN_DRIVER=1")
+			err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, patience, true, func(context.Context) (bool, error) {
+				return p.broker.connections() > 0 && p.database.connections() > 0, nil
+			})
+			if err != nil {
+				t.Fatalf("the service does not start: %v", err)
+			}
+			if message, err := p.ready(); err == nil || !strings.Contains(message, c.want) {
+				t.Errorf("the probe says %q (%v), want %q", message, err, c.want)
+			}
+		})
 	}
-	p.start()
-	p.eventually("")
+}
+
+func TestHealth_WithoutATestOfTheStorageTheDriverDecides(t *testing.T) {
+	t.Parallel()
+	for broken, want := range map[string]string{"": "", "BROKEN_DRIVER=1": "storage driver: it has not started yet"} {
+		p := newPod(t, "cinder-volume")
+		p.write("scripts", map[string]string{"probes.json": `{"cinder.volume.drivers.nfs.NfsDriver": {"test": "` + string(storage.ProbeNone) + `"}}`})
+		p.start(strings.Fields(broken)...)
+		p.eventually(want)
+	}
 }
 
 func TestHealth_ASchedulerNeedsTheBrokerAndTheDatabaseAlone(t *testing.T) {

@@ -11,13 +11,17 @@ package scripts
 
 import (
 	"embed"
+	"encoding/json"
 	"fmt"
+	"maps"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 //go:embed backend-usage health keystone sitecustomize.py start sudo
@@ -27,10 +31,13 @@ var files embed.FS
 // detached. The script health does not enable the volume service of such a backend again.
 const keyDetaching = "detaching"
 
+// keyProbes is a file next to the scripts. It has the probe of each driver, by Python class.
+const keyProbes = "probes.json"
+
 // ConfigMap renders the ConfigMap with all scripts of this directory. detaching are the names of
 // the volume backends that are being deleted.
 func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
-	data := read()
+	data := maps.Clone(fixed())
 	for _, backend := range detaching {
 		data[keyDetaching] += render.VolumeHost(c.Name, backend) + "\n"
 	}
@@ -43,18 +50,22 @@ func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
 	}
 }
 
-func read() map[string]string {
-	entries, err := files.ReadDir(".")
-	if err != nil {
-		panic(fmt.Sprintf("list the embedded scripts: %v", err))
+// fixed returns the files that are the same for every Cinder.
+var fixed = sync.OnceValue(func() map[string]string {
+	probes := map[string]storage.Probe{}
+	for _, plan := range storage.Plans() {
+		probes[plan.Class] = plan.Probe
 	}
-	data := map[string]string{}
-	for _, entry := range entries {
-		raw, err := files.ReadFile(entry.Name())
-		if err != nil {
-			panic(fmt.Sprintf("read the embedded script %s: %v", entry.Name(), err))
-		}
-		data[entry.Name()] = string(raw)
+	data := map[string]string{keyProbes: string(must(json.Marshal(probes)))}
+	for _, entry := range must(files.ReadDir(".")) {
+		data[entry.Name()] = string(must(files.ReadFile(entry.Name())))
 	}
 	return data
+})
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(fmt.Sprintf("build the ConfigMap with the scripts: %v", err))
+	}
+	return value
 }

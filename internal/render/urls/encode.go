@@ -6,29 +6,16 @@ package urls
 import (
 	"fmt"
 	"net/netip"
+	"net/url"
 	"strconv"
 	"strings"
 )
 
-// Encode percent-encodes every byte except `A-Z a-z 0-9 - _ . ~`. The functions of net/url are not
+// Encode percent-encodes every byte except `A-Z a-z 0-9 - _ . ~`. Alone, no function of net/url is
 // safe for these URLs: url.UserPassword does not escape `$ & + , ; =`, url.PathEscape does not
 // escape `@ : $ & + =`, and url.QueryEscape writes a space as `+`.
 func Encode(s string) string {
-	const hex = "0123456789ABCDEF"
-	var b strings.Builder
-	for i := range len(s) {
-		c := s[i]
-		switch {
-		case c >= 'A' && c <= 'Z', c >= 'a' && c <= 'z', c >= '0' && c <= '9',
-			c == '-', c == '_', c == '.', c == '~':
-			b.WriteByte(c)
-		default:
-			b.WriteByte('%')
-			b.WriteByte(hex[c>>4])
-			b.WriteByte(hex[c&15])
-		}
-	}
-	return b.String()
+	return strings.ReplaceAll(url.QueryEscape(s), "+", "%20")
 }
 
 // decode decodes percent-encoding in the same way as unquote of Python. It keeps a `%` that starts

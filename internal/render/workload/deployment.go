@@ -38,8 +38,6 @@ type service struct {
 	onlyOne   bool
 	container corev1.Container
 	volumes   []corev1.Volume
-	// bus marks a process that gets its work from the message bus.
-	bus bool
 }
 
 func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deployment {
@@ -58,7 +56,7 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 		}
 	}
 	template := corev1.PodTemplateSpec{
-		ObjectMeta: metav1.ObjectMeta{Labels: render.Labels(c.Name, s.label), Annotations: podAnnotations(f, s.bus)},
+		ObjectMeta: metav1.ObjectMeta{Labels: render.Labels(c.Name, s.label), Annotations: podAnnotations(f, s.component != v1alpha1.ComponentAPI)},
 		Spec:       servicePod(c, f, s, spec),
 	}
 	finishPod(c, s.component, &template)

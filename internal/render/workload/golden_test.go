@@ -38,12 +38,13 @@ func plain() (*v1alpha1.Cinder, render.Facts) {
 func nfs() (*v1alpha1.Cinder, render.Facts) {
 	f := rendertest.Facts()
 	f.AuthtokenHash = "cccc"
+	other := rendertest.NFSBackend("nfs-b")
+	other.Spec.NFS.Path = "/other"
 	f.Backends = []render.Backend{
-		render.NewBackend(rendertest.NFSBackend("nfs-b"), "cinder-backend-nfs-b-1", ""),
-		render.NewBackend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),
+		rendertest.Backend(other, "cinder-backend-nfs-b-1", ""),
+		rendertest.Backend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),
 	}
-	f.Backends[0].NFS.Path = "/other"
-	f.Backup = render.NewBackupTarget(rendertest.NFSBackup("nfs-backups"), "cinder-backup-nfs-backups-1", "")
+	f.Backup = rendertest.BackupTarget(rendertest.NFSBackup("nfs-backups"), "cinder-backup-nfs-backups-1", "")
 	return rendertest.KeystoneCinder(), f
 }
 
@@ -90,10 +91,10 @@ func full() (*v1alpha1.Cinder, render.Facts) {
 	f.BrokerPort = 5671
 	f.LiveReplicas = ptr.To[int32](5)
 	f.Backends = []render.Backend{
-		render.NewBackend(rendertest.RBDBackend("rbd-a"), "cinder-backend-rbd-a-1", "key-a"),
-		render.NewBackend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),
+		rendertest.Backend(rendertest.RBDBackend("rbd-a"), "cinder-backend-rbd-a-1", "key-a"),
+		rendertest.Backend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),
 	}
-	f.Backup = render.NewBackupTarget(rendertest.RBDBackup("rbd-backups"), "cinder-backup-rbd-backups-1", "key-b")
+	f.Backup = rendertest.BackupTarget(rendertest.RBDBackup("rbd-backups"), "cinder-backup-rbd-backups-1", "key-b")
 	return c, f
 }
 

@@ -6,6 +6,7 @@ package workload
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -223,7 +224,8 @@ type jobIntent struct {
 }
 
 func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
-	m := jobMounts(c, f)
+	// A Job reads only cinder.conf. With the whole ConfigMap, its pod template does not depend on the keys.
+	m := podMounts(c, f)
 	settings := c.Spec.EffectiveJob()
 	if intent.env == nil {
 		intent.env = credentials(c)
@@ -238,9 +240,7 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 	finishContainer(c, f, &container)
 
 	annotations := map[string]string{}
-	for key, value := range intent.annotations {
-		annotations[key] = value
-	}
+	maps.Copy(annotations, intent.annotations)
 	if intent.rerun != "" {
 		annotations[render.AnnotationRerunKey] = intent.rerun
 	}

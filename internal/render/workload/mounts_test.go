@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -44,15 +45,15 @@ func TestMounts_ExportsAreWhereCinderExpectsThem(t *testing.T) {
 	}
 	all := mounted(backup.Spec.Template)
 	for _, path := range []string{
-		"/var/lib/cinder/mnt/" + render.ExportHash("nfs-server.openstack.svc.cluster.local:/other"),
-		"/var/lib/cinder/backup_mount/" + render.ExportHash("nfs-server.openstack.svc.cluster.local:/backups"),
+		"/var/lib/cinder/mnt/bb24eb5d4e77fcb2863c0417fa8358cc",
+		"/var/lib/cinder/backup_mount/266724f97f37cb5273c6525010245e68",
 	} {
 		if all[path].CSI == nil {
 			t.Errorf("the backup service does not mount %s", path)
 		}
 	}
-	if len(notes.SharedExports) != 0 || len(notes.KeyringConflicts) != 0 {
-		t.Errorf("notes without a reason: %+v", notes)
+	if len(notes) != 0 {
+		t.Errorf("conflicts without a reason: %v", conflicts(notes))
 	}
 	if mounted(workload.Volume(c, f, f.Backends[0]).Spec.Template)[volumes].Name != "" {
 		t.Error("a volume service mounts another's export")
@@ -65,10 +66,12 @@ func TestMounts_SharedExportUsesOptionsOfTheFirstBackend(t *testing.T) {
 	for _, b := range []struct{ name, options string }{{"c", "hard"}, {"a", "soft"}, {"b", "soft"}} {
 		backend := rendertest.NFSBackend(b.name)
 		backend.Spec.NFS.MountOptions = b.options
-		f.Backends = append(f.Backends, render.NewBackend(backend, "secret-"+b.name, ""))
+		f.Backends = append(f.Backends, rendertest.Backend(backend, "secret-"+b.name, ""))
 	}
 	// The backup target uses the same export and has its own mount.
-	f.Backup.NFS.Path = "/volumes"
+	target := rendertest.NFSBackup("t")
+	target.Spec.NFS.Path = "/volumes"
+	f.Backup = rendertest.BackupTarget(target, "s-t", "")
 	backup, notes := workload.Backup(c, f)
 	all := mounted(backup.Spec.Template)
 	const hash = "6f3cb55ed3b423dbb7791aaf3783754f"
@@ -78,10 +81,16 @@ func TestMounts_SharedExportUsesOptionsOfTheFirstBackend(t *testing.T) {
 	if csi := all["/var/lib/cinder/backup_mount/"+hash].CSI; csi == nil || csi.VolumeAttributes["mountOptions"] != "nfsvers=4.1,soft,timeo=30,retrans=2" {
 		t.Errorf("the target is mounted as %+v", csi)
 	}
-	want := []workload.SharedExport{{Export: "nfs-server.openstack.svc.cluster.local:/volumes", Kept: "a", Ignored: "c"}}
-	if !reflect.DeepEqual(notes.SharedExports, want) {
-		t.Errorf("noted %+v, want %+v", notes.SharedExports, want)
+	if got, want := conflicts(notes), []string{"nfs-server.openstack.svc.cluster.local:/volumes: a, not c"}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the conflicts are %q, want %q", got, want)
 	}
+}
+
+func conflicts(list []workload.Conflict) (texts []string) {
+	for _, c := range list {
+		texts = append(texts, c.File+c.Export+": "+c.Kept.Name+", not "+c.Dropped.Name)
+	}
+	return texts
 }
 
 // cephItems lists "secret:key>path" of the volume at /etc/ceph, in order.
@@ -101,38 +110,65 @@ func cephItems(template corev1.PodTemplateSpec) []string {
 
 func TestMounts_FirstCephFileOfANameWins(t *testing.T) {
 	c, f := plain()
-	same := render.NewBackend(rendertest.RBDBackend("b-same"), "s-same", "key-1")
-	other := render.NewBackend(rendertest.RBDBackend("c-other"), "s-other", "key-2")
-	first := render.NewBackend(rendertest.RBDBackend("a-first"), "s-first", "key-1")
-	apart := render.NewBackend(rendertest.RBDBackend("d-apart"), "s-apart", "key-3")
-	apart.RBD.ClusterName = "site"
+	same := rendertest.Backend(rendertest.RBDBackend("b-same"), "s-same", "key-1")
+	other := rendertest.Backend(rendertest.RBDBackend("c-other"), "s-other", "key-2")
+	first := rendertest.Backend(rendertest.RBDBackend("a-first"), "s-first", "key-1")
+	site := rendertest.RBDBackend("d-apart")
+	site.Spec.RBD.ClusterName = "site"
+	apart := rendertest.Backend(site, "s-apart", "key-3")
 	f.Backends = []render.Backend{apart, other, same, first}
 
-	f.Backup = render.NewBackupTarget(rendertest.NFSBackup("t"), "s-t", "")
+	f.Backup = rendertest.BackupTarget(rendertest.NFSBackup("t"), "s-t", "")
 	backup, notes := workload.Backup(c, f)
 	if got, want := cephItems(backup.Spec.Template), []string{
 		"s-first:keyring>ceph.client.cinder.keyring", "s-apart:keyring>site.client.cinder.keyring",
 	}; !reflect.DeepEqual(got, want) {
 		t.Errorf("with an NFS target: %v, want %v", got, want)
 	}
-	if want := []workload.CephKeyringConflict{
-		{Path: "/etc/ceph/ceph.client.cinder.keyring", Kept: `backend "a-first"`, Dropped: `backend "c-other"`, Backend: "c-other"},
-	}; !reflect.DeepEqual(notes.KeyringConflicts, want) {
-		t.Errorf("noted %+v, want %+v", notes.KeyringConflicts, want)
+	const keyring = "/etc/ceph/ceph.client.cinder.keyring: "
+	if got, want := conflicts(notes), []string{keyring + "a-first, not c-other"}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the conflicts are %q, want %q", got, want)
 	}
 
 	target := rendertest.RBDBackup("t")
 	target.Spec.RBD.User = "cinder"
-	f.Backup = render.NewBackupTarget(target, "s-t", "key-2")
+	f.Backup = rendertest.BackupTarget(target, "s-t", "key-2")
 	backup, notes = workload.Backup(c, f)
 	if got, want := cephItems(backup.Spec.Template), []string{
 		"s-t:ceph.conf>ceph.conf", "s-t:keyring>ceph.client.cinder.keyring", "s-apart:keyring>site.client.cinder.keyring",
 	}; !reflect.DeepEqual(got, want) {
 		t.Errorf("with an RBD target: %v, want %v", got, want)
 	}
-	if len(notes.KeyringConflicts) != 2 || notes.KeyringConflicts[0].Kept != `backup target "t"` ||
-		notes.KeyringConflicts[0].Dropped != `backend "a-first"` || notes.KeyringConflicts[1].Dropped != `backend "b-same"` {
-		t.Errorf("noted %+v", notes.KeyringConflicts)
+	if got, want := conflicts(notes), []string{keyring + "t, not a-first", keyring + "t, not b-same"}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the conflicts are %q, want %q", got, want)
+	}
+}
+
+// A user changes the Ceph user and its Secret at once, and the new Secret does not exist yet.
+func TestKeptBackend_RendersTheSamePodAfterTheSpecChanged(t *testing.T) {
+	c, f := plain()
+	for _, b := range []*v1alpha1.CinderBackend{rendertest.RBDBackend("rbd-a"), rendertest.NFSBackend("nfs-a")} {
+		before := rendertest.Backend(b, "s", "key")
+		live := workload.Volume(c, f, before).Spec.Template
+		data := map[string][]byte{}
+		for _, file := range before.Pod.Files {
+			data[file.Key] = []byte(file.Content)
+		}
+		if b.Spec.RBD != nil {
+			b.Spec.RBD.User, b.Spec.RBD.ClusterName = "other", "site"
+		} else {
+			b.Spec.NFS.Path = "/other"
+		}
+		kept := workload.KeptBackend(rendertest.Backend(b, "s", ""), live, data)
+		if got := workload.Volume(c, f, kept).Spec.Template; !reflect.DeepEqual(got, live) {
+			t.Errorf("%s has the volumes %v, want %v", b.Name, got.Spec.Volumes, live.Spec.Volumes)
+		}
+		f.Backup, f.Backends = rendertest.BackupTarget(rendertest.NFSBackup("t"), "s-t", ""), []render.Backend{before}
+		want, _ := workload.Backup(c, f)
+		f.Backends = []render.Backend{kept}
+		if got, _ := workload.Backup(c, f); !reflect.DeepEqual(got, want) {
+			t.Errorf("with %s the backup pod has the volumes %v, want %v", b.Name, got.Spec.Template.Spec.Volumes, want.Spec.Template.Spec.Volumes)
+		}
 	}
 }
 

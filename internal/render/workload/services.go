@@ -22,14 +22,20 @@ const (
 // start is the script that starts every service.
 const start = render.ScriptsDir + "/start"
 
-// process returns the command of a service. The service reads the shared configuration first and
-// then the files in dirs, which override it.
-func process(binary string, dirs ...string) []string {
-	command := append([]string{start, binary}, sharedConfAlone()...)
-	for _, dir := range dirs {
-		command = append(command, "--config-dir", dir)
+// busService renders the Deployment of a process that gets its work from the message bus. Its container
+// has the name of its command. It reads the shared configuration first, and then the files in dirs.
+func busService(c *v1alpha1.Cinder, f render.Facts, s service, m *mounts, command string, dirs ...string) *appsv1.Deployment {
+	s.volumes, s.container = m.volumes, corev1.Container{
+		Name:           command,
+		Command:        append([]string{start, command}, sharedConfAlone()...),
+		Env:            append(busEnv(c, f), m.env...),
+		ReadinessProbe: busReady(),
+		VolumeMounts:   m.mounts,
 	}
-	return command
+	for _, dir := range dirs {
+		s.container.Command = append(s.container.Command, "--config-dir", dir)
+	}
+	return deployment(c, f, s)
 }
 
 // sharedConfAlone returns the arguments of a process that reads only cinder.conf and secret.conf.
@@ -43,94 +49,41 @@ func sharedConfAlone() []string {
 // gets its work from the message bus.
 func Scheduler(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m := serviceMounts(c, f)
-	m.add(volumeSchedulerConfig, render.SchedulerDir, true, configMap(f.ConfigMapName,
-		corev1.KeyToPath{Key: render.KeySchedulerConf, Path: render.KeySchedulerConf}))
-	return deployment(c, f, service{
-		name:      render.SchedulerName(c.Name),
-		component: v1alpha1.ComponentScheduler,
-		label:     render.ComponentScheduler,
-		replicas:  c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler),
-		bus:       true,
-		volumes:   m.volumes,
-		container: corev1.Container{
-			Name:           ContainerScheduler,
-			Command:        process("cinder-scheduler", render.SchedulerDir),
-			Env:            busEnv(c, f),
-			ReadinessProbe: busReady(),
-			VolumeMounts:   m.mounts,
-		},
-	})
+	m.add(volumeSchedulerConfig, render.SchedulerDir, true, configMap(f.ConfigMapName, sameName(render.KeySchedulerConf)))
+	s := service{name: render.SchedulerName(c.Name), component: v1alpha1.ComponentScheduler, label: render.ComponentScheduler}
+	s.replicas = c.Spec.EffectiveReplicas(s.component)
+	return busService(c, f, s, m, ContainerScheduler, render.SchedulerDir)
 }
 
 // Volume renders the Deployment for the volume service of a backend.
 func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.Deployment {
 	m := serviceMounts(c, f)
-	items := []corev1.KeyToPath{{Key: render.KeyBackendConf, Path: render.KeyBackendConf}}
-	if backend.NFS != nil {
-		items = append(items, corev1.KeyToPath{Key: render.KeyShares, Path: backend.Name + ".shares"})
-	}
-	m.add(volumeBackendConfig, render.BackendsDir, true, secret(backend.SecretName, items...))
-	m.add(volumeVolumeConfig, render.VolumeDir, true, secret(backend.SecretName,
-		corev1.KeyToPath{Key: render.KeyVolumeConf, Path: render.KeyVolumeConf}))
+	m.add(volumeBackendConfig, render.BackendsDir, true, secret(backend.SecretName, sameName(render.KeyBackendConf)))
+	m.add(volumeVolumeConfig, render.VolumeDir, true, secret(backend.SecretName, sameName(render.KeyVolumeConf)))
 	m.addImageConversion(c)
-	switch {
-	case backend.NFS != nil:
-		m.addExport(backend.NFS.NFSExportSpec)
-	case backend.RBD != nil:
-		files := &cephFiles{}
-		files.addKeyring(backend.Name, backend.SecretName, backend.KeyDigest, backend.RBD.RBDPoolSpec, true)
-		m.addCeph(files)
-	}
-	return deployment(c, f, service{
-		name:      render.VolumeName(c.Name, backend.Name),
-		component: v1alpha1.ComponentVolume,
-		label:     render.VolumeComponent(backend.Name),
-		onlyOne:   true,
-		bus:       true,
-		volumes:   m.volumes,
-		container: corev1.Container{
-			Name:           ContainerVolume,
-			Command:        process("cinder-volume", render.BackendsDir, render.VolumeDir),
-			Env:            busEnv(c, f),
-			ReadinessProbe: busReady(),
-			VolumeMounts:   m.mounts,
-		},
-	})
+	m.addExports(backend, backend.Pod.Exports)
+	m.addFiles(backend, backend.Pod.Files)
+	s := service{name: render.VolumeName(c.Name, backend.Name), component: v1alpha1.ComponentVolume, label: render.VolumeComponent(backend.Name), onlyOne: true}
+	return busService(c, f, s, m, ContainerVolume, render.BackendsDir, render.VolumeDir)
 }
 
 // Backup renders the Deployment of the backup service. f.Backup must not be nil. The pod also
-// mounts the export of every NFS backend and the keyring of every RBD backend, because the backup
-// service reads the volumes itself.
-func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, Notes) {
+// gets the data path of every backend, because the backup service reads the volumes itself.
+func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict) {
 	backends := f.SortedBackends()
 	m := serviceMounts(c, f)
-	m.add(volumeBackupConfig, render.BackupDir, true, secret(f.Backup.SecretName,
-		corev1.KeyToPath{Key: render.KeyBackupConf, Path: render.KeyBackupConf}))
-	var notes Notes
-	notes.SharedExports = m.addExports(backends)
-	if f.Backup.NFS != nil {
-		m.addBackupExport(f.Backup.NFS.NFSExportSpec)
+	m.add(volumeBackupConfig, render.BackupDir, true, secret(f.Backup.SecretName, sameName(render.KeyBackupConf)))
+	for _, b := range backends {
+		m.addExports(b, b.DataPath.Exports)
 	}
-	files := backupCeph(f.Backup, backends)
-	notes.KeyringConflicts = files.conflicts
-	m.addCeph(files)
-
-	d := deployment(c, f, service{
-		name:      render.BackupName(c.Name),
-		component: v1alpha1.ComponentBackup,
-		label:     render.ComponentBackup,
-		onlyOne:   true,
-		bus:       true,
-		volumes:   m.volumes,
-		container: corev1.Container{
-			Name:    ContainerBackup,
-			Command: process("cinder-backup", render.BackupDir),
-			// By default malloc creates an arena for each thread. These arenas would keep the
-			// memory of chunks that were written long ago.
-			Env:            append(busEnv(c, f), corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}),
-			ReadinessProbe: busReady(),
-			VolumeMounts:   m.mounts,
-		},
-	})
-	return d, notes
+	m.addExports(*f.Backup, f.Backup.Pod.Exports)
+	m.addFiles(*f.Backup, f.Backup.Pod.Files)
+	for _, b := range backends {
+		m.addFiles(b, b.DataPath.Files)
+	}
+	// By default malloc creates an arena for each thread. These arenas would keep the memory of chunks
+	// that were written long ago.
+	m.env = append(m.env, corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"})
+	s := service{name: render.BackupName(c.Name), component: v1alpha1.ComponentBackup, label: render.ComponentBackup, onlyOne: true}
+	return busService(c, f, s, m, ContainerBackup, render.BackupDir), m.conflicts
 }

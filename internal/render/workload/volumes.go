@@ -29,7 +29,6 @@ const (
 	volumeBackendConfig   = "backend-config"
 	volumeVolumeConfig    = "volume-config"
 	volumeBackupConfig    = "backup-config"
-	volumeCeph            = "ceph"
 	volumeState           = "state"
 	volumeTemp            = "tmp"
 	volumeDatabaseTLS     = "db-tls"
@@ -41,6 +40,10 @@ const (
 type mounts struct {
 	volumes []corev1.Volume
 	mounts  []corev1.VolumeMount
+	// owners has the paths of the files and exports of backends.
+	owners    map[string]pathOwner
+	conflicts []Conflict
+	env       []corev1.EnvVar
 }
 
 func (m *mounts) add(name, path string, readOnly bool, source corev1.VolumeSource) {
@@ -50,22 +53,13 @@ func (m *mounts) add(name, path string, readOnly bool, source corev1.VolumeSourc
 
 // serviceMounts returns the volumes and mounts that the pods of all services share.
 func serviceMounts(c *v1alpha1.Cinder, f render.Facts) *mounts {
-	m := &mounts{}
-	m.add(volumeConfig, render.ConfigDir, true, configMap(f.ConfigMapName, sharedKeys(f)...))
-	m.addCommon(c, f)
-	return m
+	return podMounts(c, f, sharedKeys(f)...)
 }
 
-// jobMounts returns the volumes and mounts of a Job. A Job mounts the whole ConfigMap but reads
-// only cinder.conf. So the pod template does not depend on the keys of the ConfigMap.
-func jobMounts(c *v1alpha1.Cinder, f render.Facts) *mounts {
-	m := &mounts{}
-	m.add(volumeConfig, render.ConfigDir, true, configMap(f.ConfigMapName))
-	m.addCommon(c, f)
-	return m
-}
-
-func (m *mounts) addCommon(c *v1alpha1.Cinder, f render.Facts) {
+// podMounts returns the volumes and mounts of every pod. Without keys, it mounts the whole ConfigMap.
+func podMounts(c *v1alpha1.Cinder, f render.Facts, keys ...corev1.KeyToPath) *mounts {
+	m := &mounts{owners: map[string]pathOwner{}}
+	m.add(volumeConfig, render.ConfigDir, true, configMap(f.ConfigMapName, keys...))
 	secretConfig := emptyDir()
 	if f.SecretConfigName != "" {
 		secretConfig = secret(f.SecretConfigName)
@@ -81,6 +75,7 @@ func (m *mounts) addCommon(c *v1alpha1.Cinder, f render.Facts) {
 		m.add(volumeBrokerCA, render.BrokerCADir, true, secret(tls.CABundleSecretRef.Name,
 			corev1.KeyToPath{Key: tls.CABundleSecretRef.EffectiveKey(v1alpha1.DefaultCABundleKey), Path: "ca.crt"}))
 	}
+	return m
 }
 
 func (m *mounts) addDatabaseTLS(c *v1alpha1.Cinder) {
@@ -94,9 +89,7 @@ func (m *mounts) addDatabaseTLS(c *v1alpha1.Cinder) {
 			corev1.KeyToPath{Key: ca.EffectiveKey(v1alpha1.DefaultCABundleKey), Path: "ca.crt"}))
 	}
 	if pair := tls.ClientCertSecretRef; pair != nil {
-		sources = append(sources, projectedSecret(pair.Name,
-			corev1.KeyToPath{Key: "tls.crt", Path: "tls.crt"},
-			corev1.KeyToPath{Key: "tls.key", Path: "tls.key"}))
+		sources = append(sources, projectedSecret(pair.Name, sameName("tls.crt"), sameName("tls.key")))
 	}
 	if len(sources) > 0 {
 		m.add(volumeDatabaseTLS, render.DatabaseTLSDir, true, projected(sources))
@@ -132,7 +125,7 @@ func sharedKeys(f render.Facts) []corev1.KeyToPath {
 	var items []corev1.KeyToPath
 	for _, key := range slices.Compact(keys) {
 		if key != render.KeySchedulerConf {
-			items = append(items, corev1.KeyToPath{Key: key, Path: key})
+			items = append(items, sameName(key))
 		}
 	}
 	return items
@@ -151,22 +144,6 @@ func MountedConfig(template corev1.PodTemplateSpec) (name string, keys []string)
 		}
 	}
 	return "", nil
-}
-
-// MountedCeph returns the names of the Secrets that the pods of a Deployment mount in /etc/ceph.
-func MountedCeph(template corev1.PodTemplateSpec) []string {
-	var names []string
-	for _, volume := range template.Spec.Volumes {
-		if volume.Name != volumeCeph || volume.Projected == nil {
-			continue
-		}
-		for _, source := range volume.Projected.Sources {
-			if source.Secret != nil {
-				names = append(names, source.Secret.Name)
-			}
-		}
-	}
-	return names
 }
 
 // MountedSecretConfig returns the name of the Secret with secret.conf that the pods of a Deployment
@@ -195,6 +172,8 @@ func mountedSecret(template corev1.PodTemplateSpec, volume string) string {
 	}
 	return ""
 }
+
+func sameName(key string) corev1.KeyToPath { return corev1.KeyToPath{Key: key, Path: key} }
 
 func configMap(name string, items ...corev1.KeyToPath) corev1.VolumeSource {
 	return corev1.VolumeSource{ConfigMap: &corev1.ConfigMapVolumeSource{

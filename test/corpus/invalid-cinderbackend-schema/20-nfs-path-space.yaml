@@ -4,7 +4,7 @@
 # expect: spec.nfs.path: should match '^/[!-~]*$'
 # expect: spec.nfs.path: must be an absolute path in printable ASCII without white space, such as /exports/cinder
 # protects: the other exports, from a second one in the line
-# says: spec.nfs: server or path carries white space or starts with "#"
+# says: spec.nfs: server or path contains white space or starts with "#"
 # valid: {spec: {nfs: {path: "/my-volumes"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

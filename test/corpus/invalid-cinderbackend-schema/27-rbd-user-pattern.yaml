@@ -4,7 +4,7 @@
 # expect: spec.rbd.user: should match '^[A-Za-z0-9._-]+$'
 # expect: spec.rbd.user: must consist of letters, digits, dots, underscores and hyphens, without white space
 # protects: other files of the pod, from a path in the name of the keyring
-# says: spec.rbd: clusterName or user carries a "/" or a bracket
+# says: spec.rbd: clusterName or user contains a "/" or a bracket
 # valid: {spec: {rbd: {user: cinder.edge-1}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

@@ -4,7 +4,7 @@
 # expect: spec.nfs.path: should match '^/[!-~]*$'
 # expect: spec.nfs.path: must be an absolute path in printable ASCII without white space, such as /exports/cinder
 # protects: the Cinder, from options of the author's own
-# says: spec.nfs: server or path carries a control character
+# says: spec.nfs: server or path contains a control character
 # valid: {spec: {nfs: {path: "/volumes/a"}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend

@@ -4,7 +4,7 @@
 # expect: spec.rbd.clusterName: should match '^[A-Za-z0-9_-]+$'
 # expect: spec.rbd.clusterName: must consist of letters, digits, underscores and hyphens, such as ceph
 # protects: other files of the pod, from a path in the name of ceph.conf
-# says: spec.rbd: clusterName or user carries a "/" or a bracket
+# says: spec.rbd: clusterName or user contains a "/" or a bracket
 # valid: {spec: {rbd: {clusterName: ceph_a-1}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend

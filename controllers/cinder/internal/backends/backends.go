@@ -25,6 +25,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // Reconciler has the steps of this package.
@@ -158,15 +159,11 @@ func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
 }
 
 // applySecret renders the configuration and applies its Secret, or sets the problem.
-func (b *backend) applySecret(ctx context.Context, p *pass.Pass) error {
-	var pool *v1alpha1.RBDPoolSpec
-	if b.Spec.Type == v1alpha1.CinderBackendTypeRBD && b.Spec.RBD != nil {
-		pool = &b.Spec.RBD.RBDPoolSpec
-	}
-	name, key, problem, err := applySecret(ctx, p, render.BackendBase(p.Cinder.Name, b.Name), pool, func(key string) (map[string]string, error) {
-		return conf.Backend(p.Cinder, b.CinderBackend, key)
-	})
-	b.config, b.problem = render.NewBackend(b.CinderBackend, name, key), problem
+func (b *backend) applySecret(ctx context.Context, p *pass.Pass) (err error) {
+	b.config, b.problem, err = applySecret(ctx, p, b.Name, render.BackendBase(p.Cinder.Name, b.Name), storage.ForBackend(b.CinderBackend),
+		func(values storage.Values) (map[string]string, error) {
+			return conf.Backend(p.Cinder, b.CinderBackend, values)
+		})
 	return err
 }
 
@@ -189,9 +186,8 @@ func (b *backend) readMounted(ctx context.Context, p *pass.Pass) error {
 	default:
 		b.state.mounted = mountedRefused
 	}
-	b.config = render.NewBackend(b.CinderBackend, name, conf.KeyringKey(string(secret.Data[render.KeyKeyring])))
-	// The export that the spec names now may be the reason why the backend is not rendered.
-	b.config.NFS = workload.MountedExport(live.Spec.Template)
+	planned := render.Backend{Name: b.Name, SecretName: name, Plan: storage.ForBackend(b.CinderBackend).Plan(nil)}
+	b.config = workload.KeptBackend(planned, live.Spec.Template, secret.Data)
 	return nil
 }
 

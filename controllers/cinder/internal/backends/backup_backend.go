@@ -21,6 +21,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // ConfigureBackupBackend renders the configuration of the only attached backup target with usable
@@ -135,7 +136,7 @@ func freezeBackup(ctx context.Context, p *pass.Pass, unknown []*v1alpha1.CinderB
 	for _, t := range unknown {
 		if pass.IsRevision(secret, render.BackupBase(p.Cinder.Name, t.Name)) {
 			// The Deployment is not rendered in this pass, so the key is not needed.
-			p.Facts.Backup = render.NewBackupTarget(t, secret, "")
+			p.Facts.Backup = &render.Backend{Name: t.Name, SecretName: secret, Plan: storage.ForBackup(t).Plan(nil)}
 			p.Facts.FrozenBackup = true
 			return nil
 		}
@@ -173,18 +174,13 @@ func listBackupBackends(ctx context.Context, p *pass.Pass) ([]v1alpha1.CinderBac
 // applyBackupSecret renders the configuration of the target and applies its Secret. It returns a
 // problem of the target as text.
 func applyBackupSecret(ctx context.Context, p *pass.Pass, t *v1alpha1.CinderBackupBackend) (string, error) {
-	var pool *v1alpha1.RBDPoolSpec
-	if t.Spec.Type == v1alpha1.CinderBackupBackendTypeRBD && t.Spec.RBD != nil {
-		pool = &t.Spec.RBD.RBDPoolSpec
-	}
-	name, key, problem, err := applySecret(ctx, p, render.BackupBase(p.Cinder.Name, t.Name), pool, func(key string) (map[string]string, error) {
-		return conf.Backup(p.Cinder.Name, t, key)
-	})
+	target, problem, err := applySecret(ctx, p, t.Name, render.BackupBase(p.Cinder.Name, t.Name), storage.ForBackup(t),
+		func(values storage.Values) (map[string]string, error) { return conf.Backup(p.Cinder, t, values) })
 	if problem != "" {
 		return warnSkipped(p, v1alpha1.EventCinderBackupBackendSkipped, v1alpha1.KindCinderBackupBackend, t.Name, problem), nil
 	}
 	if err == nil {
-		p.Facts.Backup = render.NewBackupTarget(t, name, key)
+		p.Facts.Backup = &target
 	}
 	return "", err
 }

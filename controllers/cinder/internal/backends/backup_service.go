@@ -6,6 +6,7 @@ package backends
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -27,20 +28,20 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 		if err := deleteBackupDeployment(ctx, p, name); err != nil {
 			return ctrl.Result{}, err
 		}
-		warnOfMountConflicts(p, workload.Notes{})
+		warnOfMountConflicts(p, nil)
 		p.SetTrue(BackupService.Condition, v1alpha1.ReasonBackupNotConfigured, "no backup target is rendered, so no backup service runs")
 		return ctrl.Result{}, nil
 	}
-	live, notes, err := applyBackupDeployment(ctx, p, name)
+	live, conflicts, err := applyBackupDeployment(ctx, p, name)
 	missing, err := p.AppliedRollout(ctx, live, err)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	messages := []string{missing.Message}
-	if missing.Message != "" && mountsNFS(p.Facts.Facts) {
+	if missing.Message != "" && slices.ContainsFunc(p.Facts.AllStorage(), mountsExport) {
 		messages = WithNFSDriverHint(ctx, p, messages, missing)
 	}
-	return p.Report(BackupService, strings.Join(messages, "; "), warnOfMountConflicts(p, notes)), nil
+	return p.Report(BackupService, strings.Join(messages, "; "), warnOfMountConflicts(p, conflicts)), nil
 }
 
 // deleteBackupDeployment deletes the Deployment in the foreground, that is after its pod. Otherwise
@@ -54,40 +55,42 @@ func deleteBackupDeployment(ctx context.Context, p *pass.Pass, name string) erro
 	return client.IgnoreNotFound(err)
 }
 
-func applyBackupDeployment(ctx context.Context, p *pass.Pass, name string) (*appsv1.Deployment, workload.Notes, error) {
+func applyBackupDeployment(ctx context.Context, p *pass.Pass, name string) (*appsv1.Deployment, []workload.Conflict, error) {
 	if p.Facts.FrozenBackup {
 		live := &appsv1.Deployment{}
-		return live, workload.Notes{}, p.Scope.Get(ctx, name, live)
+		return live, nil, p.Scope.Get(ctx, name, live)
 	}
 	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentBackup, name)
 	if err != nil {
-		return nil, workload.Notes{}, err
+		return nil, nil, err
 	}
-	intent, notes := workload.Backup(p.Cinder, facts)
+	intent, conflicts := workload.Backup(p.Cinder, facts)
 	live, err := pass.Apply(ctx, p, intent)
-	return live, notes, err
+	return live, conflicts, err
 }
 
 // warnOfMountConflicts warns about mount options and keyrings that the backup pod cannot use,
 // because another backend has different ones for the same path. It returns the text for the message
 // of the condition.
-func warnOfMountConflicts(p *pass.Pass, notes workload.Notes) string {
+func warnOfMountConflicts(p *pass.Pass, conflicts []workload.Conflict) string {
 	if p.Facts.FrozenBackup {
 		// The pod was not rendered in this pass, so its conflicts are not known.
 		return ""
 	}
 	var texts []string
 	lasts := map[[2]string]bool{}
-	warn := func(reason, backend, note string) {
-		p.Warn(pass.Warning{Reason: reason, Subject: backend, Note: note, Related: p.BackendRef(v1alpha1.KindCinderBackend, backend)})
-		texts, lasts[[2]string{reason, backend}] = append(texts, note), true
-	}
-	for _, s := range notes.SharedExports {
-		warn(v1alpha1.EventSharedExportOptionsIgnored, s.Ignored,
-			fmt.Sprintf("export %s is mounted once, with the options of CinderBackend %s: those of %s are ignored", s.Export, s.Kept, s.Ignored))
-	}
-	for _, c := range notes.KeyringConflicts {
-		warn(v1alpha1.EventCephKeyringConflict, c.Backend, fmt.Sprintf("%s carries the key of %s: that of %s is left out", c.Path, c.Kept, c.Dropped))
+	for _, c := range conflicts {
+		reason, kept := v1alpha1.EventCephKeyringConflict, "backend"
+		if c.Kept.SecretName == p.Facts.Backup.SecretName {
+			kept = "backup target"
+		}
+		note := fmt.Sprintf("%s carries the key of %s %q: that of backend %q is left out", c.File, kept, c.Kept.Name, c.Dropped.Name)
+		if c.Export != "" {
+			reason = v1alpha1.EventSharedExportOptionsIgnored
+			note = fmt.Sprintf("export %s is mounted once, with the options of CinderBackend %s: those of %s are ignored", c.Export, c.Kept.Name, c.Dropped.Name)
+		}
+		p.Warn(pass.Warning{Reason: reason, Subject: c.Dropped.Name, Note: note, Related: p.BackendRef(v1alpha1.KindCinderBackend, c.Dropped.Name)})
+		texts, lasts[[2]string{reason, c.Dropped.Name}] = append(texts, note), true
 	}
 	for _, reason := range []string{v1alpha1.EventSharedExportOptionsIgnored, v1alpha1.EventCephKeyringConflict} {
 		p.KeepWarnings(reason, func(backend string) bool { return lasts[[2]string{reason, backend}] })

@@ -40,12 +40,7 @@ func nfsDriverFault(ctx context.Context, p *pass.Pass) string {
 		workload.NFSDriver, fault, p.Target)
 }
 
-// mountsNFS reports whether the backup pod mounts an NFS export: that of the backup target, or that
-// of a volume backend.
-func mountsNFS(f render.Facts) bool {
-	return f.Backup != nil && f.Backup.NFS != nil ||
-		slices.ContainsFunc(f.Backends, func(b render.Backend) bool { return b.NFS != nil })
-}
+func mountsExport(b render.Backend) bool { return len(b.Pod.Exports) > 0 }
 
 // WithNFSDriverHint adds a problem of the CSI driver to the messages about pods with an NFS export.
 // causes are those of the pods. A pod that has another cause has not tried to mount yet, or has

@@ -17,7 +17,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // credentialState is what the condition CredentialsReady of a backend means for its Cinder.
@@ -72,37 +73,50 @@ func sweepSecretRevisions(ctx context.Context, p *pass.Pass, prefix string, keep
 }
 
 // applySecret renders the files of a backend and applies them as a revision of base. A problem of the
-// backend is returned as text, because it must not stop the other backends. The key may have changed
-// since the satellite controller checked it, so it can be missing or unusable.
-func applySecret(ctx context.Context, p *pass.Pass, base string, pool *v1alpha1.RBDPoolSpec, files func(key string) (map[string]string, error)) (name, key, problem string, err error) {
-	if pool != nil {
-		at := types.NamespacedName{Namespace: p.Cinder.Namespace, Name: pool.KeySecretRef.Name}
-		secret, err := p.Target.Inputs().Secret(ctx, at)
-		if apierrors.IsNotFound(err) {
-			return "", "", fmt.Sprintf("Secret %q, which carries the %s, does not exist on %s", at.Name, conf.UserKey, p.Target), nil
-		}
-		if err != nil {
-			return "", "", "", fmt.Errorf("get Secret %s on %s: %w", at, p.Target, err)
-		}
-		raw, ok := secret.Data[conf.UserKey]
-		if !ok {
-			return "", "", fmt.Sprintf("Secret %q carries no %s", at.Name, conf.UserKey), nil
-		}
-		if key, err = conf.CephKey(at.Name, raw); err != nil {
-			return "", "", err.Error(), nil //nolint:nilerr // a problem of the backend
-		}
+// backend is returned as text, because it must not stop the other backends.
+func applySecret(ctx context.Context, p *pass.Pass, name, base string, driver storage.Driver, files func(storage.Values) (map[string]string, error)) (b render.Backend, problem string, err error) {
+	values, problem, err := readCredentials(ctx, p, driver)
+	if problem != "" || err != nil {
+		return b, problem, err
 	}
-	texts, err := files(key)
+	texts, err := files(values)
 	if err != nil {
-		return "", "", err.Error(), nil //nolint:nilerr // a problem of the backend
+		return b, err.Error(), nil //nolint:nilerr // a problem of the backend
 	}
 	// With stringData, server-side apply would not own the stored keys.
 	data := map[string][]byte{}
 	for file, text := range texts {
 		data[file] = []byte(text)
 	}
-	name, err = p.ApplyRevision(ctx, base, pass.DerivedSecret(p.Cinder, base, data))
-	return name, key, "", err
+	secret, err := p.ApplyRevision(ctx, base, pass.DerivedSecret(p.Cinder, base, data))
+	return render.Backend{Name: name, SecretName: secret, Plan: driver.Plan(values)}, "", err
+}
+
+// readCredentials reads the Secrets of a driver. They may have changed since the satellite controller
+// checked them, so they can be missing or unusable.
+func readCredentials(ctx context.Context, p *pass.Pass, driver storage.Driver) (values storage.Values, problem string, err error) {
+	values = storage.Values{}
+	for _, ref := range driver.Secrets() {
+		if ref.Name == "" {
+			continue // Validate reports the missing block
+		}
+		at := types.NamespacedName{Namespace: p.Cinder.Namespace, Name: ref.Name}
+		secret, err := p.Target.Inputs().Secret(ctx, at)
+		if apierrors.IsNotFound(err) {
+			return nil, fmt.Sprintf("Secret %q, which carries the %s, does not exist on %s", ref.Name, ref.Key, p.Target), nil
+		}
+		if err != nil {
+			return nil, "", fmt.Errorf("get Secret %s on %s: %w", at, p.Target, err)
+		}
+		raw, ok := secret.Data[ref.Key]
+		if !ok {
+			return nil, fmt.Sprintf("Secret %q carries no %s", ref.Name, ref.Key), nil
+		}
+		if values[ref.KeyRefSpec], err = ref.Parse(raw); err != nil {
+			return nil, err.Error(), nil //nolint:nilerr // a problem of the backend
+		}
+	}
+	return values, "", nil
 }
 
 // warnSkipped warns about a backend that cannot be rendered, and returns the text for the condition.

@@ -58,7 +58,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 			errs = append(errs, err)
 			if missing.Message != "" {
 				report.unavailable = append(report.unavailable, missing.Message)
-				if p.Facts.Backends[i].NFS != nil {
+				if mountsExport(p.Facts.Backends[i]) {
 					nfsCauses = append(nfsCauses, missing)
 				}
 			}

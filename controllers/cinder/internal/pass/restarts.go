@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // FactsForDeployment returns the facts for the Deployment of one process. A changed ConfigMap or
@@ -47,7 +48,7 @@ func (p *Pass) FactsForDeployment(ctx context.Context, process v1alpha1.Componen
 		}
 	}
 	if process == v1alpha1.ComponentBackup {
-		facts.Backends, err = p.keepKeyrings(ctx, facts.Backends, workload.MountedCeph(live.Spec.Template))
+		facts.Backends, err = p.KeepRevisions(ctx, facts.Backends, live)
 	}
 	return facts, err
 }
@@ -87,25 +88,22 @@ func (p *Pass) configRevision(ctx context.Context, name string) (map[string]stri
 	return live.Data, err
 }
 
-// keepKeyrings keeps the mounted Secrets of the volume backends in the backup Deployment while
-// their keyrings are unchanged: the backup service reads nothing else from them.
-func (p *Pass) keepKeyrings(ctx context.Context, backends []render.Backend, mounted []string) ([]render.Backend, error) {
+// KeepRevisions keeps the Secrets of other backends that a Deployment mounts, as long as the files of
+// their data path are unchanged. The Deployment reads nothing else from them.
+func (p *Pass) KeepRevisions(ctx context.Context, backends []render.Backend, live *appsv1.Deployment) ([]render.Backend, error) {
 	kept := slices.Clone(backends)
-	for i := range kept {
-		b := &kept[i]
-		for _, name := range mounted {
-			if b.RBD == nil || name == b.SecretName || !IsRevision(name, render.BackendBase(p.Cinder.Name, b.Name)) {
+	for name := range workload.MountedFiles(live.Spec.Template) {
+		for i, b := range backends {
+			if name == b.SecretName || !IsRevision(name, render.BackendBase(p.Cinder.Name, b.Name)) {
 				continue
 			}
-			live := &corev1.Secret{}
-			err := p.Scope.Get(ctx, name, live)
-			if client.IgnoreNotFound(err) != nil {
+			secret := &corev1.Secret{}
+			if err := p.Scope.Get(ctx, name, secret); client.IgnoreNotFound(err) != nil {
 				return nil, err
 			}
-			keyring := string(live.Data[render.KeyKeyring])
-			sameUser := strings.HasPrefix(keyring, "[client."+b.RBD.User+"]\n")
-			if err == nil && live.DeletionTimestamp.IsZero() && sameUser && render.Digest(conf.KeyringKey(keyring)) == b.KeyDigest {
-				b.SecretName = name
+			differs := func(f storage.File) bool { return f.Content == "" || f.Content != string(secret.Data[f.Key]) }
+			if secret.DeletionTimestamp.IsZero() && !slices.ContainsFunc(b.DataPath.Files, differs) {
+				kept[i].SecretName = name
 			}
 		}
 	}

@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	"path"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
+)
+
+// NFSDriver is the name of the CSI driver that mounts the NFS exports. The pods mount nothing
+// themselves.
+const NFSDriver = "nfs.csi.k8s.io"
+
+// Conflict means that two backends need different things at the same path of a pod: files with
+// different content, or one export with different mount options. The first backend keeps the path.
+type Conflict struct {
+	// File is the path of the file, or Export is the export as `server:path`.
+	File, Export  string
+	Kept, Dropped render.Backend
+}
+
+type pathOwner struct {
+	backend render.Backend
+	content string
+}
+
+// claim reports whether a path was free. The API server refuses a pod that has a path twice.
+func (m *mounts) claim(at, content string, conflict Conflict) bool {
+	owner, taken := m.owners[at]
+	if !taken {
+		m.owners[at] = pathOwner{conflict.Dropped, content}
+	} else if owner.content != content {
+		conflict.Kept = owner.backend
+		m.conflicts = append(m.conflicts, conflict)
+	}
+	return !taken
+}
+
+func (m *mounts) addExports(b render.Backend, exports []storage.Export) {
+	for _, export := range exports {
+		options := export.EffectiveMountOptions()
+		if m.claim(export.MountPath, options, Conflict{Export: export.Export(), Dropped: b}) {
+			m.add(export.Volume, export.MountPath, false, corev1.VolumeSource{CSI: &corev1.CSIVolumeSource{
+				Driver: NFSDriver, ReadOnly: ptr.To(false),
+				VolumeAttributes: map[string]string{"server": export.Server, "share": export.Path, "mountOptions": options},
+			}})
+		}
+	}
+}
+
+// addFiles adds files from the Secret of b. Each directory is one projected volume, unless the pod
+// already mounts that Secret there.
+func (m *mounts) addFiles(b render.Backend, files []storage.File) {
+	for _, file := range files {
+		if !m.claim(file.Path, file.Content, Conflict{File: file.Path, Dropped: b}) {
+			continue
+		}
+		dir, item := path.Dir(file.Path), corev1.KeyToPath{Key: file.Key, Path: path.Base(file.Path)}
+		i := slices.IndexFunc(m.mounts, func(mount corev1.VolumeMount) bool { return mount.MountPath == dir })
+		if i < 0 {
+			i = len(m.volumes)
+			m.add(path.Base(dir), dir, true, projected(nil))
+		}
+		if own := m.volumes[i].Secret; own != nil {
+			own.Items = append(own.Items, item)
+		} else if p := m.volumes[i].Projected; len(p.Sources) > 0 && p.Sources[len(p.Sources)-1].Secret.Name == b.SecretName {
+			last := p.Sources[len(p.Sources)-1].Secret
+			last.Items = append(last.Items, item)
+		} else {
+			p.Sources = append(p.Sources, projectedSecret(b.SecretName, item))
+		}
+	}
+}
+
+// MountedFiles returns the keys and paths of the files that a pod mounts, by the name of their Secret.
+func MountedFiles(template corev1.PodTemplateSpec) map[string][]storage.File {
+	files := map[string][]storage.File{}
+	add := func(volume, secret string, items []corev1.KeyToPath) {
+		for _, item := range items {
+			files[secret] = append(files[secret], storage.File{Key: item.Key, Path: path.Join(mountPath(template, volume), item.Path)})
+		}
+	}
+	for _, v := range template.Spec.Volumes {
+		if v.Secret != nil {
+			add(v.Name, v.Secret.SecretName, v.Secret.Items)
+		}
+		for _, source := range ptr.Deref(v.Projected, corev1.ProjectedVolumeSource{}).Sources {
+			if source.Secret != nil {
+				add(v.Name, source.Secret.Name, source.Secret.Items)
+			}
+		}
+	}
+	return files
+}
+
+func mountPath(template corev1.PodTemplateSpec, volume string) string {
+	for _, mount := range template.Spec.Containers[0].VolumeMounts {
+		if mount.Name == volume {
+			return mount.MountPath
+		}
+	}
+	return ""
+}
+
+// KeptBackend returns b with the mounts of its live Deployment, for a backend that keeps its last
+// configuration. The mounts that the spec asks for may not fit that configuration. data is the
+// content of the Secret of b.
+func KeptBackend(b render.Backend, template corev1.PodTemplateSpec, data map[string][]byte) render.Backend {
+	var pod, dataPath storage.Needs
+	for _, file := range MountedFiles(template)[b.SecretName] {
+		file.Content = string(data[file.Key])
+		if file.Key != render.KeyBackendConf && file.Key != render.KeyVolumeConf {
+			pod.Files = append(pod.Files, file)
+		}
+		if slices.ContainsFunc(b.DataPath.Files, func(f storage.File) bool { return f.Key == file.Key }) {
+			dataPath.Files = append(dataPath.Files, file)
+		}
+	}
+	for _, v := range template.Spec.Volumes {
+		if v.CSI != nil && v.CSI.Driver == NFSDriver {
+			of := v.CSI.VolumeAttributes
+			export := v1alpha1.NFSExportSpec{Server: of["server"], Path: of["share"], MountOptions: of["mountOptions"]}
+			pod.Exports = append(pod.Exports, storage.Export{NFSExportSpec: export, Volume: v.Name, MountPath: mountPath(template, v.Name)})
+		}
+	}
+	dataPath.Exports = pod.Exports
+	b.Pod, b.DataPath = pod, dataPath
+	return b
+}

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package storage
+
+import "c5c3.io/cinder-operator/api/v1alpha1"
+
+// Directories inside the pods.
+const (
+	// BackendsDir has the configuration of a volume backend.
+	BackendsDir = "/etc/cinder/backends.conf.d"
+	// StateDir is Cinder's state_path.
+	StateDir = "/var/lib/cinder"
+)
+
+// Driver describes one volume backend or backup target.
+type Driver interface {
+	// Secrets returns the credentials that Plan needs.
+	Secrets() []SecretRef
+	// Validate returns an error if the plan must not be rendered. The spec may have bypassed
+	// admission. The error never contains a credential.
+	Validate(values Values) error
+	// Plan must also work for an empty or invalid spec, and without values.
+	Plan(values Values) Plan
+}
+
+// Plan is what a storage needs. It contains credentials, so it must stay in memory.
+type Plan struct {
+	// Class is the Python class of Cinder's driver.
+	Class   string
+	Options []Option
+	// Pod is what the storage's own service needs. Its files are stored in the service's Secret.
+	Pod Needs
+	// DataPath is the part of Pod that another pod needs to read and write the volumes.
+	DataPath Needs
+	Egress   Egress
+	Probe    Probe
+	// Ignored has a message for each part of the spec that the plan leaves out.
+	Ignored []string
+}
+
+// Option is an option of Cinder's driver, with a literal value.
+type Option struct {
+	Name, Value string
+	Secret      bool
+}
+
+// Needs are the mounts of a pod.
+type Needs struct {
+	Files   []File
+	Exports []Export
+}
+
+// File is a file in the pod. Its directory must have no other content, unless it is BackendsDir.
+type File struct {
+	// Key is the key of the file in the service's Secret.
+	Key, Path, Content string
+	Secret             bool
+}
+
+// Export is an NFS export that the node mounts into the pod.
+type Export struct {
+	v1alpha1.NFSExportSpec
+
+	// Volume is the name of the pod's volume.
+	Volume, MountPath string
+}
+
+// Egress are the TCP connections to the storage. Plans with the same Protocol share one rule of the
+// NetworkPolicy.
+type Egress struct {
+	Protocol string
+	// Ports are the default ports of the protocol, and CustomPorts those that the spec adds.
+	Ports       []PortRange
+	CustomPorts []int32
+	// Networks are CIDRs. An empty list allows all addresses.
+	Networks []string
+}
+
+// PortRange is a range of ports. Last is zero for a single port.
+type PortRange struct{ First, Last int32 }
+
+// Probe says how the script health tests the storage. It must depend on the Class alone: the script
+// reads the values from the configuration of its pod, which may be older than the spec.
+type Probe struct {
+	Test ProbeTest `json:"test"`
+	// Options name the options whose values are the arguments of the test.
+	Options []string `json:"options,omitempty"`
+}
+
+// ProbeTest is a test that the script health implements. With any other value, the pod is not ready.
+type ProbeTest string
+
+// The tests, and their arguments.
+const (
+	ProbeNone       ProbeTest = "none"        // the pod is ready when Cinder's driver has started
+	ProbeExport     ProbeTest = "export"      // server:path, base of the mount points
+	ProbeSharesFile ProbeTest = "shares-file" // file with server:path, base of the mount points
+	ProbeCephPool   ProbeTest = "ceph-pool"   // ceph.conf, user, pool
+)

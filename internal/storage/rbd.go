@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package storage
+
+import (
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"net/netip"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// The ports of a Ceph cluster. The monitors use cephMessenger2 and cephMessenger1. The other
+// daemons use ports from cephFirst to cephLast (ms_bind_port_min and ms_bind_port_max).
+const cephMessenger2, cephMessenger1, cephFirst, cephLast = 3300, 6789, 6800, 7568
+
+const cephDir = "/etc/ceph/"
+
+// rbd is a Ceph pool.
+type rbd struct{ pool v1alpha1.RBDPoolSpec }
+
+func (r rbd) key() v1alpha1.KeyRefSpec {
+	return v1alpha1.KeyRefSpec{Name: r.pool.KeySecretRef.Name, Key: "userKey"}
+}
+
+func (r rbd) Secrets() []SecretRef {
+	return []SecretRef{{KeyRefSpec: r.key(), Noun: "RBD key", Parse: r.parseKey}}
+}
+
+func (r rbd) parseKey(raw []byte) (string, error) {
+	key := strings.TrimSpace(string(raw))
+	if key == "" {
+		return "", fmt.Errorf("Secret %q carries an empty userKey", r.key().Name)
+	}
+	// DecodeString ignores line breaks, but a line break would start a new line in the keyring.
+	if _, err := base64.StdEncoding.DecodeString(key); err != nil || strings.ContainsFunc(key, unicode.IsSpace) {
+		return "", fmt.Errorf("Secret %q carries a userKey that is not a cephx key (base64 expected)", r.key().Name)
+	}
+	return key, nil
+}
+
+func (r rbd) Validate(values Values) error {
+	cluster, monitors := r.pool.EffectiveClusterName(), strings.Join(texts(r.pool.Monitors), ",")
+	for _, value := range []struct{ field, text string }{
+		{"spec.rbd.pool", r.pool.Pool},
+		{"spec.rbd.user", r.pool.User},
+		{"spec.rbd.clusterName", cluster},
+		{"spec.rbd.monitors", monitors},
+		{"the userKey", values[r.key()]},
+	} {
+		if value.text == "" {
+			return fmt.Errorf("%s is empty", value.field)
+		}
+		if strings.ContainsFunc(value.text, func(r rune) bool { return unicode.IsControl(r) || unicode.IsSpace(r) }) {
+			return fmt.Errorf("%s contains white space or a control character", value.field)
+		}
+	}
+	// The cluster name and the user name are parts of file names.
+	if strings.ContainsAny(cluster+r.pool.User, "/[]") {
+		return errors.New(`spec.rbd: clusterName or user contains a "/" or a bracket`)
+	}
+	// Ceph reads these characters as quotes, comments, variables or line continuations.
+	if strings.ContainsAny(cluster+r.pool.User+monitors, "\"'#;\\$=") {
+		return errors.New("spec.rbd: clusterName, user or a monitor contains a character that Ceph reads as syntax")
+	}
+	for i, monitor := range r.pool.Monitors {
+		if monitorPort(monitor) == 0 {
+			return fmt.Errorf("spec.rbd.monitors[%d]: the port must be between 1 and 65535", i)
+		}
+	}
+	// With an invalid network, the API server would refuse the whole NetworkPolicy.
+	for i, network := range r.pool.Networks {
+		if prefix, err := netip.ParsePrefix(string(network)); err != nil || !prefix.Addr().Is4() {
+			return fmt.Errorf("spec.rbd.networks[%d] is not an IPv4 network", i)
+		}
+	}
+	return nil
+}
+
+// monitorPort returns the first port that Ceph tries, or zero if the port is invalid.
+func monitorPort(monitor v1alpha1.CephHost) int32 {
+	_, text, named := strings.Cut(string(monitor), ":")
+	if !named {
+		return cephMessenger2
+	}
+	if port, err := strconv.ParseUint(text, 10, 16); err == nil {
+		return int32(port)
+	}
+	return 0
+}
+
+func (r rbd) confPath() string { return cephDir + r.pool.EffectiveClusterName() + ".conf" }
+
+func (r rbd) plan(class string, values Values) Plan {
+	// os-brick reads a volume as the user of its backend, and always opens the keyring at this path.
+	keyring := File{
+		Key: "keyring", Path: cephDir + r.pool.EffectiveClusterName() + ".client." + r.pool.User + ".keyring",
+		Content: "[client." + r.pool.User + "]\n\tkey = " + values[r.key()] + "\n", Secret: true,
+	}
+	conf := File{Key: "ceph.conf", Path: r.confPath(), Content: "[global]\n" +
+		"mon_host = " + strings.Join(texts(r.pool.Monitors), ",") + "\n" +
+		"keyring = " + keyring.Path + "\n" +
+		"log_file = /dev/null\n" +
+		"admin_socket = /tmp/$cluster-$name.$pid.$cctid.asok\n"}
+	egress := Egress{
+		Protocol: "RBD", Networks: texts(r.pool.Networks),
+		Ports: []PortRange{{First: cephMessenger2}, {First: cephMessenger1}, {First: cephFirst, Last: cephLast}},
+	}
+	for _, monitor := range r.pool.Monitors {
+		if port := monitorPort(monitor); port != 0 {
+			egress.CustomPorts = append(egress.CustomPorts, port)
+		}
+	}
+	return Plan{Class: class, Pod: Needs{Files: []File{conf, keyring}}, DataPath: Needs{Files: []File{keyring}}, Egress: egress}
+}
+
+func texts[T ~string](list []T) (out []string) {
+	for _, item := range list {
+		out = append(out, string(item))
+	}
+	return out
+}
+
+type rbdVolumes struct {
+	rbd
+
+	secretUUID string
+}
+
+func (r rbdVolumes) Plan(values Values) Plan {
+	plan := r.plan("cinder.volume.drivers.rbd.RBDDriver", values)
+	plan.Options = []Option{
+		{Name: "rbd_ceph_conf", Value: r.confPath()},
+		{Name: "rbd_cluster_name", Value: r.pool.EffectiveClusterName()},
+		{Name: "rbd_pool", Value: r.pool.Pool},
+		{Name: "rbd_user", Value: r.pool.User},
+	}
+	if r.secretUUID != "" {
+		plan.Options = append(plan.Options, Option{Name: "rbd_secret_uuid", Value: r.secretUUID})
+	}
+	plan.Probe = Probe{ProbeCephPool, []string{"rbd_ceph_conf", "rbd_user", "rbd_pool"}}
+	return plan
+}
+
+type rbdBackups struct{ rbd }
+
+func (r rbdBackups) Plan(values Values) Plan {
+	plan := r.plan("cinder.backup.drivers.ceph.CephBackupDriver", values)
+	plan.Options = []Option{
+		{Name: "backup_ceph_conf", Value: r.confPath()},
+		{Name: "backup_ceph_pool", Value: r.pool.Pool},
+		{Name: "backup_ceph_user", Value: r.pool.User},
+	}
+	plan.Probe = Probe{ProbeCephPool, []string{"backup_ceph_conf", "backup_ceph_user", "backup_ceph_pool"}}
+	return plan
+}
