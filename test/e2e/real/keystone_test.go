@@ -42,8 +42,8 @@ const frontHost, frontPort = "198.18.0.2", "5443"
 type keystoneFront struct {
 	// validations counts the requests that check a token.
 	validations atomic.Int64
-	// silent makes the front accept requests and never answer them.
-	silent atomic.Bool
+	// silence holds the channel of the last silence. The front answers no request until it is closed.
+	silence atomic.Pointer[chan struct{}]
 }
 
 // startKeystoneFront starts the front, and writes its certificate into the Secret company-ca.
@@ -69,8 +69,11 @@ func (f *fixture) startKeystoneFront(t *testing.T) *keystoneFront {
 			if r.Header.Get("X-Subject-Token") != "" {
 				front.validations.Add(1)
 			}
-			for front.silent.Load() && r.Context().Err() == nil {
-				time.Sleep(100 * time.Millisecond)
+			if silence := front.silence.Load(); silence != nil {
+				select {
+				case <-*silence:
+				case <-r.Context().Done():
+				}
 			}
 			proxy.ServeHTTP(w, r)
 		})},
@@ -151,7 +154,9 @@ func (f *fixture) keepsThePodsWhileKeystoneIsSilent(t *testing.T, front *keyston
 	before := fmt.Sprint(f.apiContainers(t))
 	ctx, stop := context.WithCancel(t.Context())
 	var clients sync.WaitGroup
-	front.silent.Store(true)
+	silence := make(chan struct{})
+	front.silence.Store(&silence)
+	answerAgain := sync.OnceFunc(func() { close(silence) })
 	for i := range 30 {
 		clients.Go(func() {
 			client := &gophercloud.ProviderClient{TokenID: fmt.Sprint("unknown-", i)}
@@ -163,12 +168,12 @@ func (f *fixture) keepsThePodsWhileKeystoneIsSilent(t *testing.T, front *keyston
 	// A liveness probe that needs a worker would fail after a minute.
 	harness.Consistently(t, 70*time.Second, "the API pods stay ready", harness.Seldom(func(context.Context) error {
 		if now := fmt.Sprint(f.apiContainers(t)); now != before {
-			front.silent.Store(false)
+			answerAgain()
 			return fmt.Errorf("the API has the ready containers %s, want %s", now, before)
 		}
 		return nil
 	}))
-	front.silent.Store(false)
+	answerAgain()
 	stop()
 	clients.Wait()
 	f.waitReady(t)
