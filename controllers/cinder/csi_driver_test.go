@@ -47,7 +47,7 @@ func TestCSIDriver_MissingNFSSupportIsReported(t *testing.T) {
 		want  string
 	}{
 		{"as csi-driver-nfs installs it", []storagev1.VolumeLifecycleMode{storagev1.VolumeLifecyclePersistent},
-			"the CSI driver nfs.csi.k8s.io mounts no inline volumes on the hub" + remedy},
+			"the CSI driver nfs.csi.k8s.io does not support inline volumes on the hub" + remedy},
 		{"with inline volumes", []storagev1.VolumeLifecycleMode{storagev1.VolumeLifecyclePersistent, storagev1.VolumeLifecycleEphemeral}, ""},
 	} {
 		driver := &storagev1.CSIDriver{ObjectMeta: metav1.ObjectMeta{Name: "nfs.csi.k8s.io"}, Spec: storagev1.CSIDriverSpec{VolumeLifecycleModes: c.modes}}

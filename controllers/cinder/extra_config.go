@@ -20,7 +20,7 @@ func reportExtraConfig(p *pass.Pass, extra conf.Extra) {
 	if len(p.Cinder.Spec.SecretConfig) > 0 {
 		field += " or spec.secretConfig"
 	}
-	overrides := field + " overrides options of the operator's own:"
+	overrides := field + " overrides options that the operator sets:"
 	typ := v1alpha1.ConditionExtraConfigHealthy
 	overridden := overrides + " " + strings.Join(extra.Overridden, ", ")
 	unknown := fmt.Sprintf("%s sets options that are not in the cinder %s option catalog: %s; correct or remove them",
@@ -33,7 +33,7 @@ func reportExtraConfig(p *pass.Pass, extra conf.Extra) {
 	case len(extra.Overridden) > 0:
 		p.SetFalse(typ, v1alpha1.ReasonOwnedKeysOverridden, "%s", overridden)
 	default:
-		p.SetTrue(typ, v1alpha1.ReasonNoOwnedKeysOverridden, "spec.extraConfig overrides no option of the operator's own")
+		p.SetTrue(typ, v1alpha1.ReasonNoOwnedKeysOverridden, "spec.extraConfig overrides no option that the operator sets")
 	}
 	credentials := pass.Warning{Reason: v1alpha1.EventCredentialInExtraConfig}
 	if len(extra.Credentials) > 0 {

@@ -180,8 +180,8 @@ func TestInvalidName_IsRefusedBeforeAnythingIsCreated(t *testing.T) {
 	t.Parallel()
 	for name, says := range map[string]string{
 		strings.Repeat("c", 64): "64 characters",
-		"block.storage":         "names a Service",
-		"1st":                   "names a Service",
+		"block.storage":         "is not a valid Service name",
+		"1st":                   "is not a valid Service name",
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := onHub(t)

@@ -36,9 +36,9 @@ func (r *Reconciler) managedTransportURL(ctx context.Context, p *pass.Pass) (raw
 	namespace, _, _ := unstructured.NestedString(broker.Object, "status", "defaultUser", "secretReference", "namespace")
 	switch {
 	case name == "":
-		return "", fmt.Sprintf("RabbitmqCluster %s on %s names no Secret of its default user yet", ref, p.Target), nil
+		return "", fmt.Sprintf("RabbitmqCluster %s on %s does not report the Secret of its default user yet", ref, p.Target), nil
 	case namespace != "" && namespace != ref.Namespace:
-		return "", fmt.Sprintf("the default user of RabbitmqCluster %s on %s is in namespace %s, which is another one", ref, p.Target, namespace), nil
+		return "", fmt.Sprintf("the default user of RabbitmqCluster %s on %s is in namespace %s, but the operator reads only the Cinder's namespace", ref, p.Target, namespace), nil
 	}
 	// Register the Secret before it is read. Otherwise a change right after the read would start no
 	// pass.

@@ -52,7 +52,7 @@ func TestManagedRabbitMQ_IsUsedOnceAllObjectsExist(t *testing.T) {
 			then func()
 		}{
 			{[]string{"RabbitmqCluster " + f.ns + "/rabbit does not exist"}, func() { f.object(rabbitMQKind, "rabbit", fields{"replicas": int64(1)}) }},
-			{[]string{"names no Secret of its default user yet"}, func() { f.defaultUser(secret, "elsewhere") }},
+			{[]string{"does not report the Secret of its default user yet"}, func() { f.defaultUser(secret, "elsewhere") }},
 			{[]string{"namespace elsewhere"}, func() { f.defaultUser(secret, f.ns) }},
 			{[]string{"Secret " + f.ns + "/" + secret, "does not exist"}, func() { f.secret(secret, map[string]string{"username": "default_user", "password": "hun/ter"}) }},
 			{[]string{secret, `"host"`}, func() { f.setSecret(secret, "host", "rabbit."+f.ns+".svc") }},

@@ -178,7 +178,7 @@ func getChild(ctx context.Context, p *pass.Pass, child client.Object) (string, e
 		return "", err
 	}
 	p.Facts.MissingChildren++
-	next := "the operator creates it after the wait that the other conditions describe"
+	next := "the operator creates it when the problem in the other conditions is solved"
 	switch {
 	case !p.Cinder.DeletionTimestamp.IsZero():
 		next = "the Cinder is being deleted"

@@ -41,7 +41,7 @@ func TestConditions_ReportWhyPodsDoNotRun(t *testing.T) {
 	}}}
 	f.setStatus(attempt)
 	f.endJob("cinder-db-sync", false)
-	const cause = "container cinder-manage ends with exit code 1: cannot log in with ***"
+	const cause = "container cinder-manage exited with code 1: cannot log in with ***"
 	f.awaitMessage(v1alpha1.ConditionDatabaseReady,
 		"Job cinder-db-sync failed (BackoffLimitExceeded: too many pods failed; "+cause+"); it runs again once spec.database, its credentials or the configuration change, or once you delete it")
 	if note := f.awaitEvent("DBSyncFailed"); contains(note, cause) != nil {
@@ -72,7 +72,7 @@ func TestConditions_ReportWhyPodsDoNotRun(t *testing.T) {
 	f.setStatus(&backup)
 	until := old.DeletionTimestamp.UTC()
 	f.awaitSays(v1alpha1.ConditionBackupServiceReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackupService, fmt.Sprintf(
-		"Deployment cinder-backup does not have its pods available yet: an old pod was told to stop at %s and may finish its work until %s",
+		"Deployment cinder-backup does not have its pods available yet: an old pod is terminating since %s and may finish its work until %s",
 		until.Add(-3600*1e9).Format("2006-01-02T15:04:05Z"), until.Format("2006-01-02T15:04:05Z")))
 }
 
@@ -93,7 +93,7 @@ func TestRollout_WithACrashingPodIsNotReady(t *testing.T) {
 	scheduler.Status = appsv1.DeploymentStatus{ObservedGeneration: scheduler.Generation, Replicas: 2, UpdatedReplicas: 1, ReadyReplicas: 1, AvailableReplicas: 1}
 	f.setStatus(&scheduler)
 	f.awaitMessage(v1alpha1.ConditionSchedulerReady,
-		"Deployment cinder-scheduler does not have its pods available yet: container cinder-scheduler ends with exit code 1: no such option")
+		"Deployment cinder-scheduler does not have its pods available yet: container cinder-scheduler exited with code 1: no such option")
 }
 
 func (f *fixture) awaitMessage(typ, want string) {

@@ -91,7 +91,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveE
 		if errs := validation.IsDNS1035Label(p.Cinder.Name); len(errs) > 0 {
 			// Check the name now: the API server would reject the Service after everything else
 			// exists.
-			err := fmt.Errorf("metadata.name %q names a Service and cannot: %s", p.Cinder.Name, strings.Join(errs, "; "))
+			err := fmt.Errorf("metadata.name %q is not a valid Service name; create the Cinder under another name: %s", p.Cinder.Name, strings.Join(errs, "; "))
 			p.SetUnknown(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonReconcileError, err.Error())
 			return ctrl.Result{}, reconcile.TerminalError(err)
 		}

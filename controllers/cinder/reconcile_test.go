@@ -145,7 +145,7 @@ func TestHealthCondition_NamesTheFault(t *testing.T) {
 		f.awaitCondition(v1alpha1.ConditionCinderAPIReady, metav1.ConditionFalse, c.reason)
 	}
 	f.awaitMessage(v1alpha1.ConditionCinderAPIReady,
-		`the operator's account lacks the right "get services/proxy" for the health probe; apply the roles of this operator version again on the hub`)
+		`the operator's account lacks the permission "get services/proxy" for the health probe; apply the roles of this operator version again on the hub`)
 	suite.health.set(f.ns, clusters.ServiceResponse{StatusCode: http.StatusUnauthorized, FromProxy: true})
 	f.awaitMessage(v1alpha1.ConditionCinderAPIReady, "the cluster's API server answers 401 to the health probe; renew the credential of the operator's account on the hub")
 	suite.health.set(f.ns, clusters.ServiceResponse{StatusCode: http.StatusOK})

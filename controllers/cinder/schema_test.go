@@ -164,7 +164,7 @@ func TestUpgrade_AndDatabaseChangeRunOneAfterTheOther(t *testing.T) {
 	move(host)
 	f.toPhase(v1alpha1.UpgradePhaseMigrating)
 	move("other")
-	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonUpgradeTargetChanged, "other", "set it back to go on")
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonUpgradeTargetChanged, "other", "revert it to continue")
 	move(host)
 	f.toPhaseFrom(v1alpha1.UpgradePhaseRollingUpdate)
 }

@@ -48,7 +48,7 @@ func (r *Reconciler) reconcileConfig(ctx context.Context, p *pass.Pass) (ctrl.Re
 func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
 	data, secretConf, err := configFiles(ctx, p)
 	if invalid, ok := errors.AsType[*configError](err); ok {
-		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", pass.WithNote("the configuration is not rendered: "+invalid.Error(), p.Facts.SharedVhostNote))
+		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", pass.WithNote("the configuration is invalid: "+invalid.Error(), p.Facts.SharedVhostNote))
 		return r.keepMountedConfig(ctx, p)
 	}
 	if err != nil {

@@ -140,7 +140,7 @@ func TestConfig_ReportsOptionsUnknownToTheRelease(t *testing.T) {
 	typ := v1alpha1.ConditionExtraConfigHealthy
 	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonUnknownOptions, "cinder 2026.1", "[DEFAULT] my_ipp, [databse] max_pool_size;")
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.ExtraConfig["DEFAULT"]["debug"] = "true" })
-	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonUnknownOptions, "[DEFAULT] my_ipp", "options of the operator's own: [DEFAULT] debug")
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonUnknownOptions, "[DEFAULT] my_ipp", "options that the operator sets: [DEFAULT] debug")
 	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Spec.ExtraConfig["DEFAULT"], "my_ipp") })
 	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonUnknownOptions, "[databse] max_pool_size;")
 	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Spec.ExtraConfig, "databse") })

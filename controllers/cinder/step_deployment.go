@@ -97,7 +97,7 @@ func incompleteRollout(ctx context.Context, p *pass.Pass) (string, error) {
 	all, err := p.Deployments(ctx)
 	for _, d := range all {
 		if !d.DeletionTimestamp.IsZero() {
-			return fmt.Sprintf("Deployment %s is still on its way out", d.Name), nil
+			return fmt.Sprintf("Deployment %s is still being deleted", d.Name), nil
 		}
 		if missing := p.Rollout(ctx, &d).Message; missing != "" {
 			return missing, nil

@@ -131,7 +131,7 @@ func routeAccepted(route *gatewayv1.HTTPRoute, parent v1alpha1.GatewayParentRefS
 	invalid := meta.FindStatusCondition(conditions, string(gatewayv1.RouteConditionPartiallyInvalid))
 	switch {
 	case accepted == nil:
-		return false, gateway + " has not answered to the route yet"
+		return false, gateway + " has not accepted or rejected the route yet"
 	case accepted.Status != metav1.ConditionTrue:
 		return false, gateway + " does not accept the route: " + accepted.Reason + ": " + accepted.Message
 	case resolved != nil && resolved.Status != metav1.ConditionTrue:

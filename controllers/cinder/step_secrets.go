@@ -59,7 +59,7 @@ func (r *Reconciler) checkSecretStore(ctx context.Context, p *pass.Pass) (reason
 	}
 	if r.Namespace != "" && store.Kind == v1alpha1.SecretStoreKindCluster {
 		return v1alpha1.ReasonClusterSecretStoreUnsupported,
-			fmt.Sprintf("an operator that serves the namespace %s alone reads no ClusterSecretStore %q: name a SecretStore in spec.secretStoreRef", r.Namespace, store.Name), nil
+			fmt.Sprintf("the operator is limited to the namespace %s and cannot read ClusterSecretStore %q; name a SecretStore in spec.secretStoreRef", r.Namespace, store.Name), nil
 	}
 	key := types.NamespacedName{Name: store.Name}
 	if store.Kind == v1alpha1.SecretStoreKindNamespaced {

@@ -44,7 +44,7 @@ func TestSecretStore_MustBeReadyBeforeCredentials(t *testing.T) {
 	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials, "Secret "+f.ns+"/db does not exist")
 
 	f.object(externalSecretKind, "db", externalSecretOf("db"))
-	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials, "ExternalSecret "+f.ns+"/db has not made it")
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials, "ExternalSecret "+f.ns+"/db has not created it")
 	f.sayReady(externalSecretKind, "db", "False", "SecretSyncedError", "could not get secret data from provider")
 	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials, "ExternalSecret "+f.ns+"/db", "SecretSyncedError: could not get")
 	f.secret("db", map[string]string{"username": "cinder", "password": "secret"})

@@ -49,7 +49,7 @@ func (r *Reconciler) reconcileVPA(ctx context.Context, p *pass.Pass) (ctrl.Resul
 		}
 	}
 	if field == "" {
-		p.SetTrue(typ, v1alpha1.ReasonVPANotRequired, "no workload asks for vertical autoscaling")
+		p.SetTrue(typ, v1alpha1.ReasonVPANotRequired, "vertical autoscaling is not enabled for any workload")
 		return ctrl.Result{}, nil
 	}
 	p.SetTrue(typ, v1alpha1.ReasonVPAReady, "the VerticalPodAutoscalers are in place")

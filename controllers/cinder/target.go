@@ -78,13 +78,13 @@ func checkClusterIdentity(cr *v1alpha1.Cinder, target clusters.Target) error {
 	remedy := "register the former cluster again"
 	if clusters.IsFallbackUID(target.UID()) {
 		// The account may have lost the permission on the same cluster.
-		remedy = "grant its account the right to get the namespace kube-system, which identifies the cluster, or " + remedy
+		remedy = "grant its service account the permission to get the namespace kube-system, which identifies the cluster, or " + remedy
 	}
 	return &clusters.UnavailableError{
 		Cluster: target.Name(),
 		Cause:   causeAnotherCluster,
 		Message: fmt.Sprintf("target cluster %q is another cluster than the one that holds the children: its kube-system UID is %s, the children's is %s; "+
-			"%s, or annotate the Cinder with %s=%s to give up the children there",
+			"%s, or annotate the Cinder with %s=%s to abandon the children there",
 			target.Name(), target.UID(), known.UID, remedy, v1alpha1.AnnotationAcceptCluster, target.UID()),
 	}
 }

@@ -119,7 +119,7 @@ func TestUpgrade_FailedPhaseIsRetriedByDeletingItsJob(t *testing.T) {
 			f.toPhase(phase)
 			job := f.endJob(c.job, false)
 			message := f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, c.reason)
-			if err := contains(message, c.job, "too many pods failed", "delete it to retry"); err != nil {
+			if err := contains(message, c.job, "too many pods failed", "delete the Job to retry"); err != nil {
 				t.Error(err)
 			}
 			f.awaitOneEvent(c.reason, corev1.EventTypeWarning, c.job, "too many pods failed")

@@ -100,9 +100,9 @@ func firstUnmetCondition(conds []metav1.Condition, generation int64, required []
 			return &found
 		case waits != nil:
 		case c == nil, c.Reason == ReasonPending:
-			waits = &metav1.Condition{Reason: ReasonPending, Message: typ + " was not looked at yet"}
+			waits = &metav1.Condition{Reason: ReasonPending, Message: typ + " is not reconciled yet"}
 		case c.ObservedGeneration < generation:
-			waits = &metav1.Condition{Reason: ReasonPending, Message: typ + " was not looked at since the last change of the spec"}
+			waits = &metav1.Condition{Reason: ReasonPending, Message: typ + " is not reconciled since the last change of the spec"}
 		}
 	}
 	return waits

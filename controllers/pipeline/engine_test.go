@@ -281,7 +281,7 @@ func TestReady_NeedsEveryRequiredConditionAndNamesTheFirstCause(t *testing.T) {
 		"all True":                         {map[string]metav1.ConditionStatus{"A": "True", "B": "True"}, "True", "", all},
 		"one False":                        {map[string]metav1.ConditionStatus{"A": "True", "B": "False"}, "False", "ReasonOfB", "B says why"},
 		"one Unknown":                      {map[string]metav1.ConditionStatus{"A": "Unknown", "B": "True"}, "False", "ReasonOfA", "A says why"},
-		"one missing":                      {map[string]metav1.ConditionStatus{"B": "True"}, "False", ReasonPending, "A was not looked at yet"},
+		"one missing":                      {map[string]metav1.ConditionStatus{"B": "True"}, "False", ReasonPending, "A is not reconciled yet"},
 		"one missing before a cause":       {map[string]metav1.ConditionStatus{"B": "False"}, "False", "ReasonOfB", "B says why"},
 		"another type outside the set":     {map[string]metav1.ConditionStatus{"A": "True", "B": "True", "Extra": "False"}, "True", "", all},
 		"several, in the order of the set": {map[string]metav1.ConditionStatus{"B": "False", "A": "False"}, "False", "ReasonOfA", "A says why"},
@@ -309,7 +309,7 @@ func TestReady_WaitsForConditionsOfTheCurrentGeneration(t *testing.T) {
 	SetTrue(&conds, 2, "B", "R", "")
 	for _, want := range []metav1.ConditionStatus{metav1.ConditionFalse, metav1.ConditionTrue} {
 		Aggregate(&conds, 3, "Ready", []string{"A", "B"}, "AllReady", "NotAllReady")
-		if got := meta.FindStatusCondition(conds, "Ready"); got.Status != want || (want == metav1.ConditionFalse) != strings.Contains(got.Message, "B was not looked at since the last change of the spec") {
+		if got := meta.FindStatusCondition(conds, "Ready"); got.Status != want || (want == metav1.ConditionFalse) != strings.Contains(got.Message, "B is not reconciled since the last change of the spec") {
 			t.Errorf("got %+v, want %s", got, want)
 		}
 		SetTrue(&conds, 3, "B", "R", "")

@@ -63,7 +63,7 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 			}, nil
 		}
 	}
-	return waitingForProjection("Deployment %s/%s on %s does not use the present configuration yet", s.GetNamespace(), name, target), nil
+	return waitingForProjection("Deployment %s/%s on %s does not use the current configuration yet", s.GetNamespace(), name, target), nil
 }
 
 // noticeLostDeployment sets ConfigProjected from True to False if the Deployment is gone. Without

@@ -132,7 +132,7 @@ func detachingMessage(parent *v1alpha1.Cinder, backend string, abandoned bool) s
 	}
 	switch {
 	case clusterMayBeGone(parent, backend):
-		return fmt.Sprintf("%s; if its cluster or database is gone for good, annotate the CinderBackend with %s=true",
+		return fmt.Sprintf("%s; if its cluster or database is permanently lost, annotate the CinderBackend with %s=true",
 			message, v1alpha1.AnnotationAbandonChildren)
 	case abandoned:
 		message += fmt.Sprintf("; the annotation %s has no effect while the cluster answers: remove it", v1alpha1.AnnotationAbandonChildren)
@@ -165,14 +165,14 @@ func (r *reconciler) releaseAbandoned(ctx context.Context, s satellite, parent *
 		where = fmt.Sprintf("target cluster %q", cluster)
 	}
 	return r.removeFinalizer(ctx, s, corev1.EventTypeWarning, eventRemoteChildrenAbandoned, fmt.Sprintf(
-		"given up by annotation: the service %s and its volumes stay in the database of Cinder %s; Deployment %s and the revisions of Secret %s stay in namespace %s on %s until the operator reaches them",
+		"abandoned by annotation: the service %s and its volumes stay in the database of Cinder %s; Deployment %s and the revisions of Secret %s stay in namespace %s on %s until the operator reaches them",
 		render.VolumeHost(parent.Name, s.GetName()), parent.Name, r.kind.deployment(parent.Name, s.GetName()),
 		r.kind.revisionBase(parent.Name, s.GetName()), s.GetNamespace(), where))
 }
 
 func (r *reconciler) releaseWithoutCinder(ctx context.Context, s satellite, parent types.NamespacedName) error {
 	return r.removeFinalizer(ctx, s, corev1.EventTypeNormal, eventServiceRemoveSkipped,
-		fmt.Sprintf("Cinder %s is gone: the volume service was not removed from the service registry in its database", parent))
+		fmt.Sprintf("Cinder %s is gone: the volume service was not removed from its database", parent))
 }
 
 // removeFinalizer removes the finalizer and records an event.

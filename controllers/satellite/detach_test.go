@@ -210,7 +210,7 @@ func TestDetachingMessage(t *testing.T) {
 		},
 		"it is given up while the cluster answers": {
 			func(c *v1alpha1.Cinder) { services(c, "nfs-a", inUse) },
-			[]string{inUse, "has no effect while the cluster answers", v1alpha1.AnnotationDetachWithVolumes + "=true"}, "gone for good", true,
+			[]string{inUse, "has no effect while the cluster answers", v1alpha1.AnnotationDetachWithVolumes + "=true"}, "permanently lost", true,
 		},
 		"the Cinder is being deleted": {
 			func(c *v1alpha1.Cinder) {

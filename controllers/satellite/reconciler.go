@@ -219,7 +219,7 @@ func multipleBackupBackends(parent *v1alpha1.Cinder) string {
 func waitingForParent(key types.NamespacedName) conditionResult {
 	return conditionResult{
 		metav1.ConditionFalse, v1alpha1.ReasonWaitingForParent,
-		fmt.Sprintf("Cinder %s does not exist; create it, or delete this resource and create it anew with the right spec.cinderRef", key),
+		fmt.Sprintf("Cinder %s does not exist; create it, or delete this resource and create it again with the correct spec.cinderRef", key),
 	}
 }
 

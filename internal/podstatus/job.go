@@ -53,7 +53,7 @@ func sidecarReason(pod *corev1.Pod) string {
 	if ended.ExitCode != 0 {
 		own = crashReason(pod, workload.ContainerJob, ended).Message
 	}
-	return fmt.Sprintf("%s; only the sidecar %s keeps the pod running: switch its injection off with spec.jobs.podLabels or spec.jobs.podAnnotations",
+	return fmt.Sprintf("%s; only the sidecar %s keeps the pod running: disable its injection with spec.jobs.podLabels or spec.jobs.podAnnotations",
 		own, strings.Join(sidecars, " and the sidecar "))
 }
 

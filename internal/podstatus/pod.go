@@ -44,10 +44,10 @@ func TerminatingPod(pods []corev1.Pod, now time.Time) Cause {
 	}
 	until := first.DeletionTimestamp.Time
 	if now.After(until.Add(terminationTolerance)) {
-		return Cause{Terminating, fmt.Sprintf("a pod on node %s had to end before %s and is still there; if that node is dead, switch the machine off first and then taint it with %s=nodeshutdown:NoExecute",
+		return Cause{Terminating, fmt.Sprintf("a pod on node %s should have terminated by %s but still exists; if that node has failed, power it off first and then taint it with %s=nodeshutdown:NoExecute",
 			first.Spec.NodeName, formatTime(until), corev1.TaintNodeOutOfService)}
 	}
-	return Cause{Terminating, fmt.Sprintf("an old pod was told to stop at %s and may finish its work until %s", formatTime(since), formatTime(until))}
+	return Cause{Terminating, fmt.Sprintf("an old pod is terminating since %s and may finish its work until %s", formatTime(since), formatTime(until))}
 }
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
@@ -63,7 +63,7 @@ func Healthy(pod *corev1.Pod) bool {
 func podReason(pod *corev1.Pod, now time.Time) Cause {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Message != "" {
-			return Cause{Unschedulable, "no node takes a pod: " + unschedulable(c.Message)}
+			return Cause{Unschedulable, "a pod cannot be scheduled on any node: " + unschedulable(c.Message)}
 		}
 	}
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
@@ -143,11 +143,11 @@ func crashReason(pod *corev1.Pod, container string, ended *corev1.ContainerState
 	}
 	said := errorLine(pod, ended.Message)
 	if said == "" {
-		said = "it left no message; its log says why"
+		said = "it has no termination message; see its log"
 	}
 	kind := Crashed
 	if databaseUnreachable.MatchString(said) {
 		kind = DatabaseUnreachable
 	}
-	return Cause{kind, fmt.Sprintf("container %s ends with exit code %d: %s", container, ended.ExitCode, said)}
+	return Cause{kind, fmt.Sprintf("container %s exited with code %d: %s", container, ended.ExitCode, said)}
 }

@@ -36,7 +36,7 @@ func TestPodReason(t *testing.T) {
 	}{
 		"no node is large enough": {
 			scheduler: "0/5 nodes are available: 5 Insufficient cpu. no new claims to deallocate, preemption: 0/5 nodes are available: 5 No preemption victims found for incoming pod.",
-			want:      "no node takes a pod: all have too little cpu",
+			want:      "a pod cannot be scheduled on any node: all have too little cpu",
 		},
 		"the image is pulled in vain": {
 			state: waiting("ErrImagePull", `rpc error: code = NotFound desc = failed to pull and unpack image "r:1": not found`),
@@ -55,28 +55,28 @@ func TestPodReason(t *testing.T) {
 			last: ended(1, "Error", "2026-01-01 11:58:03.114 1 CRITICAL cinder [-] Unhandled error: it failed\n"+
 				`sqlalchemy.exc.OperationalError: (pymysql.err.OperationalError) (1045, "Access denied for user 'cinder'@'10.1.2.3'")`+
 				"\n(Background on this error at: https://sqlalche.me/e/20/e3q8)\n", time.Minute),
-			want: `container c ends with exit code 1: sqlalchemy.exc.OperationalError: (pymysql.err.OperationalError) (1045, "Access denied for user 'cinder'@'the pod'")`,
+			want: `container c exited with code 1: sqlalchemy.exc.OperationalError: (pymysql.err.OperationalError) (1045, "Access denied for user 'cinder'@'the pod'")`,
 		},
 		"it crashed a moment ago and runs again": {
 			state: running, last: ended(1, "Error", "2026-01-01 11:58:03.114 1 ERROR cinder.volume.manager [None req-0a5cdd2c-0d7a-4a4e-9f6e-4a6c2f0c1d2e - -] no driver", time.Minute),
-			want: "container c ends with exit code 1: no driver",
+			want: "container c exited with code 1: no driver",
 		},
 		"a traceback ends with an empty line": {
 			state: ended(1, "Error", "2026-01-01 11:58:03.114 1 ERROR oslo_service.service OSError: no disk\n2026-01-01 11:58:03.114 1 ERROR oslo_service.service \n", 0),
-			want:  "container c ends with exit code 1: OSError: no disk",
+			want:  "container c exited with code 1: OSError: no disk",
 		},
 		"it crashed long ago": {state: running, last: ended(1, "Error", "old", time.Hour)},
 		"the log is in JSON": {
 			state: ended(1, "Error", `led", "traceback": null, "hostname": "x", "error_summary": "OSError: no \"disk\"", "context": {}}`, 0),
-			want:  `container c ends with exit code 1: OSError: no "disk"`,
+			want:  `container c exited with code 1: OSError: no "disk"`,
 		},
 		"a purge fails because of volumes without a service": {
 			state: ended(1, "Error", "2026-01-01 11:58:03.114 1 ERROR cinder.db.sqlalchemy.api [-] DBError detected when purging from services: (pymysql.err.IntegrityError) "+
 				"(1451, 'Cannot delete or update a parent row: a foreign key constraint fails (`cinder`.`volumes`, CONSTRAINT `volumes_ibfk_3` FOREIGN KEY (`service_uuid`) REFERENCES `services` (`uuid`))')\n"+
 				"[SQL: DELETE FROM services]\nPurge command failed, check cinder-manage logs for more details.\n", 0),
-			want: "container c ends with exit code 1: " + purgeBlockedByVolumes,
+			want: "container c exited with code 1: " + purgeBlockedByVolumes,
 		},
-		"it says nothing":        {state: ended(3, "Error", "", 0), want: "container c ends with exit code 3: it left no message; its log says why"},
+		"it says nothing":        {state: ended(3, "Error", "", 0), want: "container c exited with code 3: it has no termination message; see its log"},
 		"it needs more memory":   {state: waiting("CrashLoopBackOff", ""), last: ended(137, "OOMKilled", "", 0), want: "container c needs more memory than its limit (OOMKilled)"},
 		"it is being created":    {state: waiting("ContainerCreating", "")},
 		"it runs and is not yet": {state: running},
@@ -115,14 +115,14 @@ func TestPodReason_IgnoresTheEndOfANativeSidecar(t *testing.T) {
 		InitContainerStatuses: []corev1.ContainerStatus{{Name: "mesh-proxy", State: ended(143, "Error", "", 0)}},
 		ContainerStatuses:     []corev1.ContainerStatus{{Name: "cinder-manage", State: ended(1, "Error", "no database", 0)}},
 	}}
-	if got, want := podReason(pod, noon).Message, "container cinder-manage ends with exit code 1: no database"; got != want {
+	if got, want := podReason(pod, noon).Message, "container cinder-manage exited with code 1: no database"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 func TestSidecarReason(t *testing.T) {
 	t.Parallel()
-	const stuck = "; only the sidecar mesh-proxy keeps the pod running: switch its injection off with spec.jobs.podLabels or spec.jobs.podAnnotations"
+	const stuck = "; only the sidecar mesh-proxy keeps the pod running: disable its injection with spec.jobs.podLabels or spec.jobs.podAnnotations"
 	running, succeeded := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}, ended(0, "Completed", "", 0)
 	for name, c := range map[string]struct {
 		own, sidecar corev1.ContainerState
@@ -133,7 +133,7 @@ func TestSidecarReason(t *testing.T) {
 		"both have ended":                    {own: succeeded, sidecar: succeeded},
 		"the kubelet stops a native sidecar": {own: succeeded, sidecar: running, native: true},
 		"the work is done":                   {own: succeeded, sidecar: running, want: "container cinder-manage has succeeded" + stuck},
-		"the work has failed":                {own: ended(1, "Error", "no database", 0), sidecar: running, want: "container cinder-manage ends with exit code 1: no database" + stuck},
+		"the work has failed":                {own: ended(1, "Error", "no database", 0), sidecar: running, want: "container cinder-manage exited with code 1: no database" + stuck},
 	} {
 		pod := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Name: "cinder-manage", State: c.own}}}}
 		list := &pod.Status.ContainerStatuses
@@ -209,11 +209,11 @@ func TestPodReason_ReportsTheTimesOfATerminatingPod(t *testing.T) {
 		want string
 	}{
 		"none stops":           {[]corev1.Pod{{}}, ""},
-		"one stops":            {[]corev1.Pod{{}, stopping(5*time.Minute, 3600)}, "an old pod was told to stop at 2026-01-01T11:55:00Z and may finish its work until 2026-01-01T12:55:00Z"},
-		"the first one counts": {[]corev1.Pod{stopping(time.Minute, 3600), stopping(10*time.Minute, 900)}, "an old pod was told to stop at 2026-01-01T11:50:00Z and may finish its work until 2026-01-01T12:05:00Z"},
+		"one stops":            {[]corev1.Pod{{}, stopping(5*time.Minute, 3600)}, "an old pod is terminating since 2026-01-01T11:55:00Z and may finish its work until 2026-01-01T12:55:00Z"},
+		"the first one counts": {[]corev1.Pod{stopping(time.Minute, 3600), stopping(10*time.Minute, 900)}, "an old pod is terminating since 2026-01-01T11:50:00Z and may finish its work until 2026-01-01T12:05:00Z"},
 		"its node is silent": {
 			[]corev1.Pod{stopping(time.Hour, 900)},
-			"a pod on node node-7 had to end before 2026-01-01T11:15:00Z and is still there; if that node is dead, switch the machine off first and then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+			"a pod on node node-7 should have terminated by 2026-01-01T11:15:00Z but still exists; if that node has failed, power it off first and then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

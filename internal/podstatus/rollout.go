@@ -29,7 +29,7 @@ func RolloutOf(d *appsv1.Deployment, now time.Time) Rollout {
 	want := ptr.Deref(d.Spec.Replicas, 1)
 	s := d.Status
 	if s.ObservedGeneration < d.Generation {
-		return Rollout{Message: fmt.Sprintf("Deployment %s is not observed yet", d.Name)}
+		return Rollout{Message: fmt.Sprintf("Deployment %s has changed, and Kubernetes has not started its rollout yet", d.Name)}
 	}
 	// AvailableReplicas also counts pods of earlier templates. Such pods stay available until new
 	// pods replace them, so subtract all of them.

@@ -30,7 +30,7 @@ func TestRolloutOf(t *testing.T) {
 		available, complete bool
 		says                string
 	}{
-		"not observed yet":     {appsv1.DeploymentStatus{ObservedGeneration: 1, UpdatedReplicas: 3, AvailableReplicas: 3, Replicas: 3}, false, false, "not observed"},
+		"not observed yet":     {appsv1.DeploymentStatus{ObservedGeneration: 1, UpdatedReplicas: 3, AvailableReplicas: 3, Replicas: 3}, false, false, "has not started"},
 		"nothing there":        {appsv1.DeploymentStatus{ObservedGeneration: 2}, false, false, "available yet"},
 		"one pod short":        {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 3, AvailableReplicas: 2, Replicas: 3}, false, false, "available yet"},
 		"old pods still serve": {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 1, AvailableReplicas: 3, Replicas: 4}, false, false, "available yet"},

@@ -32,7 +32,7 @@ func (f *caseFixture) workloads() {
 		isFalse(v1alpha1.ConditionBackupServiceReady, v1alpha1.ReasonWaitingForBackupService), isFalse(v1alpha1.ConditionDeploymentReady, v1alpha1.ReasonWaitingForDeployment),
 	)
 	f.lab.WaitFor(f, harness.ReadyTimeout, f.cinder, harness.Want{
-		Type: v1alpha1.ConditionDeploymentReady, Message: "no node takes a pod: none matches Pod's node affinity/selector",
+		Type: v1alpha1.ConditionDeploymentReady, Message: "a pod cannot be scheduled on any node: none matches Pod's node affinity/selector",
 	})
 	f.changeCinder(func(c *v1alpha1.Cinder) {
 		c.Spec.API, c.Spec.Scheduler, c.Spec.Volume, c.Spec.Backup = nil, nil, nil, nil

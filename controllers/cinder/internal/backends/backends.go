@@ -97,7 +97,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 	case p.Facts.AnyBackend(pass.Freeze) && p.HadResult(typ):
 		// A read failed: keep the last status.
 	default:
-		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, "every attached CinderBackend is rendered")
+		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, "every attached CinderBackend is configured")
 	}
 	return ctrl.Result{}, nil
 }
@@ -200,7 +200,7 @@ func (b *backend) waitingMessage(action pass.Action) string {
 	case action == pass.KeepConfig, action == pass.Freeze:
 		return message + " and keeps its last configuration"
 	case b.state.mounted == mountedRefused:
-		return message + "; its volume service is stopped, as its last configuration is refused as well"
+		return message + "; its volume service is stopped, because its last configuration is invalid too"
 	}
 	return message
 }

@@ -152,7 +152,7 @@ func setBackupBackendReady(p *pass.Pass, c backupSelection, fault string) {
 	case c.target != nil:
 		p.SetTrue(typ, v1alpha1.ReasonBackupBackendProjected, fmt.Sprintf("CinderBackupBackend %s is rendered", c.target.Name))
 	case len(c.ready) > 1:
-		p.SetFalse(typ, v1alpha1.ReasonMultipleBackupBackends, "more than one CinderBackupBackend is ready, so none is rendered; delete all but one of %s", strings.Join(c.ready, ", "))
+		p.SetFalse(typ, v1alpha1.ReasonMultipleBackupBackends, "more than one CinderBackupBackend is ready, so none is used; delete all but one of %s", strings.Join(c.ready, ", "))
 	case p.Facts.FrozenBackup && p.HadResult(typ):
 		// A read failed: keep the last status.
 	case len(c.waiting) > 0:

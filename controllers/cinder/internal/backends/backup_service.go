@@ -29,7 +29,7 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 			return ctrl.Result{}, err
 		}
 		warnOfMountConflicts(p, nil)
-		p.SetTrue(BackupService.Condition, v1alpha1.ReasonBackupNotConfigured, "no backup target is rendered, so no backup service runs")
+		p.SetTrue(BackupService.Condition, v1alpha1.ReasonBackupNotConfigured, "no CinderBackupBackend is in use, so no backup service runs")
 		return ctrl.Result{}, nil
 	}
 	live, conflicts, err := applyBackupDeployment(ctx, p, name)
@@ -87,7 +87,7 @@ func warnOfMountConflicts(p *pass.Pass, conflicts []workload.Conflict) string {
 		note := fmt.Sprintf("%s carries the key of %s %q: that of backend %q is left out", c.File, kept, c.Kept.Name, c.Dropped.Name)
 		if c.Export != "" {
 			reason = v1alpha1.EventSharedExportOptionsIgnored
-			note = fmt.Sprintf("export %s is mounted once, with the options of CinderBackend %s: those of %s are ignored", c.Export, c.Kept.Name, c.Dropped.Name)
+			note = fmt.Sprintf("export %s is mounted once, with the options of CinderBackend %s: the mount options of %s are ignored", c.Export, c.Kept.Name, c.Dropped.Name)
 		}
 		p.Warn(pass.Warning{Reason: reason, Subject: c.Dropped.Name, Note: note, Related: p.BackendRef(v1alpha1.KindCinderBackend, c.Dropped.Name)})
 		texts, lasts[[2]string{reason, c.Dropped.Name}] = append(texts, note), true

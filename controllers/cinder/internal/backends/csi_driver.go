@@ -31,7 +31,7 @@ func nfsDriverFault(ctx context.Context, p *pass.Pass) string {
 	case err != nil:
 		log.FromContext(ctx).V(1).Info("the CSI driver of NFS exports cannot be read", "cause", err.Error())
 	case !slices.Contains(driver.Spec.VolumeLifecycleModes, storagev1.VolumeLifecycleEphemeral):
-		fault = "mounts no inline volumes"
+		fault = "does not support inline volumes"
 	}
 	if fault == "" {
 		return ""

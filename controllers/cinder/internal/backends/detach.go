@@ -62,7 +62,7 @@ func (r *Reconciler) continueDeletion(ctx context.Context, p *pass.Pass, b pass.
 	}
 	queued := jobs.Description{Message: fmt.Sprintf("CinderBackend %s waits: the operator detaches one backend at a time", b.Name)}
 	if report.detached && report.detaching == "" {
-		report.detaching = fmt.Sprintf("CinderBackend %s is to be detached next", b.Name)
+		report.detaching = fmt.Sprintf("CinderBackend %s is detached next", b.Name)
 	}
 	if report.detaching != "" {
 		return queued, nil
@@ -106,14 +106,14 @@ func (r *Reconciler) detach(ctx context.Context, p *pass.Pass, b *v1alpha1.Cinde
 	}
 	switch {
 	case job == nil:
-		progress.Message = detaching + "an earlier Job " + render.ServiceRemoveName(p.Cinder.Name, b.Name) + " is still there"
+		progress.Message = detaching + "an earlier Job " + render.ServiceRemoveName(p.Cinder.Name, b.Name) + " still exists"
 	case !jobs.Ended(job):
-		progress = jobs.Progress(ctx, p, job, "takes it out of the service registry").Within(detaching, "")
+		progress = jobs.Progress(ctx, p, job, "removes its volume service from the database").Within(detaching, "")
 	case workload.FoundVolumes(job):
 		progress.Message = fmt.Sprintf("CinderBackend %s is attached again: Cinder created volumes there after the last count", b.Name)
 	case jobs.Failed(job):
 		return detachFailed, jobs.Failure(ctx, p, job).Within(fmt.Sprintf("CinderBackend %s cannot be detached: Job %s failed (", b.Name, job.Name),
-			"); delete it to retry once the cause is understood"), r.reportRemoval(ctx, p, b, job)
+			"); fix the cause, then delete the Job to retry"), r.reportRemoval(ctx, p, b, job)
 	default:
 		return detachDone, progress, r.release(ctx, p, b, job)
 	}
@@ -176,7 +176,7 @@ func (r *Reconciler) reportRemoval(ctx context.Context, p *pass.Pass, b *v1alpha
 	case jobs.Failed(job):
 		p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventServiceRemoveJobFailed, "Job %s of CinderBackend %s failed: %s", job.Name, b.Name, jobs.Failure(ctx, p, job).Message)
 	default:
-		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventServiceRemoved, "Job %s took %s, the volume service of CinderBackend %s, out of the service registry",
+		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventServiceRemoved, "Job %s removed %s, the volume service of CinderBackend %s, from the database",
 			job.Name, render.VolumeHost(p.Cinder.Name, b.Name), b.Name)
 	}
 	return err

@@ -37,7 +37,7 @@ const (
 func credentialStateOf(conds []metav1.Condition) (credentialState, string) {
 	c := meta.FindStatusCondition(conds, v1alpha1.ConditionCredentialsReady)
 	if c == nil {
-		return credentialsUnknown, "its credentials have not been looked at yet"
+		return credentialsUnknown, "its credentials have not been checked yet"
 	}
 	switch {
 	case c.Status == metav1.ConditionTrue:

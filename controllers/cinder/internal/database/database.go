@@ -50,7 +50,7 @@ func (r *Reconciler) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
 	if p.Facts.ConfigMapName == "" {
 		// The Jobs mount the ConfigMap. The API server rejects a volume without a name.
-		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "no configuration is rendered yet; SecretsReady says why")
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "there is no valid configuration yet; SecretsReady says why")
 		return wait, nil
 	}
 	switch d := decideUpgrade(upgradeStateOf(p.Cinder)); d.action {
@@ -110,7 +110,7 @@ func (r *Reconciler) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Resul
 		return wait, nil
 	}
 	if firstReport {
-		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseSynced, "Job %s brought the schema to release %s", job.Name, p.Cinder.Spec.OpenStackRelease)
+		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseSynced, "Job %s migrated the schema to release %s", job.Name, p.Cinder.Spec.OpenStackRelease)
 		reportHostConnections(ctx, p, job)
 	}
 	moved := databaseChanged(p.Cinder)

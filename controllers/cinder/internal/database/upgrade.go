@@ -102,7 +102,7 @@ func runUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	case jobs.Failed(job):
 		failure := jobs.Failure(ctx, p, job)
 		setWaiting(p, phase.failed, failure.Within("Job "+job.Name+" failed (",
-			"); delete it to retry once the cause is understood, or set spec.openStackRelease to "+status.InstalledRelease+" to abort"))
+			"); fix the cause, then delete the Job to retry, or set spec.openStackRelease to "+status.InstalledRelease+" to abort"))
 		if p.ConditionChanged(typ) {
 			p.QueueEvent(corev1.EventTypeWarning, phase.failed, fmt.Sprintf("%s: Job %s failed: %s", upgradeName(p), job.Name, failure.Message))
 		}
@@ -175,7 +175,7 @@ func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		}
 		if runs {
 			p.SetFalse(v1alpha1.ConditionDatabaseReady, j.reason,
-				"the abort of the %s waits until Job %s has ended: it changes the database, and a change that is cut off can leave the schema broken; delete the Job to stop it at your own risk",
+				"the abort of the %s waits until Job %s has ended: it changes the database, and an interrupted change can corrupt the schema; delete the Job to stop it at your own risk",
 				upgradeName(p), j.name)
 			return upgradeWait(p), nil
 		}

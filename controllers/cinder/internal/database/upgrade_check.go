@@ -59,5 +59,5 @@ func upgradeCheckEvent(target, output string) (kind, reason, note string) {
 		return corev1.EventTypeWarning, v1alpha1.EventUpgradeCheckWarnings, check + " exited with 1: it has warnings, which the log of its Job shows"
 	}
 	return corev1.EventTypeWarning, v1alpha1.EventUpgradeCheckWarnings, fmt.Sprintf(
-		"%s exited with %d: a check failed, which the log of its Job shows; the upgrade goes on", check, code)
+		"%s exited with %d: a check failed, which the log of its Job shows; the upgrade continues", check, code)
 }

@@ -63,13 +63,13 @@ func decideUpgrade(s upgradeState) upgradeDecision {
 		return upgradeDecision{action: actionAbort}
 	case running && s.wanted != s.target:
 		return upgradeDecision{actionHold, v1alpha1.ReasonUpgradeTargetChanged, fmt.Sprintf(
-			"an upgrade from %s to %s runs and spec.openStackRelease says %s: set it to %s to go on, or to %s to abort",
+			"an upgrade from %s to %s runs and spec.openStackRelease says %s: set it to %s to continue, or to %s to abort",
 			s.installed, s.target, s.wanted, s.target, s.installed)}
 	case s.mismatch != "":
 		return upgradeDecision{actionHold, v1alpha1.ReasonImageReleaseMismatch, s.mismatch}
 	case running && s.databaseChanged():
 		return upgradeDecision{actionHold, v1alpha1.ReasonUpgradeTargetChanged, fmt.Sprintf(
-			"an upgrade from %s to %s runs on the database %s and spec.database names %s: set it back to go on, or spec.openStackRelease to %s to abort",
+			"an upgrade from %s to %s runs on the database %s and spec.database names %s: revert it to continue, or spec.openStackRelease to %s to abort",
 			s.installed, s.target, s.migratedDatabase, s.database, s.installed)}
 	case running:
 		return upgradeDecision{action: actionContinue}

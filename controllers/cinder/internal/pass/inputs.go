@@ -50,7 +50,7 @@ func (p *Pass) GetReference(ctx context.Context, gvk schema.GroupVersionKind, ke
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Sprintf("%s does not exist on %s", named, p.Target), nil
 	case apierrors.IsForbidden(err):
-		return nil, fmt.Sprintf("reading %s on %s is forbidden to the operator's account", named, p.Target), nil
+		return nil, fmt.Sprintf("reading %s on %s is forbidden; grant the operator's service account this permission", named, p.Target), nil
 	case err != nil:
 		return nil, "", err
 	}
@@ -141,7 +141,7 @@ func (p *Pass) externalSecretHint(ctx context.Context, name string) (string, err
 	if err != nil || message != "" {
 		return "", err
 	}
-	said := fmt.Sprintf("; ExternalSecret %s/%s has not made it", p.Cinder.Namespace, name)
+	said := fmt.Sprintf("; ExternalSecret %s/%s has not created it", p.Cinder.Namespace, name)
 	if ready, why := ReadyCondition(external); !ready {
 		said += ": " + why
 	}

@@ -70,7 +70,7 @@ func (p *Pass) Rollout(ctx context.Context, live *appsv1.Deployment) podstatus.C
 	}
 	image := p.Cinder.Spec.Image.Reference()
 	if slices.ContainsFunc(live.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image != image }) {
-		return podstatus.Cause{Message: fmt.Sprintf("Deployment %s is still of an earlier image", live.Name)}
+		return podstatus.Cause{Message: fmt.Sprintf("Deployment %s still uses an earlier image", live.Name)}
 	}
 	if state := podstatus.RolloutOf(live, p.Now()); state.Available && !state.Complete {
 		return p.deploymentCause(ctx, live).After(state.Message)

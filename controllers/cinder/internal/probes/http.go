@@ -161,7 +161,7 @@ func fromProxy(resp clusters.ServiceResponse) probe {
 	case resp.StatusCode == http.StatusForbidden:
 		return probe{
 			reason: v1alpha1.ReasonHealthCheckFailed, remedy: "apply the roles of this operator version again",
-			message: `the operator's account lacks the right "get services/proxy" for the health probe`,
+			message: `the operator's account lacks the permission "get services/proxy" for the health probe`,
 		}
 	}
 	return probe{reason: v1alpha1.ReasonHealthCheckFailed, message: fmt.Sprintf("the cluster's API server answers %d to the health probe", resp.StatusCode)}

@@ -28,7 +28,7 @@ type Connection struct {
 var (
 	Database = Connection{
 		"database-", v1alpha1.EventSharedDatabase,
-		"the database is shared with other Cinders, and each takes all volumes in it for its own; give each Cinder its own database. The others:",
+		"the database is shared with other Cinders, and each treats all volumes in it as its own; give each Cinder its own database. The others:",
 	}
 	// RPC topics are named after the service, not the deployment.
 	Vhost = Connection{
