@@ -156,6 +156,9 @@ func TestDetach_TakesAFailedCountForNoZero(t *testing.T) {
 	f.deleteInUse(b)
 	first := f.failJob(usageJob, batchv1.JobReasonBackoffLimitExceeded, "error: DBConnectionError: no route to host", time.Now())
 	f.awaitDetaching(usageJob, "could not count", "DBConnectionError: no route to host")
+	if got := f.get().Status.VolumeServices[0].DetachingCause; got != v1alpha1.CauseDatabaseUnreachable {
+		t.Errorf("the cause is %q", got)
+	}
 	f.staysAttached("cinder-volume-nfs-a")
 	f.awaitReady()
 	if err := f.children.Delete(t.Context(), first, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {

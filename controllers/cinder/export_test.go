@@ -29,6 +29,8 @@ func RunPass(ctx context.Context, mgr mcmanager.Manager, opts Options, cr *v1alp
 	if err != nil {
 		return 0, err
 	}
+	// The pause holds only the operator of the suite.
+	delete(cr.Annotations, v1alpha1.AnnotationPaused)
 	p := r.env.NewPass(cr, nil)
 	p.Target, err = r.resolveTarget(ctx, cr)
 	res, err := r.reconcileNormal(ctx, p, err)
