@@ -15,10 +15,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/projection"
 )
 
 const usageJob = "cinder-nfs-a-usage"
@@ -79,6 +82,33 @@ func (f *fixture) staysAttached(volume string) {
 	if d := f.deployment(volume); d.DeletionTimestamp != nil {
 		f.Errorf("Deployment %s is being deleted", volume)
 	}
+}
+
+func TestDetach_IgnoresTheCountOfAnotherOwner(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.cinder()
+	b := f.heldBackend("nfs-a")
+	sync := f.endJob("cinder-db-sync", true)
+	f.awaitReady()
+	foreign := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{
+		Namespace: f.ns, Name: usageJob, Labels: sync.Labels,
+		Annotations: map[string]string{render.AnnotationCountedBackendUID: string(b.UID)},
+	}}
+	foreign.Labels[projection.LabelOwnerName] = "another"
+	foreign.Spec.Template.Spec = sync.Spec.Template.Spec
+	f.create(f.children, foreign)
+	f.endJob(usageJob, true)
+
+	f.deleteInUse(b)
+	f.eventually("a problem of the volume services", func(context.Context) error {
+		if meta.IsStatusConditionTrue(f.get().Status.Conditions, v1alpha1.ConditionVolumeServicesReady) {
+			return errors.New("they are ready")
+		}
+		return nil
+	})
+	f.staysAttached("cinder-volume-nfs-a")
 }
 
 func TestDetach_HoldsWhileVolumesExist(t *testing.T) {
