@@ -42,3 +42,20 @@ func TestCinderUpdates_StartAPassOfItsBackendsWhenTheyReadTheChange(t *testing.T
 		}
 	}
 }
+
+// An older operator has stored the same messages without their causes.
+func TestCinderUpdates_StartAPassOfItsBackendsWhenOnlyACauseChanges(t *testing.T) {
+	t.Parallel()
+	was := &v1alpha1.Cinder{Status: v1alpha1.CinderStatus{
+		Conditions:     []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonDBSyncFailed}},
+		VolumeServices: []v1alpha1.VolumeServiceStatus{{Backend: "nfs", Detaching: "the Job failed"}},
+	}}
+	migration, detach := was.DeepCopy(), was.DeepCopy()
+	migration.Status.Causes = []v1alpha1.ConditionCause{{Condition: v1alpha1.ConditionDatabaseReady, Cause: v1alpha1.CauseDatabaseUnreachable}}
+	detach.Status.VolumeServices[0].DetachingCause = v1alpha1.CauseDatabaseUnreachable
+	for name, is := range map[string]*v1alpha1.Cinder{"migration": migration, "detach": detach} {
+		if !pipeline.StatusChanged(readOfCinder).Update(event.UpdateEvent{ObjectOld: was, ObjectNew: is}) {
+			t.Errorf("the cause of the %s starts no pass", name)
+		}
+	}
+}

@@ -130,13 +130,13 @@ func readOfCinder(c *v1alpha1.Cinder) string {
 	}
 	for _, cond := range c.Status.Conditions {
 		if cond.Status != metav1.ConditionTrue && unreachableReasons[cond.Type] != nil {
-			fmt.Fprintln(&read, cond.Type, cond.Reason, cond.Message)
+			fmt.Fprintln(&read, cond.Type, cond.Reason, cond.Message, c.Status.CauseOf(cond.Type))
 		}
 	}
 	fmt.Fprintln(&read, multipleBackupBackends(c))
 	for _, s := range c.Status.VolumeServices {
 		if s.Detaching != "" {
-			fmt.Fprintln(&read, s.Backend, s.Detaching)
+			fmt.Fprintln(&read, s.Backend, s.Detaching, s.DetachingCause)
 		}
 	}
 	return read.String()
