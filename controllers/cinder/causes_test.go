@@ -38,6 +38,22 @@ func TestCauses_FollowTheProblemsOfACinder(t *testing.T) {
 	f.awaitCauses(v1alpha1.ConditionCause{Condition: v1alpha1.ConditionDatabaseReady, Cause: v1alpha1.CauseDatabaseUnreachable})
 }
 
+func TestCauses_NameAnUnreachableDatabaseWhileASidecarRuns(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.cinder()
+	var job batchv1.Job
+	f.awaitChild(&job, "cinder-db-sync")
+	f.runWithSidecar(&job, corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
+		ExitCode: 1, Message: "oslo_db.exception.DBConnectionError: no route to host",
+	}})
+	// No watch reports a pod, and the suite polls only once an hour.
+	f.update(func(cr *v1alpha1.Cinder) { metav1.SetMetaDataAnnotation(&cr.ObjectMeta, "example.org/wake", "true") })
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDBSyncInProgress, "does not end", "mesh-proxy")
+	f.awaitCauses(v1alpha1.ConditionCause{Condition: v1alpha1.ConditionDatabaseReady, Cause: v1alpha1.CauseDatabaseUnreachable})
+}
+
 func TestCauses_AreReportedDuringAPause(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)

@@ -88,10 +88,14 @@ func Refusal(job string, events []corev1.Event) Cause {
 }
 
 // Sidecar returns the cause if only a sidecar keeps a pod of a Job running. A service mesh injects one
-// into every pod. With a time, it ignores pods whose own container has ended after it.
+// into every pod. With a time, it ignores pods whose own container has ended after it. The kind is
+// DatabaseUnreachable if the own container has failed with that cause.
 func Sidecar(pods []corev1.Pod, endedBy time.Time) Cause {
 	for i := range pods {
-		if why := sidecarReason(&pods[i]); why != "" && (endedBy.IsZero() || !jobContainerEnd(&pods[i]).FinishedAt.After(endedBy)) {
+		if why, ended := sidecarReason(&pods[i]), jobContainerEnd(&pods[i]); why != "" && (endedBy.IsZero() || !ended.FinishedAt.After(endedBy)) {
+			if own := crashReason(&pods[i], workload.ContainerJob, ended); ended.ExitCode != 0 && own.Kind == DatabaseUnreachable {
+				return Cause{own.Kind, why}
+			}
 			return Cause{SidecarRuns, why}
 		}
 	}

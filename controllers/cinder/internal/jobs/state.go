@@ -102,9 +102,10 @@ func Progress(ctx context.Context, p *pass.Pass, job *batchv1.Job, does string) 
 	if state.works {
 		return Description{Message: fmt.Sprintf("Job %s %s", job.Name, does)}
 	}
-	text, why := "waits for its pod", problem(ctx, p, job)
+	text := "waits for its pod"
+	why, sidecar := problem(ctx, p, job)
 	switch {
-	case why.Kind == podstatus.SidecarRuns:
+	case sidecar:
 		text = "does not end"
 	case state.lacksPod && why.Kind == "":
 		text = fmt.Sprintf("has no pod yet; its events on %s say why", p.Target)
@@ -121,7 +122,7 @@ func Failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) Description {
 	known, _ := p.JobFailures.Get(job.UID)
 	why, ok := known.(podstatus.Cause)
 	if !ok {
-		if why = problem(ctx, p, job); why.Kind != "" {
+		if why, _ = problem(ctx, p, job); why.Kind != "" {
 			p.JobFailures.Add(job.UID, why)
 		}
 	}
@@ -131,21 +132,21 @@ func Failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) Description {
 }
 
 // problem says why a Job has no running pod, or that only a sidecar keeps it running.
-func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) podstatus.Cause {
+func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) (why podstatus.Cause, sidecar bool) {
 	if isNew(p.Env, job) {
-		return podstatus.Cause{}
+		return why, false
 	}
 	pods, err := p.Pods(ctx, podLabels(job))
 	if err == nil && len(pods) == 0 {
 		events, err := p.Events(ctx, job.UID)
 		pass.LogUnread(ctx, err)
-		return podstatus.Refusal(job.Name, events)
+		return podstatus.Refusal(job.Name, events), false
 	}
 	pass.LogUnread(ctx, err)
 	if why := rememberSidecar(p, job, podstatus.Sidecar(pods, time.Time{})); why.Kind != "" {
-		return why
+		return why, true
 	}
-	return p.Explain(ctx, pods, false)
+	return p.Explain(ctx, pods, false), false
 }
 
 // StuckSidecar says that only a sidecar has kept a Job running for longer than grace; else it returns
