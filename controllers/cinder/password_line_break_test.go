@@ -49,3 +49,22 @@ func TestPassword_WithALineBreakIsUsedAndReported(t *testing.T) {
 		return nil
 	})
 }
+
+func TestPassword_WarningEndsWithTheServiceUser(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	awaitWarning := func(want bool) {
+		f.eventually(fmt.Sprint("a warning: ", want), func(context.Context) error {
+			if status := f.get().Status; status.HasWarning(v1alpha1.EventPasswordEndsWithLineBreak) != want {
+				return fmt.Errorf("the warnings are %v", status.Warnings)
+			}
+			return nil
+		})
+	}
+	f.secret("user", map[string]string{"pw": "hunter2\n"})
+	f.secret("db", map[string]string{"username": "cinder", "password": "hunter1"})
+	f.cinder(withKeystone)
+	awaitWarning(true)
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.KeystoneEndpoint, cr.Spec.ServiceUser = "", nil })
+	awaitWarning(false)
+}

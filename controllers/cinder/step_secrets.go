@@ -21,6 +21,9 @@ import (
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
+// serviceUser names the service user in the warning about its password.
+const serviceUser = "the service user"
+
 // reconcileSecrets waits for the secret store and the credentials, and renders the Secret of the
 // service user.
 func (r *Reconciler) reconcileSecrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
@@ -86,6 +89,7 @@ func (r *Reconciler) reconcileServiceUser(ctx context.Context, p *pass.Pass) (ct
 	name := render.ServiceUserName(p.Cinder.Name)
 	user := p.Cinder.Spec.EffectiveServiceUser()
 	if user == nil {
+		p.WarnOfLineBreak(pass.UserPassword{Of: serviceUser}) // ends an earlier warning
 		return ctrl.Result{}, p.DeleteChild(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: p.Cinder.Namespace}})
 	}
 	secret, message, err := p.ReadCredentials(ctx, user.SecretRef.Name, user.SecretRef.Key)
@@ -96,7 +100,7 @@ func (r *Reconciler) reconcileServiceUser(ctx context.Context, p *pass.Pass) (ct
 		return p.WaitForSecrets(v1alpha1.ReasonWaitingForServiceUserCredentials, message)
 	}
 	password := string(secret.Data[user.SecretRef.Key])
-	p.WarnOfLineBreak(pass.UserPassword{Of: "the service user", Secret: secret.Name, Key: user.SecretRef.Key, Value: password})
+	p.WarnOfLineBreak(pass.UserPassword{Of: serviceUser, Secret: secret.Name, Key: user.SecretRef.Key, Value: password})
 	derived := pass.DerivedSecret(p.Cinder, name, map[string][]byte{render.KeyPassword: []byte(urls.EscapeEnv(password))})
 	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
