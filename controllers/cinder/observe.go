@@ -35,7 +35,7 @@ import (
 
 // An observer updates a condition from the state of the children when the step of the condition
 // does not run: the Cinder is paused or being deleted, or the pass ended at an earlier step. It
-// writes nothing to the cluster of the children.
+// applies nothing to the cluster of the children.
 type observer struct {
 	condition string
 	// reasons limit the observer to a condition with one of them; nil allows all. A condition with
