@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CinderSpec is the desired state of a Cinder.
 //
@@ -258,8 +256,9 @@ type CinderStatus struct {
 	// +optional
 	Schema *SchemaStatus `json:"schema,omitempty"`
 
-	// connections are digests of the database and of the virtual hosts of the message
-	// bus that the services use. Two Cinders must not share any of them.
+	// connections are digests of the database, the virtual hosts of the message bus
+	// and the NFS exports for volumes that the services use. Two Cinders must not
+	// share any of them.
 	// +optional
 	// +listType=set
 	Connections []string `json:"connections,omitempty"`
@@ -352,6 +351,7 @@ type TargetClusterStatusRef struct {
 // +kubebuilder:printcolumn:name="Endpoint",type=string,JSONPath=`.status.endpoint`
 // +kubebuilder:printcolumn:name="Target",type=string,JSONPath=`.spec.targetClusterRef.name`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Paused",type=string,JSONPath=`.metadata.annotations.cinder\.openstack\.c5c3\.io/paused`
 // +kubebuilder:printcolumn:name="Phase",type=string,priority=1,JSONPath=`.status.upgradePhase`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=='Ready')].message`
 type Cinder struct {

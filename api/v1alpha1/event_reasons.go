@@ -27,6 +27,7 @@ const (
 	EventUpgradeAborted                = "UpgradeAborted"
 	EventSharedBrokerVhost             = "SharedBrokerVhost"
 	EventSharedDatabase                = "SharedDatabase"
+	EventSharedExport                  = "SharedExport"
 	EventTooFewDatabaseConnections     = "TooFewDatabaseConnections"
 	EventDeletionNotProtected          = "DeletionNotProtected"
 	EventPasswordEndsWithLineBreak     = "PasswordEndsWithLineBreak"

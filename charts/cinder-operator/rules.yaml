@@ -241,3 +241,45 @@ groups:
         Cinder {{ $labels.namespace }}/{{ $labels.cinder }} was deleted {{ $value | humanizeDuration }} ago, and something
         still holds it. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderDeletionStuck.md
+  - alert: CinderSharedDatabase
+    expr: |-
+      max by (namespace, cinder, target_cluster) (cinder_operator_cinder_shared_connection{kind="database"})
+      and on (target_cluster) cinder_operator:connected_clusters
+    for: 5m
+    keep_firing_for: 5m
+    labels:
+      severity: critical
+    annotations:
+      summary: Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares its database
+      description: >-
+        Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares its database with another Cinder.
+        Each treats all volumes in it as its own. Next: kubectl cinder health
+      runbook_url: docs/runbooks/CinderSharedDatabase.md
+  - alert: CinderSharedVirtualHost
+    expr: |-
+      max by (namespace, cinder, target_cluster) (cinder_operator_cinder_shared_connection{kind="vhost"})
+      and on (target_cluster) cinder_operator:connected_clusters
+    for: 5m
+    keep_firing_for: 5m
+    labels:
+      severity: critical
+    annotations:
+      summary: Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares its virtual host
+      description: >-
+        Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares its virtual host with another Cinder.
+        Requests reach the services of the wrong Cinder. Next: kubectl cinder health
+      runbook_url: docs/runbooks/CinderSharedVirtualHost.md
+  - alert: CinderSharedExport
+    expr: |-
+      max by (namespace, cinder, target_cluster) (cinder_operator_cinder_shared_connection{kind="export"})
+      and on (target_cluster) cinder_operator:connected_clusters
+    for: 5m
+    keep_firing_for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares an NFS export
+      description: >-
+        Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares an NFS export with another Cinder.
+        Each offers all free space of the export. Next: kubectl cinder health
+      runbook_url: docs/runbooks/CinderSharedExport.md

@@ -37,6 +37,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .metadata.annotations.cinder\.openstack\.c5c3\.io/paused
+      name: Paused
+      type: string
     - jsonPath: .status.upgradePhase
       name: Phase
       priority: 1
@@ -5513,8 +5516,9 @@ spec:
                 x-kubernetes-list-type: map
               connections:
                 description: |-
-                  connections are digests of the database and of the virtual hosts of the message
-                  bus that the services use. Two Cinders must not share any of them.
+                  connections are digests of the database, the virtual hosts of the message bus
+                  and the NFS exports for volumes that the services use. Two Cinders must not
+                  share any of them.
                 items:
                   type: string
                 type: array

@@ -209,3 +209,30 @@ tests:
   promql_expr_test:
   - {eval_time: 65m, expr: *firing}
   - {eval_time: 66m, expr: *firing, exp_samples: [{labels: '{alertname="CinderDeletionStuck"}', value: 1}]}
+
+- name: CinderSharedDatabase fires after 5 minutes, for the Cinders on connected clusters
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x10'}
+  - {series: 'cinder_operator_cinder_shared_connection{cinder="a", namespace="n", target_cluster="", kind="database"}', values: '1x10'}
+  - {series: 'cinder_operator_cinder_shared_connection{cinder="b", namespace="n", target_cluster="away", kind="database"}', values: '1x10'}
+  promql_expr_test:
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderSharedDatabase"}', value: 1}]}
+
+- name: CinderSharedVirtualHost fires after 5 minutes, for the Cinders on connected clusters
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x10'}
+  - {series: 'cinder_operator_cinder_shared_connection{cinder="a", namespace="n", target_cluster="", kind="vhost"}', values: '1x10'}
+  - {series: 'cinder_operator_cinder_shared_connection{cinder="b", namespace="n", target_cluster="away", kind="vhost"}', values: '1x10'}
+  promql_expr_test:
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderSharedVirtualHost"}', value: 1}]}
+
+- name: CinderSharedExport fires after 5 minutes, for the Cinders on connected clusters
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x10'}
+  - {series: 'cinder_operator_cinder_shared_connection{cinder="a", namespace="n", target_cluster="", kind="export"}', values: '1x10'}
+  - {series: 'cinder_operator_cinder_shared_connection{cinder="b", namespace="n", target_cluster="away", kind="export"}', values: '1x10'}
+  promql_expr_test:
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderSharedExport"}', value: 1}]}

@@ -96,7 +96,7 @@ func TestEventDedup_SharedExportIsNotRepeatedAfterAFailedRead(t *testing.T) {
 	backups := f.backupBackend("backups")
 	f.endJob("cinder-db-sync", true)
 	f.awaitReady()
-	f.expectEvents(reason, "CinderBackend nfs-b: those of nfs-c")
+	f.expectEvents(reason, "CinderBackend nfs-b: the mount options of nfs-c")
 
 	f.sayCredentials(backups, &backups.Status.Conditions, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable)
 	f.eventually("a message without the export", func(context.Context) error {
@@ -106,12 +106,12 @@ func TestEventDedup_SharedExportIsNotRepeatedAfterAFailedRead(t *testing.T) {
 		return nil
 	})
 	f.sayCredentials(backups, &backups.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired)
-	f.awaitSays(typ, metav1.ConditionTrue, v1alpha1.ReasonBackupServiceReady, "those of nfs-c")
+	f.awaitSays(typ, metav1.ConditionTrue, v1alpha1.ReasonBackupServiceReady, "the mount options of nfs-c")
 
 	// Now nfs-a is the first backend, and nfs-c has the same options.
 	f.exporting("nfs-a", "nfsvers=4.2")
 	f.awaitReady()
-	f.expectEvents(reason, "CinderBackend nfs-b: those of nfs-c", "CinderBackend nfs-a: those of nfs-b")
+	f.expectEvents(reason, "CinderBackend nfs-b: the mount options of nfs-c", "CinderBackend nfs-a: the mount options of nfs-b")
 }
 
 func TestEventDedup_SkippedSatelliteIsNotRepeatedAfterAFailedRead(t *testing.T) {

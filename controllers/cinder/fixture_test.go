@@ -180,7 +180,7 @@ func (f *fixture) backend(name string, change ...func(*v1alpha1.CinderBackend)) 
 		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/" + name}},
+			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: f.nfsServer(), Path: "/" + name}},
 		},
 	}
 	for _, c := range change {
@@ -190,6 +190,9 @@ func (f *fixture) backend(name string, change ...func(*v1alpha1.CinderBackend)) 
 	f.sayCredentials(b, &b.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired)
 	return b
 }
+
+// nfsServer differs between tests, so that their Cinders share no export.
+func (f *fixture) nfsServer() string { return f.ns + ".nfs.example.org" }
 
 func (f *fixture) backupBackend(name string) *v1alpha1.CinderBackupBackend {
 	f.Helper()

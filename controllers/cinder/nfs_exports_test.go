@@ -5,6 +5,7 @@ package cinder_test
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"testing"
 
@@ -22,7 +23,7 @@ func (f *fixture) exporting(name, options string) {
 		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/shared", MountOptions: options}},
+			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: f.nfsServer(), Path: "/shared", MountOptions: options}},
 		},
 	}
 	f.create(suite.hub, b)
@@ -46,7 +47,7 @@ func TestANodeMountsNothingButExports(t *testing.T) {
 			}
 		}
 	}
-	mounted(map[string]string{"server": "nfs.example.org", "share": "/shared", "mountOptions": "hard"})
+	mounted(map[string]string{"server": f.nfsServer(), "share": "/shared", "mountOptions": "hard"})
 
 	// The mount command would read this server name as an option.
 	f.eventually("another server", func(ctx context.Context) error {
@@ -59,7 +60,7 @@ func TestANodeMountsNothingButExports(t *testing.T) {
 	})
 	f.awaitSays(v1alpha1.ConditionBackendsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackends, "spec.nfs.server", "keeps its last configuration")
 	f.awaitCurrent(v1alpha1.ConditionVolumeServicesReady)
-	mounted(map[string]string{"server": "nfs.example.org", "share": "/shared", "mountOptions": "hard"})
+	mounted(map[string]string{"server": f.nfsServer(), "share": "/shared", "mountOptions": "hard"})
 }
 
 func TestSharedExport_UsesTheOptionsOfTheFirstBackendAndWarnsOnce(t *testing.T) {
@@ -74,7 +75,7 @@ func TestSharedExport_UsesTheOptionsOfTheFirstBackendAndWarnsOnce(t *testing.T) 
 	f.endJob("cinder-db-sync", true)
 	f.awaitReady()
 
-	f.awaitOneEvent("SharedExportMountOptionsIgnored", corev1.EventTypeWarning, "nfs.example.org:/shared", "CinderBackend nfs-a", "those of nfs-b")
+	f.awaitOneEvent("SharedExportMountOptionsIgnored", corev1.EventTypeWarning, f.nfsServer()+":/shared", "CinderBackend nfs-a", "the mount options of nfs-b")
 	var backup appsv1.Deployment
 	f.awaitChild(&backup, "cinder-backup")
 	mounted := 0
@@ -93,4 +94,60 @@ func TestSharedExport_UsesTheOptionsOfTheFirstBackendAndWarnsOnce(t *testing.T) 
 	f.runPass(2)
 	f.awaitReady()
 	f.awaitOneEvent("SharedExportMountOptionsIgnored", corev1.EventTypeWarning, "nfs-b")
+}
+
+func TestSharedExport_IsReportedUntilOneCinderLeaves(t *testing.T) {
+	t.Parallel()
+	const typ = v1alpha1.ConditionBackendsReady
+	one, other := onHub(t), onHub(t)
+	for _, f := range []*fixture{one, other} {
+		f.secrets()
+		f.cinder()
+	}
+	one.backend("nfs-a")
+	b := other.backend("nfs-b", func(b *v1alpha1.CinderBackend) { b.Spec.NFS.Server, b.Spec.NFS.Path = one.nfsServer(), "/nfs-a/" })
+	for _, f := range []*fixture{one, other} {
+		f.awaitSays(typ, metav1.ConditionTrue, v1alpha1.ReasonAllBackendsProjected, "its own export", "1 Cinder of another namespace")
+		f.expectEvents("SharedExport", "1 Cinder of another namespace")
+		f.expectNoneNamed([]*fixture{one, other})
+		f.awaitSharedExportSeries(1)
+	}
+
+	other.edit(b, func() { b.Spec.NFS.Path = "/nfs-b" })
+	other.sayCredentials(b, &b.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired)
+	for _, f := range []*fixture{one, other} {
+		f.eventually("the warning ends", func(context.Context) error {
+			if status := f.get().Status; status.HasWarning(v1alpha1.EventSharedExport) {
+				return fmt.Errorf("the warnings are %v", status.Warnings)
+			}
+			return nil
+		})
+		f.awaitSharedExportSeries(0)
+	}
+}
+
+func (f *fixture) awaitSharedExportSeries(want int) {
+	f.Helper()
+	f.eventually("the series of a shared export", func(context.Context) error {
+		families, err := suite.metrics.Gather()
+		if err != nil {
+			return err
+		}
+		got := 0
+		for _, family := range families {
+			for _, m := range family.GetMetric() {
+				labels := map[string]string{}
+				for _, l := range m.GetLabel() {
+					labels[l.GetName()] = l.GetValue()
+				}
+				if family.GetName() == "cinder_operator_cinder_shared_connection" && labels["namespace"] == f.ns && labels["kind"] == "export" {
+					got++
+				}
+			}
+		}
+		if got != want {
+			return fmt.Errorf("there are %d, want %d", got, want)
+		}
+		return nil
+	})
 }

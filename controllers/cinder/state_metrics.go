@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 // stateReadTimeout is the deadline for the reads of one scrape. The cache answers at once, except
@@ -33,7 +34,7 @@ type stateCollector struct {
 	// targetClusters says that the hub has TargetClusters.
 	targetClusters bool
 
-	cinder, cluster, deletion *prometheus.Desc
+	cinder, cluster, deletion, shared *prometheus.Desc
 }
 
 func newStateCollector(hub client.Reader, elected <-chan struct{}, targetClusters bool) *stateCollector {
@@ -51,6 +52,9 @@ func newStateCollector(hub client.Reader, elected <-chan struct{}, targetCluster
 		deletion: desc("deletion",
 			"Deletion time, in Unix seconds, of a Cinder or CinderBackend that still has finalizers.",
 			"kind", "name", "namespace", "cinder", "target_cluster"),
+		shared: prometheus.NewDesc("cinder_operator_cinder_shared_connection",
+			"Always 1, while another Cinder of the hub uses the same database, virtual host or NFS export for volumes. The kind is database, vhost or export.",
+			[]string{"cinder", "namespace", "target_cluster", "kind"}, nil),
 	}
 }
 
@@ -59,6 +63,7 @@ func (s *stateCollector) Describe(to chan<- *prometheus.Desc) {
 	to <- s.cinder
 	to <- s.cluster
 	to <- s.deletion
+	to <- s.shared
 }
 
 // Collect implements prometheus.Collector. Objects that cannot be read have no series.
@@ -97,6 +102,7 @@ func (s *stateCollector) Collect(to chan<- prometheus.Metric) {
 			since(s.deletion, *at, v1alpha1.KindCinder, c.Name, c.Namespace, c.Name, target)
 		}
 	}
+	s.collectShared(to, cinders.Items)
 
 	var backends v1alpha1.CinderBackendList
 	if err := s.hub.List(ctx, &backends, client.UnsafeDisableDeepCopy); err == nil {
@@ -120,6 +126,19 @@ func (s *stateCollector) Collect(to chan<- prometheus.Metric) {
 				}
 			}
 		}
+	}
+}
+
+// collectShared exports one series for each Cinder and kind, also if the Cinder is in several groups.
+func (s *stateCollector) collectShared(to chan<- prometheus.Metric, cinders []v1alpha1.Cinder) {
+	series := map[[4]string]bool{}
+	for _, group := range render.SharedConnections(cinders) {
+		for _, c := range group.Cinders {
+			series[[4]string{c.Name, c.Namespace, pass.ClusterName(c), string(group.Kind)}] = true
+		}
+	}
+	for labels := range series {
+		to <- prometheus.MustNewConstMetric(s.shared, prometheus.GaugeValue, 1, labels[:]...)
 	}
 }
 

@@ -224,8 +224,7 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 		// Wake cr, too. It may have missed changes of other Cinders before its new connections
 		// reached the cache.
 		shares := len(keys) > 0
-		warns := cr.Status.HasWarning(v1alpha1.EventSharedDatabase) || cr.Status.HasWarning(v1alpha1.EventSharedBrokerVhost)
-		if (shares || warns) && len(sharing.Active(cr)) > 0 {
+		if (shares || sharing.Warned(cr)) && len(sharing.Active(cr)) > 0 {
 			keys = append(keys, client.ObjectKeyFromObject(cr))
 		}
 		add(q, keys)

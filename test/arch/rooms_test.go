@@ -91,7 +91,7 @@ var rooms = []room{
 	{folder: steps + "jobs", may: belowSteps},
 	{folder: steps + "sharing", may: belowSteps},
 	{folder: steps + "probes", may: belowSteps},
-	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs"})},
+	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: "controllers/orphans", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "internal/storage", "controllers/pipeline"})},

@@ -95,13 +95,13 @@ func Cinder(namespace, name, target string) *v1alpha1.Cinder {
 	return c
 }
 
-// Backend returns an NFS backend for a Cinder.
+// Backend returns an NFS backend for a Cinder, with an export of its own.
 func Backend(c *v1alpha1.Cinder, name string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.Namespace},
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: c.Name}, Type: v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/" + name}},
+			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/" + c.Namespace + "/" + name}},
 		},
 	}
 }

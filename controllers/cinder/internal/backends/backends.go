@@ -22,6 +22,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -85,7 +86,8 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 	}
 	p.Facts.BackendsUnknown = false
 	p.KeepWarnings(v1alpha1.EventCinderBackendSkipped, func(name string) bool { return keepWarnings[name] })
-	if err := errors.Join(append(errs, sweepSecretRevisions(ctx, p, render.BackendBase(p.Cinder.Name, ""), keepSecrets))...); err != nil {
+	shared, err := sharing.ReportExports(ctx, p)
+	if err := errors.Join(append(errs, err, sweepSecretRevisions(ctx, p, render.BackendBase(p.Cinder.Name, ""), keepSecrets))...); err != nil {
 		return ctrl.Result{}, err
 	}
 
@@ -97,7 +99,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 	case p.Facts.AnyBackend(pass.Freeze) && p.HadResult(typ):
 		// A read failed: keep the last status.
 	default:
-		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, "every attached CinderBackend is configured")
+		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, pass.WithNote("every attached CinderBackend is configured", shared))
 	}
 	return ctrl.Result{}, nil
 }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sharing finds Cinders that use the same database or the same virtual host. Each Cinder stores
+// Package sharing finds Cinders that use the same database, virtual host or NFS export. Each Cinder stores
 // hashes of its own in status.connections. A field index finds the other Cinders with the same hash.
 package sharing

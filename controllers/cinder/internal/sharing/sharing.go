@@ -18,8 +18,8 @@ import (
 
 // Connection is a kind of connection that only one Cinder should use.
 type Connection struct {
-	// prefix is the start of the hashes of this kind.
-	prefix string
+	// kind is the start of the hashes.
+	kind render.ConnectionKind
 	// event is the reason of the warning, and note the start of its text.
 	event, note string
 }
@@ -27,15 +27,26 @@ type Connection struct {
 // The kinds of connections.
 var (
 	Database = Connection{
-		"database-", v1alpha1.EventSharedDatabase,
+		render.ConnectionDatabase, v1alpha1.EventSharedDatabase,
 		"the database is shared with other Cinders, and each treats all volumes in it as its own; give each Cinder its own database. The others:",
 	}
 	// RPC topics are named after the service, not the deployment.
 	Vhost = Connection{
-		"vhost-", v1alpha1.EventSharedBrokerVhost,
+		render.ConnectionVhost, v1alpha1.EventSharedBrokerVhost,
 		"the virtual host of the message bus is shared with other Cinders, so requests reach the wrong services; give each Cinder its own virtual host. The others:",
 	}
+	Export = Connection{
+		render.ConnectionExport, v1alpha1.EventSharedExport,
+		"an NFS export for volumes is shared with other Cinders, and each offers all of its free space; give each Cinder its own export. The others:",
+	}
 )
+
+// Warned reports whether the status of a Cinder warns of a shared connection.
+func Warned(cr *v1alpha1.Cinder) bool {
+	return slices.ContainsFunc([]Connection{Database, Vhost, Export}, func(c Connection) bool { return cr.Status.HasWarning(c.event) })
+}
+
+func (c Connection) prefix() string { return string(c.kind) + "-" }
 
 // Digest returns the hash of one connection. A local host name means a different host on each
 // cluster, so its hash includes the cluster.
@@ -44,7 +55,7 @@ func (c Connection) Digest(p *pass.Pass, local bool, id ...string) string {
 	if local {
 		where = string(p.Target.UID())
 	}
-	return c.prefix + render.Digest(append(id, where)...)[:32]
+	return c.prefix() + render.Digest(append(id, where)...)[:32]
 }
 
 // Report stores the hashes of what the Cinder uses, and returns a note with the other Cinders that use
@@ -55,7 +66,7 @@ func (c Connection) Report(ctx context.Context, p *pass.Pass, digests ...string)
 		return "", nil
 	}
 	status := &p.Cinder.Status
-	status.Connections = slices.DeleteFunc(status.Connections, func(d string) bool { return strings.HasPrefix(d, c.prefix) })
+	status.Connections = slices.DeleteFunc(status.Connections, func(d string) bool { return strings.HasPrefix(d, c.prefix()) })
 	status.Connections = append(status.Connections, digests...)
 	slices.Sort(status.Connections)
 	others, err := Others(ctx, p.Hub, p.Cinder, digests...)
