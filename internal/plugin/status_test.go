@@ -4,6 +4,7 @@
 package plugin_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -27,6 +28,7 @@ func TestStatus(t *testing.T) {
 
 	well, noSecret, noCluster := harness.Cinder(ns, "cinder", "edge-1"), harness.Cinder(ns, "no-secret", "edge-1"), harness.Cinder(ns, "no-cluster", "edge-2")
 	noSecret.Spec.Database.SecretRef.Name = "absent"
+	well.Labels = map[string]string{"region": "west"}
 	lab.Deploy(t, well)
 	for c, message := range map[*v1alpha1.Cinder]string{noSecret: "absent", noCluster: "refuses"} {
 		backend, target := lab.Deploy(t, c)
@@ -41,6 +43,10 @@ func TestStatus(t *testing.T) {
 		args []string
 	}{
 		{"fleet", []string{"status", "-n", ns}},
+		{"selected", []string{"status", "-n", ns, "-l", "region=west"}},
+		{"fleet-json", []string{"status", "-n", ns, "-l", "region!=west", "-o", "json"}},
+		{"empty-json", []string{"status", "-n", ns, "-l", "region=east", "-o", "json"}},
+		{"ready-json", []string{"status", "cinder", "-n", ns, "-o", "json"}},
 		{"ready", []string{"status", "cinder", "-n", ns}},
 		{"missing-secret", []string{"status", "no-secret", "-n", ns}},
 		{"dead-cluster", []string{"status", "no-cluster", "-n", ns}},
@@ -68,6 +74,15 @@ func TestStatus(t *testing.T) {
 		got := run(t, "status", "no-secret", "-n", ns, "--wait", "--timeout", "1s")
 		if got.Code != cli.ExitFailed || !strings.Contains(got.Err, "is not ready after 1s: Secret status/absent does not exist") {
 			t.Errorf("exit code %d: %s%s", got.Code, got.Out, got.Err)
+		}
+	})
+	t.Run("invalid flags", func(t *testing.T) {
+		for flag, args := range map[string][]string{
+			"--selector is invalid": {"-l", "a b"}, "--selector cannot": {"cinder", "-l", "a=b"}, "--output cannot": {"cinder", "--wait", "-o", "json"},
+		} {
+			if got := run(t, append([]string{"status", "-n", ns}, args...)...); got.Code == cli.ExitOK || !strings.Contains(got.Err, flag) {
+				t.Errorf("%v: exit code %d: %s", args, got.Code, got.both())
+			}
 		}
 	})
 	t.Run("a Cinder that does not exist", func(t *testing.T) {
@@ -106,5 +121,16 @@ func TestStatus_TheNextStepMendsTheCinder(t *testing.T) {
 	shows("Next: kubectl cinder resume cinder -n status-next", "status", "cinder", "-n", ns)
 	if got := run(t, "resume", "cinder", "-n", ns); got.Code != cli.ExitOK {
 		t.Error(got.both())
+	}
+}
+
+func TestGetCinders_ShowsThePauseOfACinderThatIsNotReady(t *testing.T) {
+	ns := lab.Namespace(t, "get-paused")
+	cinder := harness.Cinder(ns, "cinder", "")
+	cinder.Annotations = map[string]string{v1alpha1.AnnotationPaused: "true"}
+	withStatus(t, cinder, v1alpha1.CinderStatus{Reason: v1alpha1.ReasonWaitingForScheduler})
+	got := lab.Run(t, "kubectl", harness.HubName, "--", "get", "cinders", "-n", ns)
+	if !regexp.MustCompile(`AGE +PAUSED\ncinder +WaitingForScheduler .* true\b`).MatchString(got) {
+		t.Errorf("got\n%s", got)
 	}
 }

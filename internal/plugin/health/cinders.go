@@ -16,7 +16,7 @@ import (
 )
 
 // patience is how long a Cinder may be not ready before the finding becomes critical. A new Cinder
-// and an upgrade take some minutes. The alert uses the same time.
+// takes some minutes. The alert uses the same time.
 const patience = 15 * time.Minute
 
 func (c *checker) readCinders(ctx context.Context) error {
@@ -40,12 +40,12 @@ func (c *checker) checkCinders(ctx context.Context) {
 	for i := range c.cinders {
 		cinder := &c.cinders[i]
 		exists[client.ObjectKeyFromObject(cinder)] = true
-		c.checkCinder(cinder)
+		c.checkCinder(ctx, cinder)
 	}
 	c.checkAttached(ctx, exists)
 }
 
-func (c *checker) checkCinder(cinder *v1alpha1.Cinder) {
+func (c *checker) checkCinder(ctx context.Context, cinder *v1alpha1.Cinder) {
 	f := Finding{Level: Warning, Check: "Cinder", Namespace: cinder.Namespace, Name: cinder.Name}
 	if cinder.Paused() {
 		f.Message = fmt.Sprintf("Cinder %s/%s is paused: the operator does not change its objects", cinder.Namespace, cinder.Name)
@@ -56,7 +56,11 @@ func (c *checker) checkCinder(cinder *v1alpha1.Cinder) {
 	if cause == nil || cause.Reason == v1alpha1.ReasonTargetClusterUnavailable && c.away[inspect.ClusterName(cinder)] {
 		return
 	}
-	if c.now.Sub(cause.Since.Time) >= patience {
+	if upgradeProgresses(cinder, c.now) && !c.hasFailingPod(ctx, cinder) {
+		c.upgrading++
+		return
+	}
+	if c.now.Sub(patienceStart(cinder, cause)) >= patience {
 		f.Level = Critical
 	}
 	f.Message = fmt.Sprintf("Cinder %s/%s is not ready for %s: %s", cinder.Namespace, cinder.Name, c.env.Age(cause.Since), cause.Message)

@@ -24,8 +24,10 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		Short: "Check the operator, the target clusters and all Cinders",
 		Long: `health checks that:
   - the operator runs, and its CustomResourceDefinitions are up to date
+  - the hub can call the admission webhooks, if they are switched on
   - the target clusters are connected, with valid credentials and all permissions
-  - every Cinder is ready
+  - every Cinder is ready, or its upgrade makes progress
+  - no two Cinders share a database, a virtual host or an NFS export for volumes
   - deleted Cinders have left no objects on target clusters
 
 The result is OK, Warning or Critical. Each finding names the command to run next. A
@@ -65,17 +67,28 @@ func report(ctx context.Context, env *cli.Env, format output.Format) (Level, err
 	}
 	c.checkOperator(ctx)
 	c.checkCRDs()
+	c.checkWebhooks(ctx)
 	c.checkClusters(ctx)
 	c.checkCredentials(ctx)
 	c.checkCinders(ctx)
+	c.checkSharing()
 	c.checkOrphans(ctx)
 	c.finish()
 	if format == "" {
-		c.print(env, fmt.Sprintf("%s ready, %s connected", output.Count(len(c.cinders), "Cinder"), output.Count(len(c.clusters), "target cluster")))
+		c.print(env, c.summary())
 	} else if err := format.Write(env.Out, c.Result); err != nil {
 		return Unknown, err
 	}
 	return c.Status, nil
+}
+
+// summary describes a hub without findings.
+func (c *checker) summary() string {
+	cinders := output.Count(len(c.cinders)-c.upgrading, "Cinder") + " ready"
+	if c.upgrading > 0 {
+		cinders += ", " + output.Count(c.upgrading, "Cinder") + " upgrading"
+	}
+	return fmt.Sprintf("%s, %s connected", cinders, output.Count(len(c.clusters), "target cluster"))
 }
 
 // checker holds the state of the checks on one hub.
@@ -93,4 +106,6 @@ type checker struct {
 	// away contains the target clusters that are not ready. checkClusters reports them, so other
 	// checks skip findings that follow from them.
 	away map[string]bool
+	// upgrading counts the Cinders whose upgrade makes progress.
+	upgrading int
 }

@@ -80,16 +80,26 @@ func (s *Subject) Owned() client.MatchingLabels {
 // Read reads a Cinder and the objects that belong to it. It returns an error only if it cannot read
 // the Cinder itself. Unseen lists all other failed reads.
 func Read(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.ObjectKey) (*Subject, error) {
-	s := &Subject{Cinder: &v1alpha1.Cinder{}}
-	if err := hub.Get(ctx, key, s.Cinder); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, fmt.Errorf("there is no Cinder %q in namespace %q; \"kubectl cinder status -A\" lists all", key.Name, key.Namespace)
-		}
-		return nil, fmt.Errorf("read Cinder %s: %w", key, err)
+	cinder, err := ReadCinder(ctx, hub, key)
+	if err != nil {
+		return nil, err
 	}
+	s := &Subject{Cinder: cinder}
 	s.readHub(ctx, env, hub)
 	s.readTarget(ctx, env, hub)
 	return s, nil
+}
+
+// ReadCinder reads a Cinder without its objects.
+func ReadCinder(ctx context.Context, hub *cli.Cluster, key client.ObjectKey) (*v1alpha1.Cinder, error) {
+	cinder := &v1alpha1.Cinder{}
+	switch err := hub.Get(ctx, key, cinder); {
+	case apierrors.IsNotFound(err):
+		return nil, fmt.Errorf("there is no Cinder %q in namespace %q; \"kubectl cinder status -A\" lists all", key.Name, key.Namespace)
+	case err != nil:
+		return nil, fmt.Errorf("read Cinder %s: %w", key, err)
+	}
+	return cinder, nil
 }
 
 func (s *Subject) unseen(what string, err error) {

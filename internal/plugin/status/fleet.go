@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -25,13 +26,22 @@ const maxMessage = 100
 
 // fleet prints a table of Cinders, those that are not ready first, and a table of the target
 // clusters that are not ready.
-func fleet(ctx context.Context, env *cli.Env, hub *cli.Cluster, namespace string) error {
+func fleet(ctx context.Context, env *cli.Env, hub *cli.Cluster, namespace string, o options) error {
+	selector, err := labels.Parse(o.selector)
+	if err != nil {
+		return fmt.Errorf("--selector is invalid: %w", err)
+	}
 	cinders := &v1alpha1.CinderList{}
-	if err := hub.List(ctx, cinders, client.InNamespace(namespace)); err != nil {
+	if err := hub.List(ctx, cinders, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
 		return fmt.Errorf("list the Cinders of the hub: %w", err)
+	}
+	if o.format != "" {
+		return o.format.Write(env.Out, summarizeAll(cinders.Items))
 	}
 	paint := output.NewPainter(env.Out)
 	switch {
+	case len(cinders.Items) == 0 && o.selector != "":
+		fmt.Fprintf(env.ErrOut, "No Cinders match the selector %s.\n", o.selector)
 	case len(cinders.Items) == 0 && namespace != "":
 		fmt.Fprintf(env.ErrOut, "No Cinders in namespace %s. \"kubectl cinder status -A\" lists all namespaces.\n", namespace)
 	case len(cinders.Items) == 0:
@@ -63,25 +73,33 @@ func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 		}
 		return strings.Compare(a.Namespace+"/"+a.Name, b.Namespace+"/"+b.Name)
 	})
-	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "READY", "CLUSTER", "AGE", "NOT READY FOR", "REASON", "MESSAGE"}}
+	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "READY", "CLUSTER", "RELEASE", "AGE", "NOT READY FOR", "REASON", "MESSAGE"}}
 	sick := false
 	for i := range cinders {
 		c := &cinders[i]
 		cluster := cmp.Or(inspect.ClusterName(c), "<hub>")
 		if cause := inspect.CauseOf(c); cause != nil {
 			sick = true
-			t.Add(c.Namespace, c.Name, output.Cell{Text: "No", Style: output.Bad}, cluster, env.Age(c.CreationTimestamp), env.Age(cause.Since), cause.Reason, cut(cause.Message))
+			t.Add(c.Namespace, c.Name, output.Cell{Text: "No", Style: output.Bad}, cluster, release(c), env.Age(c.CreationTimestamp), env.Age(cause.Since), cause.Reason, cut(cause.Message))
 		} else {
-			t.Add(c.Namespace, c.Name, output.Cell{Text: "Yes", Style: output.Good}, cluster, env.Age(c.CreationTimestamp), "-", "-", "-")
+			t.Add(c.Namespace, c.Name, output.Cell{Text: "Yes", Style: output.Good}, cluster, release(c), env.Age(c.CreationTimestamp), "-", "-", "-")
 		}
 	}
 	if !sick {
-		t.Header = t.Header[:5]
+		t.Header = t.Header[:6]
 		for i := range t.Rows {
-			t.Rows[i] = t.Rows[i][:5]
+			t.Rows[i] = t.Rows[i][:6]
 		}
 	}
 	return t
+}
+
+// release returns the installed release, and during an upgrade also the next one.
+func release(c *v1alpha1.Cinder) string {
+	if c.Status.TargetRelease != "" {
+		return c.Status.InstalledRelease + "->" + c.Status.TargetRelease
+	}
+	return cmp.Or(c.Status.InstalledRelease, "-")
 }
 
 // clusterTable returns a table with the target clusters that are not ready.

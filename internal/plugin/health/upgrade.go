@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/podstatus"
+)
+
+// upgradePatience is how long an upgrade may take before it counts as stuck. The alert uses the same time.
+const upgradePatience = time.Hour
+
+// upgradeProgresses reports whether the status shows an upgrade, and nothing but its normal waits.
+func upgradeProgresses(cinder *v1alpha1.Cinder, now time.Time) bool {
+	status := &cinder.Status
+	if cinder.Paused() || cinder.DeletionTimestamp != nil || status.InstalledRelease == "" || len(status.Causes) > 0 {
+		return false
+	}
+	upgrading := false
+	for _, typ := range v1alpha1.CinderSubConditions() {
+		c := meta.FindStatusCondition(status.Conditions, typ)
+		if c == nil || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonPending {
+			continue
+		}
+		limit := patience
+		switch c.Reason {
+		// An upgrade ends with a schema migration, after its last phase.
+		case v1alpha1.ReasonExpandInProgress, v1alpha1.ReasonMigrateInProgress, v1alpha1.ReasonUpgradeRollingUpdate,
+			v1alpha1.ReasonContractInProgress, v1alpha1.ReasonDBSyncInProgress:
+			upgrading, limit = true, upgradePatience
+		case v1alpha1.ReasonWaitingForScheduler, v1alpha1.ReasonWaitingForVolumeServices, v1alpha1.ReasonWaitingForBackupService,
+			v1alpha1.ReasonWaitingForDeployment:
+		default:
+			return false
+		}
+		if now.Sub(c.LastTransitionTime.Time) >= limit {
+			return false
+		}
+	}
+	return upgrading
+}
+
+// hasFailingPod finds an upgrade that is stuck long before its time is over, for example because its
+// image does not exist. The status names such a cause only in a message.
+func (c *checker) hasFailingPod(ctx context.Context, cinder *v1alpha1.Cinder) bool {
+	key := client.ObjectKeyFromObject(cinder)
+	s, err := inspect.Read(ctx, c.env, c.hub, key)
+	if err != nil {
+		c.unchecked("Upgrade of Cinder %s: %s", key, inspect.Short(err))
+		return false
+	}
+	for _, line := range s.Unseen {
+		c.unchecked("Upgrade of Cinder %s: %s", key, line)
+	}
+	return slices.ContainsFunc(s.Pods, func(pod corev1.Pod) bool { return fails(&pod, c.now) })
+}
+
+// fails reports whether a pod cannot run. A pod that has ended does not count: it can be older than the upgrade.
+func fails(pod *corev1.Pod, now time.Time) bool {
+	cause := podstatus.Explain([]corev1.Pod{*pod}, false, now, func(*corev1.Pod) []corev1.Event { return nil })
+	return pod.Status.Phase != corev1.PodFailed && slices.Contains([]podstatus.Kind{
+		podstatus.Unschedulable, podstatus.ImagePull, podstatus.CannotStart, podstatus.Crashed, podstatus.DatabaseUnreachable,
+	}, cause.Kind)
+}
+
+// patienceStart returns the time from which patience counts. The services restart after an upgrade, and
+// the time of the upgrade must not make this restart critical.
+func patienceStart(cinder *v1alpha1.Cinder, cause *inspect.Cause) time.Time {
+	database := meta.FindStatusCondition(cinder.Status.Conditions, v1alpha1.ConditionDatabaseReady)
+	if database != nil && database.Status == metav1.ConditionTrue && database.LastTransitionTime.After(cause.Since.Time) {
+		return database.LastTransitionTime.Time
+	}
+	return cause.Since.Time
+}

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/inspect"
+)
+
+// summaries is the output of -o json without a name. Scripts read these types: add fields, but never
+// rename or remove one. docs/how-to/use-kubectl-cinder.md describes the fields.
+type summaries struct {
+	Cinders []summary `json:"cinders"`
+}
+
+// summary is the output of -o json for one Cinder.
+type summary struct {
+	Namespace     string                `json:"namespace"`
+	Name          string                `json:"name"`
+	TargetCluster string                `json:"targetCluster,omitempty"`
+	Ready         bool                  `json:"ready"`
+	Paused        bool                  `json:"paused"`
+	Release       string                `json:"release,omitempty"`
+	TargetRelease string                `json:"targetRelease,omitempty"`
+	UpgradePhase  v1alpha1.UpgradePhase `json:"upgradePhase,omitempty"`
+	Cause         *causeSummary         `json:"cause,omitempty"`
+}
+
+// causeSummary is inspect.Cause with the names of the JSON fields.
+type causeSummary struct {
+	Reason  string      `json:"reason"`
+	Message string      `json:"message"`
+	Since   metav1.Time `json:"since"`
+	Next    string      `json:"next"`
+	On      string      `json:"on,omitempty"`
+}
+
+func summarize(c *v1alpha1.Cinder) summary {
+	return summary{
+		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: c.Paused(),
+		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
+		Cause: (*causeSummary)(inspect.CauseOf(c)),
+	}
+}
+
+func summarizeAll(cinders []v1alpha1.Cinder) summaries {
+	all := summaries{Cinders: make([]summary, len(cinders))}
+	for i := range cinders {
+		all.Cinders[i] = summarize(&cinders[i])
+	}
+	return all
+}
