@@ -6,6 +6,7 @@ package admission
 import (
 	"cmp"
 	"reflect"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -54,6 +55,7 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	if AsksForParent(obj, old) && facts.Parent != nil && facts.Parent.Spec.InternalTenant == nil {
 		c.warn("spec.imageVolumeCache is enabled, but Cinder %q has no spec.internalTenant: no project can own the cached volumes, so nothing is cached; set spec.internalTenant", spec.CinderRef.Name)
 	}
+	c.migrateTo(path.Child("migrateTo"), obj)
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
 	c.backendNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
 	return c.warnings, c.errs
@@ -66,6 +68,21 @@ func AsksForParent(obj, old *v1alpha1.CinderBackend) bool {
 		return false
 	}
 	return old == nil || !reflect.DeepEqual(cache, old.Spec.ImageVolumeCache)
+}
+
+// migrateTo does not check that the backends exist, because they may be created later.
+func (c *check) migrateTo(path *field.Path, obj *v1alpha1.CinderBackend) {
+	names := obj.Spec.MigrateTo
+	c.count(path, len(names), 0, 16)
+	for i, name := range names {
+		c.required(path.Index(i), name, maxNameLength, nil)
+		if slices.Contains(names[:i], name) {
+			c.errs = append(c.errs, field.Duplicate(path.Index(i), name))
+		}
+		if name == obj.Name {
+			c.invalid(path.Index(i), name, "must name another CinderBackend; remove this entry")
+		}
+	}
 }
 
 // backendName checks the name of a backend. The name becomes a section of cinder.conf and a part of

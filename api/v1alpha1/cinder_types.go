@@ -315,6 +315,11 @@ type VolumeServiceStatus struct {
 	// +required
 	Host string `json:"host"`
 
+	// migrationWarning says which entries in spec.migrateTo of the CinderBackend
+	// cannot be used, and what to do.
+	// +optional
+	MigrationWarning string `json:"migrationWarning,omitempty"`
+
 	// detaching is set while the CinderBackend is being deleted. It says what the
 	// deletion waits for, and what to do.
 	// +optional

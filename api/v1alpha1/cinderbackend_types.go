@@ -44,6 +44,19 @@ type CinderBackendSpec struct {
 	// +optional
 	ImageVolumeCache *ImageVolumeCacheSpec `json:"imageVolumeCache,omitempty"`
 
+	// migrateTo names the CinderBackends of the same Cinder to which volumes of this
+	// backend can be migrated or retyped. The pod of this backend then mounts their
+	// NFS exports and gets their Ceph keys, and its memory defaults to 1Gi. A change
+	// restarts this pod. You can also set the field while this backend is being
+	// deleted. The condition Ready names each entry that cannot be used, and stays
+	// True. At most 16.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=253
+	MigrateTo []string `json:"migrateTo,omitempty"`
+
 	// extraOptions are additional options of the backend's section by name, in the
 	// syntax of oslo.config. Options that the operator sets are rejected. At most 32.
 	// +optional

@@ -14,6 +14,7 @@ const (
 	EventRemoteChildrenAbandoned       = "RemoteChildrenAbandoned"
 	EventCinderBackendSkipped          = "CinderBackendSkipped"
 	EventCinderBackupBackendSkipped    = "CinderBackupBackendSkipped"
+	EventMigrationTargetUnusable       = "MigrationTargetUnusable"
 	EventCephKeyringConflict           = "CephKeyringConflict"
 	EventSharedExportOptionsIgnored    = "SharedExportMountOptionsIgnored"
 	EventExtraConfigOwnedKeyOverride   = "ExtraConfigOwnedKeyOverride"

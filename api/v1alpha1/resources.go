@@ -17,6 +17,7 @@ const (
 	DefaultCPUMilli         int64 = 70
 	DefaultMemory           int64 = 368 * mebibyte
 	DefaultBackupMemory     int64 = 2048 * mebibyte
+	DefaultMigrationMemory  int64 = 1024 * mebibyte
 	DefaultAPIBaseMemory    int64 = 224 * mebibyte
 	DefaultAPIProcessMemory int64 = 248 * mebibyte
 	DefaultAPIThreadMemory  int64 = 32 * mebibyte
@@ -26,6 +27,16 @@ const (
 // CPU it names neither as a request nor as a limit becomes a request of 70m without a limit: a limit would throttle a
 // service at its busiest. Memory it names in neither becomes one figure as request and limit: EffectiveMemory.
 func (s *CinderSpec) EffectiveResources(component Component) corev1.ResourceRequirements {
+	return s.resources(component, s.EffectiveMemory(component))
+}
+
+// EffectiveMigrationResources returns the resources of a volume service whose volumes can move to another backend. It has
+// more memory by default, because a copy between NFS and Ceph passes through the process.
+func (s *CinderSpec) EffectiveMigrationResources() corev1.ResourceRequirements {
+	return s.resources(ComponentVolume, DefaultMigrationMemory)
+}
+
+func (s *CinderSpec) resources(component Component, defaultMemory int64) corev1.ResourceRequirements {
 	var block *corev1.ResourceRequirements
 	if component == ComponentJob {
 		if s.Jobs != nil {
@@ -43,7 +54,7 @@ func (s *CinderSpec) EffectiveResources(component Component) corev1.ResourceRequ
 		set(&out.Requests, corev1.ResourceCPU, *resource.NewMilliQuantity(DefaultCPUMilli, resource.DecimalSI))
 	}
 	if !names(out, corev1.ResourceMemory) {
-		memory := *resource.NewQuantity(s.EffectiveMemory(component), resource.BinarySI)
+		memory := *resource.NewQuantity(defaultMemory, resource.BinarySI)
 		set(&out.Requests, corev1.ResourceMemory, memory)
 		set(&out.Limits, corev1.ResourceMemory, memory.DeepCopy())
 	}

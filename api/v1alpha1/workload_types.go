@@ -28,7 +28,8 @@ type DeploymentSpec struct {
 
 	// resources are the container's requests and limits. If neither sets CPU, the
 	// request defaults to 70m, with no limit. If neither sets memory, both default to
-	// 368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+	// 368Mi for the scheduler and the volume services, to 1Gi for the service of a
+	// backend with spec.migrateTo, to 2Gi for the backup service,
 	// and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.limits) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.limits) || type(self.limits[k]) == int || self.limits[k].matches(r'[eE]\PL') || isQuantity(self.limits[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".limits"

@@ -272,6 +272,11 @@ func (in *CinderBackendSpec) DeepCopyInto(out *CinderBackendSpec) {
 		*out = new(ImageVolumeCacheSpec)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.MigrateTo != nil {
+		in, out := &in.MigrateTo, &out.MigrateTo
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.ExtraOptions != nil {
 		in, out := &in.ExtraOptions, &out.ExtraOptions
 		*out = make(map[string]string, len(*in))

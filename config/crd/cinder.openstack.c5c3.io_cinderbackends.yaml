@@ -117,6 +117,21 @@ spec:
                     minimum: 1
                     type: integer
                 type: object
+              migrateTo:
+                description: |-
+                  migrateTo names the CinderBackends of the same Cinder to which volumes of this
+                  backend can be migrated or retyped. The pod of this backend then mounts their
+                  NFS exports and gets their Ceph keys, and its memory defaults to 1Gi. A change
+                  restarts this pod. You can also set the field while this backend is being
+                  deleted. The condition Ready names each entry that cannot be used, and stays
+                  True. At most 16.
+                items:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: set
               nfs:
                 description: nfs is the export that holds the volumes. Required if
                   type is NFS.

@@ -146,6 +146,9 @@ var otherRestarts = []restart{
 		s.edit(s.rbd, func() { s.rbd.Spec.ExtraOptions = map[string]string{"rbd_max_clone_depth": "3"} })
 	}},
 	{"CinderBackend, attached or detached", "b", "the backup service mounts its export or its keyring", nil, func(s *storage) { s.backend("nfs-new") }},
+	{"CinderBackend spec.migrateTo", "v", "only the source", nil, func(s *storage) {
+		s.edit(s.rbd, func() { s.rbd.Spec.MigrateTo = []string{"nfs-a"} })
+	}},
 	{"CinderBackupBackend spec.nfs, .fileSize, .compression", "b", "", nil, func(s *storage) {
 		s.edit(s.target, func() { s.target.Spec.NFS.MountOptions = "vers=4.2" })
 	}},

@@ -71,6 +71,7 @@ func (r *reconciler) reconcileDelete(ctx context.Context, s satellite) (passResu
 		}
 	}
 	s.setCondition(v1alpha1.ConditionReady, conditionResult{metav1.ConditionFalse, v1alpha1.ReasonDetaching, detachingMessage(parent, s.GetName(), abandoned)})
+	s.appendToReady(r.migrationWarning(parent, s))
 	*s.observedGeneration = s.GetGeneration()
 	return out, err
 }

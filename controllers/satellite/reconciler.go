@@ -160,6 +160,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 	}
 	s.setCondition(v1alpha1.ConditionConfigProjected, projected)
 	s.setReady()
+	s.appendToReady(r.migrationWarning(parent, s))
 	// A key Secret is polled even if all is well: a lost Secret must be noticed within one
 	// interval, also if its watch fails.
 	if projected.isTrue() && len(creds.values) == 0 {
@@ -204,6 +205,17 @@ func (r *reconciler) projectionBlocker(parent *v1alpha1.Cinder) string {
 		return ""
 	}
 	return fmt.Sprintf("; Cinder %s waits: %s", parent.Name, cause)
+}
+
+// migrationWarning returns what the Cinder says about spec.migrateTo of a volume backend, as a suffix
+// for a message.
+func (r *reconciler) migrationWarning(parent *v1alpha1.Cinder, s satellite) string {
+	for _, service := range parent.Status.VolumeServices {
+		if r.kind.hasFinalizer && service.Backend == s.GetName() && service.MigrationWarning != "" {
+			return "; " + service.MigrationWarning
+		}
+	}
+	return ""
 }
 
 // multipleBackupBackends returns the message of a Cinder that has more than one CinderBackupBackend;

@@ -270,3 +270,25 @@ func TestReconciler_ReturnsRegistryErrors(t *testing.T) {
 		t.Errorf("error %v, want %v", err, broken)
 	}
 }
+
+func TestSatellite_StaysReadyAndNamesADestinationThatCannotBeUsed(t *testing.T) {
+	const warning = `spec.migrateTo names "typo"`
+	f := newFixture(t)
+	b := nfsBackend(f.namespace)
+	must(t, api.Create(f.ctx, b))
+	f.project(b)
+	f.cinder.Status.VolumeServices = []v1alpha1.VolumeServiceStatus{{Backend: b.Name, Host: "cinder@" + b.Name, MigrationWarning: warning}}
+	must(t, api.Status().Update(f.ctx, f.cinder))
+	expectOnce := func(ready string) {
+		t.Helper()
+		f.mustPass(b)
+		f.mustPass(b)
+		f.expect(b, v1alpha1.ConditionReady, ready)
+		if got := f.message(b, v1alpha1.ConditionReady); strings.Count(got, warning) != 1 {
+			t.Errorf("Ready says %q, want %q once", got, warning)
+		}
+	}
+	expectOnce("True/" + v1alpha1.ReasonAllReady)
+	must(t, api.Delete(f.ctx, b))
+	expectOnce("False/" + v1alpha1.ReasonDetaching)
+}

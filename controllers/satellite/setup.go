@@ -135,8 +135,8 @@ func readOfCinder(c *v1alpha1.Cinder) string {
 	}
 	fmt.Fprintln(&read, multipleBackupBackends(c))
 	for _, s := range c.Status.VolumeServices {
-		if s.Detaching != "" {
-			fmt.Fprintln(&read, s.Backend, s.Detaching, s.DetachingCause)
+		if s.Detaching != "" || s.MigrationWarning != "" {
+			fmt.Fprintln(&read, s.Backend, s.MigrationWarning, s.Detaching, s.DetachingCause)
 		}
 	}
 	return read.String()

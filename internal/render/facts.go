@@ -78,6 +78,9 @@ type Backend struct {
 	Name string
 	// SecretName is the name of the immutable Secret with the configuration.
 	SecretName string
+	// Destinations are the backends to which volumes can move. The DataPath of each is what this
+	// backend needs of it.
+	Destinations []Backend
 }
 
 // AllStorage returns the volume backends and the backup target.

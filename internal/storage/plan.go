@@ -3,7 +3,13 @@
 
 package storage
 
-import "c5c3.io/cinder-operator/api/v1alpha1"
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
 
 // Directories inside the pods.
 const (
@@ -33,10 +39,24 @@ type Plan struct {
 	Pod Needs
 	// DataPath is the part of Pod that another pod needs to read and write the volumes.
 	DataPath Needs
+	// FastPath is what a service of the same Class needs in addition to move a volume here.
+	FastPath Needs
 	Egress   Egress
 	Probe    Probe
+	// ConflictHint tells the user what to do if another backend has a different file at the same path.
+	ConflictHint string
 	// Ignored has a message for each part of the spec that the plan leaves out.
 	Ignored []string
+}
+
+// NeedsFor returns what the service of p needs to move a volume to destination. Cinder copies the data
+// in the service of the source.
+func (p Plan) NeedsFor(destination Plan) Needs {
+	needs := destination.DataPath
+	if fast := destination.FastPath; p.Class == destination.Class {
+		needs = Needs{slices.Concat(fast.Files, needs.Files), slices.Concat(fast.Exports, needs.Exports), slices.Concat(fast.Env, needs.Env)}
+	}
+	return needs
 }
 
 // Option is an option of Cinder's driver, with a literal value.
@@ -45,10 +65,11 @@ type Option struct {
 	Secret      bool
 }
 
-// Needs are the mounts of a pod.
+// Needs are the mounts and the environment variables of a pod.
 type Needs struct {
 	Files   []File
 	Exports []Export
+	Env     []corev1.EnvVar
 }
 
 // File is a file in the pod. Its directory must have no other content, unless it is BackendsDir.
@@ -56,6 +77,8 @@ type File struct {
 	// Key is the key of the file in the service's Secret.
 	Key, Path, Content string
 	Secret             bool
+	// Identity is equal for two files that can replace each other in a pod. Defaults to Content.
+	Identity string
 }
 
 // Export is an NFS export that the node mounts into the pod.

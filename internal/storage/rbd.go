@@ -8,9 +8,12 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -116,7 +119,15 @@ func (r rbd) plan(class string, values Values) Plan {
 			egress.CustomPorts = append(egress.CustomPorts, port)
 		}
 	}
-	return Plan{Class: class, Pod: Needs{Files: []File{conf, keyring}}, DataPath: Needs{Files: []File{keyring}}, Egress: egress}
+	// Cinder's driver opens the ceph.conf of the destination as the user of the destination, and fails
+	// if it cannot. Backends with the same cluster name share that file, but it names only one keyring.
+	// The variable overrides the file, and Ceph expands it for each user.
+	conf.Identity = strings.Join(slices.Sorted(slices.Values(texts(r.pool.Monitors))), ",")
+	fast := Needs{Files: []File{conf}, Env: []corev1.EnvVar{{Name: "CEPH_KEYRING", Value: cephDir + "$cluster.$name.keyring"}}}
+	return Plan{
+		Class: class, Pod: Needs{Files: []File{conf, keyring}}, DataPath: Needs{Files: []File{keyring}}, FastPath: fast, Egress: egress,
+		ConflictHint: "if they use different Ceph clusters, give one another spec.rbd.clusterName; otherwise give them the same monitors, and each user one key",
+	}
 }
 
 func texts[T ~string](list []T) (out []string) {

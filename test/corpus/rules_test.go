@@ -74,6 +74,7 @@ var admissionRules = map[string]map[string]verbs{
 		"name-label":              createOnly, // a DNS-1123 label
 		"name-length":             createOnly, // 35 characters
 		"name-length-with-cinder": createOnly, // 47 characters
+		"migrate-to-itself":       both,
 	}),
 	"cinderbackupbackend": with(shared, map[string]verbs{
 		"union":            both, // both halves, with either block

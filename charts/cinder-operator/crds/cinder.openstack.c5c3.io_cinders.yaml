@@ -584,7 +584,8 @@ spec:
                         description: |-
                           resources are the container's requests and limits. If neither sets CPU, the
                           request defaults to 70m, with no limit. If neither sets memory, both default to
-                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          368Mi for the scheduler and the volume services, to 1Gi for the service of a
+                          backend with spec.migrateTo, to 2Gi for the backup service,
                           and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
@@ -1627,7 +1628,8 @@ spec:
                         description: |-
                           resources are the container's requests and limits. If neither sets CPU, the
                           request defaults to 70m, with no limit. If neither sets memory, both default to
-                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          368Mi for the scheduler and the volume services, to 1Gi for the service of a
+                          backend with spec.migrateTo, to 2Gi for the backup service,
                           and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
@@ -4117,7 +4119,8 @@ spec:
                         description: |-
                           resources are the container's requests and limits. If neither sets CPU, the
                           request defaults to 70m, with no limit. If neither sets memory, both default to
-                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          368Mi for the scheduler and the volume services, to 1Gi for the service of a
+                          backend with spec.migrateTo, to 2Gi for the backup service,
                           and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
@@ -5065,7 +5068,8 @@ spec:
                         description: |-
                           resources are the container's requests and limits. If neither sets CPU, the
                           request defaults to 70m, with no limit. If neither sets memory, both default to
-                          368Mi for the scheduler and the volume services, to 2Gi for the backup service,
+                          368Mi for the scheduler and the volume services, to 1Gi for the service of a
+                          backend with spec.migrateTo, to 2Gi for the backup service,
                           and to 224Mi + processes * (248Mi + 32Mi * (threads - 1)) for the API.
                         properties:
                           claims:
@@ -5605,6 +5609,11 @@ spec:
                       description: |-
                         host is the service's name in Cinder's service registry, as
                         <host>@<backend>.
+                      type: string
+                    migrationWarning:
+                      description: |-
+                        migrationWarning says which entries in spec.migrateTo of the CinderBackend
+                        cannot be used, and what to do.
                       type: string
                   required:
                   - backend

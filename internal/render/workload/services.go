@@ -22,6 +22,10 @@ const (
 // start is the script that starts every service.
 const start = render.ScriptsDir + "/start"
 
+// fewArenas is for services that copy volumes. By default malloc creates an arena for each thread. These
+// arenas would keep the memory of chunks that were written long ago.
+var fewArenas = corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}
+
 // busService renders the Deployment of a process that gets its work from the message bus. Its container
 // has the name of its command. It reads the shared configuration first, and then the files in dirs.
 func busService(c *v1alpha1.Cinder, f render.Facts, s service, m *mounts, command string, dirs ...string) *appsv1.Deployment {
@@ -61,10 +65,21 @@ func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.
 	m.add(volumeBackendConfig, render.BackendsDir, true, secret(backend.SecretName, sameName(render.KeyBackendConf)))
 	m.add(volumeVolumeConfig, render.VolumeDir, true, secret(backend.SecretName, sameName(render.KeyVolumeConf)))
 	m.addImageConversion(c)
-	m.addExports(backend, backend.Pod.Exports)
-	m.addFiles(backend, backend.Pod.Files)
+	m.addVolumeStorage(backend)
+	if len(backend.Destinations) > 0 {
+		m.env = append(m.env, fewArenas)
+	}
 	s := service{name: render.VolumeName(c.Name, backend.Name), component: v1alpha1.ComponentVolume, label: render.VolumeComponent(backend.Name), onlyOne: true}
-	return busService(c, f, s, m, ContainerVolume, render.BackendsDir, render.VolumeDir)
+	d := busService(c, f, s, m, ContainerVolume, render.BackendsDir, render.VolumeDir)
+	d.Spec.Template.Spec.Containers[0].Resources = volumeResources(c, backend)
+	return d
+}
+
+func volumeResources(c *v1alpha1.Cinder, backend render.Backend) corev1.ResourceRequirements {
+	if len(backend.Destinations) > 0 {
+		return c.Spec.EffectiveMigrationResources()
+	}
+	return c.Spec.EffectiveResources(v1alpha1.ComponentVolume)
 }
 
 // Backup renders the Deployment of the backup service. f.Backup must not be nil. The pod also
@@ -81,9 +96,7 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict)
 	for _, b := range backends {
 		m.addFiles(b, b.DataPath.Files)
 	}
-	// By default malloc creates an arena for each thread. These arenas would keep the memory of chunks
-	// that were written long ago.
-	m.env = append(m.env, corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"})
+	m.env = append(m.env, fewArenas)
 	s := service{name: render.BackupName(c.Name), component: v1alpha1.ComponentBackup, label: render.ComponentBackup, onlyOne: true}
 	return busService(c, f, s, m, ContainerBackup, render.BackupDir), m.conflicts
 }

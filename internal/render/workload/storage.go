@@ -4,8 +4,10 @@
 package workload
 
 import (
+	"cmp"
 	"path"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -60,7 +62,7 @@ func (m *mounts) addExports(b render.Backend, exports []storage.Export) {
 // already mounts that Secret there.
 func (m *mounts) addFiles(b render.Backend, files []storage.File) {
 	for _, file := range files {
-		if !m.claim(file.Path, file.Content, Conflict{File: file.Path, Dropped: b}) {
+		if !m.claim(file.Path, cmp.Or(file.Identity, file.Content), Conflict{File: file.Path, Dropped: b}) {
 			continue
 		}
 		dir, item := path.Dir(file.Path), corev1.KeyToPath{Key: file.Key, Path: path.Base(file.Path)}
@@ -78,6 +80,37 @@ func (m *mounts) addFiles(b render.Backend, files []storage.File) {
 			p.Sources = append(p.Sources, projectedSecret(b.SecretName, item))
 		}
 	}
+}
+
+// destinationPrefix starts the name of a volume with the export of another backend.
+const destinationPrefix = "to-"
+
+// addVolumeStorage adds what a volume service needs for its own storage, and then for its destinations.
+func (m *mounts) addVolumeStorage(b render.Backend) {
+	m.addNeeds(b, b.Pod, "")
+	for _, destination := range b.Destinations {
+		m.addNeeds(destination, destination.DataPath, destinationPrefix)
+	}
+}
+
+func (m *mounts) addNeeds(b render.Backend, needs storage.Needs, volumePrefix string) {
+	for _, export := range needs.Exports {
+		export.Volume = volumePrefix + export.Volume
+		m.addExports(b, []storage.Export{export})
+	}
+	m.addFiles(b, needs.Files)
+	for _, variable := range needs.Env {
+		if !slices.Contains(m.env, variable) {
+			m.env = append(m.env, variable)
+		}
+	}
+}
+
+// DestinationConflicts returns the conflicts in the pod of a volume service.
+func DestinationConflicts(b render.Backend) []Conflict {
+	m := &mounts{owners: map[string]pathOwner{}}
+	m.addVolumeStorage(b)
+	return m.conflicts
 }
 
 // MountedFiles returns the keys and paths of the files that a pod mounts, by the name of their Secret.
@@ -114,24 +147,31 @@ func mountPath(template corev1.PodTemplateSpec, volume string) string {
 // configuration. The mounts that the spec asks for may not fit that configuration. data is the
 // content of the Secret of b.
 func KeptBackend(b render.Backend, template corev1.PodTemplateSpec, data map[string][]byte) render.Backend {
-	var pod, dataPath storage.Needs
+	planned, dataPath, fastPath := b.Pod.Files, b.DataPath.Files, b.FastPath.Files
+	b.Pod.Files, b.DataPath.Files, b.FastPath.Files, b.Pod.Exports = nil, nil, nil, nil
 	for _, file := range MountedFiles(template)[b.SecretName] {
 		file.Content = string(data[file.Key])
-		if file.Key != render.KeyBackendConf && file.Key != render.KeyVolumeConf {
-			pod.Files = append(pod.Files, file)
+		sameKey := func(f storage.File) bool { return f.Key == file.Key }
+		if i := slices.IndexFunc(planned, sameKey); i >= 0 {
+			file.Identity = planned[i].Identity
 		}
-		if slices.ContainsFunc(b.DataPath.Files, func(f storage.File) bool { return f.Key == file.Key }) {
-			dataPath.Files = append(dataPath.Files, file)
+		if file.Key != render.KeyBackendConf && file.Key != render.KeyVolumeConf {
+			b.Pod.Files = append(b.Pod.Files, file)
+		}
+		if slices.ContainsFunc(dataPath, sameKey) {
+			b.DataPath.Files = append(b.DataPath.Files, file)
+		}
+		if slices.ContainsFunc(fastPath, sameKey) {
+			b.FastPath.Files = append(b.FastPath.Files, file)
 		}
 	}
 	for _, v := range template.Spec.Volumes {
-		if v.CSI != nil && v.CSI.Driver == NFSDriver {
+		if v.CSI != nil && v.CSI.Driver == NFSDriver && !strings.HasPrefix(v.Name, destinationPrefix) {
 			of := v.CSI.VolumeAttributes
 			export := v1alpha1.NFSExportSpec{Server: of["server"], Path: of["share"], MountOptions: of["mountOptions"]}
-			pod.Exports = append(pod.Exports, storage.Export{NFSExportSpec: export, Volume: v.Name, MountPath: mountPath(template, v.Name)})
+			b.Pod.Exports = append(b.Pod.Exports, storage.Export{NFSExportSpec: export, Volume: v.Name, MountPath: mountPath(template, v.Name)})
 		}
 	}
-	dataPath.Exports = pod.Exports
-	b.Pod, b.DataPath = pod, dataPath
+	b.DataPath.Exports = b.Pod.Exports
 	return b
 }

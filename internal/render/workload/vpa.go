@@ -24,26 +24,26 @@ var vpaKind = schema.GroupVersionKind{Group: "autoscaling.k8s.io", Version: "v1"
 // verticalAutoscaling.
 func VPAs(c *v1alpha1.Cinder, f render.Facts) []*unstructured.Unstructured {
 	var out []*unstructured.Unstructured
-	add := func(component v1alpha1.Component, deployment, label, container string) {
+	add := func(component v1alpha1.Component, deployment, label, container string, resources corev1.ResourceRequirements) {
 		d := c.Spec.DeploymentSpecOf(component)
 		if d != nil && d.VerticalAutoscaling != nil {
-			out = append(out, vpa(c, component, deployment, label, container))
+			out = append(out, vpa(c, component, deployment, label, container, resources))
 		}
 	}
-	add(v1alpha1.ComponentAPI, c.Name, render.ComponentAPI, ContainerAPI)
-	add(v1alpha1.ComponentScheduler, render.SchedulerName(c.Name), render.ComponentScheduler, ContainerScheduler)
+	add(v1alpha1.ComponentAPI, c.Name, render.ComponentAPI, ContainerAPI, c.Spec.EffectiveResources(v1alpha1.ComponentAPI))
+	add(v1alpha1.ComponentScheduler, render.SchedulerName(c.Name), render.ComponentScheduler, ContainerScheduler, c.Spec.EffectiveResources(v1alpha1.ComponentScheduler))
 	for _, b := range f.SortedBackends() {
-		add(v1alpha1.ComponentVolume, render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), ContainerVolume)
+		add(v1alpha1.ComponentVolume, render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), ContainerVolume, volumeResources(c, b))
 	}
 	if f.Backup != nil {
-		add(v1alpha1.ComponentBackup, render.BackupName(c.Name), render.ComponentBackup, ContainerBackup)
+		add(v1alpha1.ComponentBackup, render.BackupName(c.Name), render.ComponentBackup, ContainerBackup, c.Spec.EffectiveResources(v1alpha1.ComponentBackup))
 	}
 	return out
 }
 
 // vpa renders one VerticalPodAutoscaler. Its bounds apply only to the container of the service.
 // Injected sidecars keep their limits.
-func vpa(c *v1alpha1.Cinder, component v1alpha1.Component, deployment, label, container string) *unstructured.Unstructured {
+func vpa(c *v1alpha1.Cinder, component v1alpha1.Component, deployment, label, container string, resources corev1.ResourceRequirements) *unstructured.Unstructured {
 	spec := c.Spec.DeploymentSpecOf(component).VerticalAutoscaling
 	update := map[string]any{"updateMode": string(spec.UpdateMode)}
 	if spec.MinReplicas != nil {
@@ -54,7 +54,7 @@ func vpa(c *v1alpha1.Cinder, component v1alpha1.Component, deployment, label, co
 		"updatePolicy": update,
 	}
 	content["resourcePolicy"] = map[string]any{"containerPolicies": []any{
-		containerPolicy(container, spec.DeepCopy(), c.Spec.EffectiveResources(component)),
+		containerPolicy(container, spec.DeepCopy(), resources),
 		map[string]any{"containerName": "*", "controlledValues": "RequestsOnly"},
 	}}
 	u := &unstructured.Unstructured{Object: map[string]any{"spec": content}}

@@ -4,6 +4,7 @@
 package workload_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -73,4 +74,24 @@ func TestVerticalPodAutoscalersFollowTheDeploymentsThatExist(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The usual default ends a copy from NFS to Ceph with an OOM kill.
+func TestVolume_SourceOfMigrationsHasMoreMemoryByDefault(t *testing.T) {
+	c, f := nfs()
+	f.Backends[1].Destinations = f.Backends[:1]
+	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{VerticalAutoscaling: &v1alpha1.VerticalAutoscalingSpec{}}}
+	expect := func(want ...string) {
+		t.Helper()
+		for i, b := range f.SortedBackends() {
+			limit := workload.Volume(c, f, b).Spec.Template.Spec.Containers[0].Resources.Limits.Memory().String()
+			policy := fmt.Sprint(workload.VPAs(c, f)[i].Object["spec"])
+			if limit != want[i] || !strings.Contains(policy, "minAllowed:map[memory:"+want[i]+"]") {
+				t.Errorf("%s has the limit %s and the autoscaler %s, want %s in both", b.Name, limit, policy, want[i])
+			}
+		}
+	}
+	expect("1Gi", "368Mi")
+	c.Spec.Volume.Deployment.Resources = &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("600Mi")}}
+	expect("600Mi", "600Mi")
 }

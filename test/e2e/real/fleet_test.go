@@ -42,9 +42,10 @@ func TestFleet(t *testing.T) {
 		f.waitCephBackups(t)
 		f.backUpAndRestore(t, "nfs-b") // the cases "backup during" do the same for the other backends
 	})
+	f.run(t, "migration", f.movesVolumes)
 	f.run(t, "detach of an empty backend", func(t *testing.T) {
-		f.lab.Hub.Delete(t, &v1alpha1.CinderBackend{ObjectMeta: named("nfs-b")})
-		f.waitDetached(t, "nfs-b")
+		f.lab.Hub.Delete(t, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-b")})
+		f.waitDetached(t, "rbd-b")
 	})
 	f.run(t, "backup during a rollout and a key rotation", f.finishesABackupDuringAKeyRotation)
 	f.run(t, "backup during a drain", f.finishesABackupDuringADrain)

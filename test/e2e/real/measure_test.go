@@ -22,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
@@ -48,6 +49,9 @@ func (f *fixture) measure(t *testing.T) {
 			pods, _ := f.listPods(ctx) // a failed read only costs one sample
 			for _, pod := range pods {
 				name := pod.Labels[render.LabelComponent]
+				if pod.Spec.Containers[0].Resources.Limits.Memory().Value() == v1alpha1.DefaultMigrationMemory {
+					name += " with migrateTo"
+				}
 				if components[name] == nil {
 					components[name] = &measurement{starts: map[types.UID]time.Duration{}}
 				}

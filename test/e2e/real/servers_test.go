@@ -129,9 +129,9 @@ func (f *fixture) fill(t *testing.T, v volume) {
 	if v.onCeph() {
 		f.exec(t, "ceph-0", "python3", "-c", `
 import os, rados, rbd, sys
-with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx("volumes"), sys.argv[1]) as image:
+with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx(sys.argv[2]), sys.argv[1]) as image:
     for offset in 64, 512:
-        image.write(os.urandom(16 << 20), offset << 20)`, v.storageName())
+        image.write(os.urandom(16 << 20), offset << 20)`, v.storageName(), v.pool())
 		return
 	}
 	for _, offset := range []string{"64", "512"} {
@@ -143,7 +143,7 @@ with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx("volumes"), sys
 func (f *fixture) checksum(t *testing.T, v volume) string {
 	t.Helper()
 	if v.onCeph() {
-		return f.exec(t, "ceph-0", "sh", "-c", `rbd export --no-progress "volumes/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, v.storageName(), sparseChecksum)
+		return f.exec(t, "ceph-0", "sh", "-c", `rbd export --no-progress "$2/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, v.storageName(), sparseChecksum, v.pool())
 	}
 	return command(t, "python3", "-c", sparseChecksum, filepath.Join(f.export(v.backend), v.storageName()))
 }

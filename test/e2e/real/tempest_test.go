@@ -20,13 +20,14 @@ import (
 const (
 	mayFailFile = "testdata/tempest-may-fail.txt"
 	// minPassed is a little below the usual count, so that a test which Tempest removes does not matter.
-	minPassed = 198
+	minPassed = 200
 )
 
 func TestTempest(t *testing.T) {
 	mayFail := readMayFail(t)
 	f := newFleet(t, "glance", "tempest")
 	f.deploy(t)
+	f.allowMigration(t, "rbd-a", "nfs-a") // testdata/start/tempest.sh names this pair
 	f.prepareGlance(t)
 	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/tempest.yaml")
 	if out, err := f.slowKubectl(t, "wait", "--for=condition=Ready", "--timeout", timeout.String(), "pod/glance", "pod/tempest").CombinedOutput(); err != nil {
@@ -78,8 +79,8 @@ func (f *fixture) runTempest(t *testing.T, image, pattern string) []tempestResul
 	return results
 }
 
-// mayFailLine has the name of a test, and one of the three causes that are accepted.
-var mayFailLine = regexp.MustCompile(`^(\S+) +# (?:fault of Cinder|migration|NFS snapshot): \S`)
+// mayFailLine has the name of a test, and one of the two causes that are accepted.
+var mayFailLine = regexp.MustCompile(`^(\S+) +# (?:fault of Cinder|NFS snapshot): \S`)
 
 // readMayFail returns the full names of the tests that may fail.
 func readMayFail(t *testing.T) []string {

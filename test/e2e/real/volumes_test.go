@@ -28,7 +28,15 @@ type volume struct {
 	backend string
 }
 
-func (v volume) onCeph() bool        { return strings.HasPrefix(v.backend, "rbd-") }
+func (v volume) onCeph() bool { return strings.HasPrefix(v.backend, "rbd-") }
+
+func (v volume) pool() string {
+	if v.backend == "rbd-b" {
+		return "archive"
+	}
+	return "volumes"
+}
+
 func (v volume) storageName() string { return "volume-" + v.id }
 
 // state has the fields that all three kinds of resources share.

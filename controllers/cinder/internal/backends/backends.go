@@ -85,6 +85,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 		}
 	}
 	p.Facts.BackendsUnknown = false
+	addDestinations(p)
 	p.KeepWarnings(v1alpha1.EventCinderBackendSkipped, func(name string) bool { return keepWarnings[name] })
 	shared, err := sharing.ReportExports(ctx, p)
 	if err := errors.Join(append(errs, err, sweepSecretRevisions(ctx, p, render.BackendBase(p.Cinder.Name, ""), keepSecrets))...); err != nil {

@@ -40,7 +40,9 @@ func nfsDriverFault(ctx context.Context, p *pass.Pass) string {
 		workload.NFSDriver, fault, p.Target)
 }
 
-func mountsExport(b render.Backend) bool { return len(b.Pod.Exports) > 0 }
+func mountsExport(b render.Backend) bool {
+	return len(b.Pod.Exports) > 0 || slices.ContainsFunc(b.Destinations, mountsExport)
+}
 
 // WithNFSDriverHint adds a problem of the CSI driver to the messages about pods with an NFS export.
 // causes are those of the pods. A pod that has another cause has not tried to mount yet, or has

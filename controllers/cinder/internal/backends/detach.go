@@ -149,9 +149,9 @@ func checkBackendNotReleased(ctx context.Context, p *pass.Pass, b *v1alpha1.Cind
 }
 
 // release ends a successful detach: it deletes the Secrets of the backend, records the event, and then
-// removes the finalizer.
+// removes the finalizer. A Secret that another service still mounts is left to sweepSecretRevisions.
 func (r *Reconciler) release(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend, job *batchv1.Job) error {
-	if err := p.Scope.SweepRevisions(ctx, &corev1.Secret{}, render.BackendBase(p.Cinder.Name, b.Name)); err != nil {
+	if err := p.Scope.DeleteUnusedRevisions(ctx, &corev1.Secret{}, render.BackendBase(p.Cinder.Name, b.Name)); err != nil {
 		return err
 	}
 	if err := p.Target.CheckIdentity(ctx); err != nil {

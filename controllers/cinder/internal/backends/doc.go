@@ -5,7 +5,8 @@
 // Reconciler, which has four steps:
 //
 //  1. ConfigureBackends renders a Secret for each CinderBackend, and decides what happens to its
-//     volume service. The decision is the pure function in decision.go.
+//     volume service. The decision is the pure function in decision.go. Then it adds the
+//     backends of spec.migrateTo to each configuration (migration.go).
 //  2. ConfigureBackupBackend renders the Secret of the CinderBackupBackend.
 //  3. RunVolumeServices carries out the decisions. For a deleted backend, it counts the volumes
 //     (usage.go), and removes the service from the database when there are none (detach.go).

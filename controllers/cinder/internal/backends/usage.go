@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -132,8 +133,12 @@ func describeCount(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend,
 	if _, err := fmt.Sscanf(output, "volumes=%d snapshots=%d", &volumes, &snapshots); err == nil {
 		left = plural(volumes, "volume") + " and " + plural(snapshots, "snapshot")
 	}
-	return stillAttached(p, b, fmt.Sprintf("Cinder still has %s there; delete or migrate them. The annotation %s=true on the CinderBackend detaches it at once, but then nobody can use or delete them",
-		left, v1alpha1.AnnotationDetachWithVolumes)), err
+	how := "To migrate them, first name the destination in spec.migrateTo of this CinderBackend"
+	if len(b.Spec.MigrateTo) > 0 {
+		how = "Its spec.migrateTo names " + strings.Join(b.Spec.MigrateTo, ", ")
+	}
+	return stillAttached(p, b, fmt.Sprintf("Cinder still has %s there; delete or migrate them. %s. The annotation %s=true on the CinderBackend detaches it at once, but then nobody can use or delete them",
+		left, how, v1alpha1.AnnotationDetachWithVolumes)), err
 }
 
 // lastProgress returns what the last pass stored about a deleted backend.

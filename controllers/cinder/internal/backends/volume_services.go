@@ -52,18 +52,19 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 	errs := []error{deleteStoppedServices(ctx, p)}
 	for _, b := range p.Facts.VolumeBackends {
 		i := slices.IndexFunc(p.Facts.Backends, func(config render.Backend) bool { return config.Name == b.Name })
+		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: render.VolumeHost(p.Cinder.Name, b.Name), MigrationWarning: b.MigrationWarning}
 		if i >= 0 {
-			live, err := applyVolumeDeployment(ctx, p, b.Action, p.Facts.Backends[i])
+			config := p.Facts.Backends[i]
+			live, err := applyVolumeDeployment(ctx, p, b.Action, config)
 			missing, err := p.AppliedRollout(ctx, live, err)
 			errs = append(errs, err)
 			if missing.Message != "" {
 				report.unavailable = append(report.unavailable, missing.Message)
-				if mountsExport(p.Facts.Backends[i]) {
+				if mountsExport(config) {
 					nfsCauses = append(nfsCauses, missing)
 				}
 			}
 		}
-		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: render.VolumeHost(p.Cinder.Name, b.Name)}
 		if !b.DeletionTimestamp.IsZero() && !slices.ContainsFunc(errs, pass.EndsPass) {
 			progress, err := r.continueDeletion(ctx, p, b, &report)
 			service.Detaching, service.DetachingCause = progress.Message, progress.Cause
@@ -116,6 +117,9 @@ func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action
 		return live, p.Scope.Get(ctx, name, live)
 	}
 	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentVolume, name)
+	if err == nil {
+		b.Destinations, err = p.KeepRevisions(ctx, b.Destinations, name)
+	}
 	if err != nil {
 		return nil, err
 	}

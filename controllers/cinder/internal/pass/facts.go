@@ -50,6 +50,8 @@ type Facts struct {
 type Backend struct {
 	*v1alpha1.CinderBackend
 	Action Action
+	// MigrationWarning says which entries of spec.migrateTo cannot be used.
+	MigrationWarning string
 }
 
 // Action is what happens to the volume service of a backend. Package backends decides it.

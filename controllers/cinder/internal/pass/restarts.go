@@ -48,7 +48,7 @@ func (p *Pass) FactsForDeployment(ctx context.Context, process v1alpha1.Componen
 		}
 	}
 	if process == v1alpha1.ComponentBackup {
-		facts.Backends, err = p.KeepRevisions(ctx, facts.Backends, live)
+		facts.Backends, err = p.KeepRevisions(ctx, facts.Backends, deployment)
 	}
 	return facts, err
 }
@@ -90,7 +90,14 @@ func (p *Pass) configRevision(ctx context.Context, name string) (map[string]stri
 
 // KeepRevisions keeps the Secrets of other backends that a Deployment mounts, as long as the files of
 // their data path are unchanged. The Deployment reads nothing else from them.
-func (p *Pass) KeepRevisions(ctx context.Context, backends []render.Backend, live *appsv1.Deployment) ([]render.Backend, error) {
+func (p *Pass) KeepRevisions(ctx context.Context, backends []render.Backend, deployment string) ([]render.Backend, error) {
+	if len(backends) == 0 {
+		return nil, nil
+	}
+	live := &appsv1.Deployment{}
+	if err := p.Scope.Get(ctx, deployment, live); err != nil {
+		return backends, client.IgnoreNotFound(err)
+	}
 	kept := slices.Clone(backends)
 	for name := range workload.MountedFiles(live.Spec.Template) {
 		for i, b := range backends {

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Runs a Ceph cluster with one monitor, one manager and one OSD. It has the pools
-# "volumes" and "backups", and keeps its data in /data.
+# "volumes", "archive" and "backups", and keeps its data in /data.
 
 set -euo pipefail
 
@@ -45,7 +45,7 @@ if [[ ! -e installed ]]; then
 fi
 ceph-osd --foreground --id 0 &
 if [[ ! -e installed ]]; then
-  for pool in volumes backups; do
+  for pool in volumes archive backups; do
     ceph osd pool create "${pool}" 4
     rbd pool init "${pool}"
   done
