@@ -62,9 +62,14 @@ type invalid struct {
 	err     error
 }
 
-func (d invalid) Secrets() []SecretRef  { return d.secrets }
+// Secrets implements Driver.
+func (d invalid) Secrets() []SecretRef { return d.secrets }
+
+// Validate always fails.
 func (d invalid) Validate(Values) error { return d.err }
-func (invalid) Plan(Values) Plan        { return Plan{} }
+
+// Plan is empty.
+func (invalid) Plan(Values) Plan { return Plan{} }
 
 func orEmpty[T any](block *T) *T {
 	if block == nil {

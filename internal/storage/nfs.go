@@ -21,9 +21,9 @@ const (
 	backupMounts = StateDir + "/backup_mount"
 )
 
-// nfs is an export. The pods mount it with their own identity, so it needs no credential.
 type nfs struct{ export v1alpha1.NFSExportSpec }
 
+// Secrets is empty, because the pods mount an export with their own identity.
 func (nfs) Secrets() []SecretRef { return nil }
 
 // hostName matches the same server names as the schema, except names that start with a dash. The
@@ -68,6 +68,7 @@ type nfsVolumes struct {
 	backend string
 }
 
+// Plan lists the export in a shares file.
 func (n nfsVolumes) Plan(Values) Plan {
 	shares := File{Key: "shares", Path: BackendsDir + "/" + n.backend + ".shares", Content: n.export.Export() + "\n"}
 	plan := n.plan("cinder.volume.drivers.nfs.NfsDriver", "export-", volumeMounts)
@@ -92,6 +93,7 @@ type nfsBackups struct {
 	spec *v1alpha1.CinderBackupBackendSpec
 }
 
+// Plan names the export in an option, because the backup driver reads no shares file.
 func (n nfsBackups) Plan(Values) Plan {
 	plan := n.plan("cinder.backup.drivers.nfs.NFSBackupDriver", "backup-export-", backupMounts)
 	plan.Options = []Option{

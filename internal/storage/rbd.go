@@ -24,13 +24,13 @@ const cephMessenger2, cephMessenger1, cephFirst, cephLast = 3300, 6789, 6800, 75
 
 const cephDir = "/etc/ceph/"
 
-// rbd is a Ceph pool.
 type rbd struct{ pool v1alpha1.RBDPoolSpec }
 
 func (r rbd) key() v1alpha1.KeyRefSpec {
 	return v1alpha1.KeyRefSpec{Name: r.pool.KeySecretRef.Name, Key: "userKey"}
 }
 
+// Secrets returns the cephx key.
 func (r rbd) Secrets() []SecretRef {
 	return []SecretRef{{KeyRefSpec: r.key(), Noun: "RBD key", Parse: r.parseKey}}
 }
@@ -47,6 +47,7 @@ func (r rbd) parseKey(raw []byte) (string, error) {
 	return key, nil
 }
 
+// Validate refuses values that would change the syntax or the paths of the files of Ceph.
 func (r rbd) Validate(values Values) error {
 	cluster, monitors := r.pool.EffectiveClusterName(), strings.Join(texts(r.pool.Monitors), ",")
 	for _, value := range []struct{ field, text string }{
@@ -143,6 +144,7 @@ type rbdVolumes struct {
 	secretUUID string
 }
 
+// Plan implements Driver.
 func (r rbdVolumes) Plan(values Values) Plan {
 	plan := r.plan("cinder.volume.drivers.rbd.RBDDriver", values)
 	plan.Options = []Option{
@@ -160,6 +162,7 @@ func (r rbdVolumes) Plan(values Values) Plan {
 
 type rbdBackups struct{ rbd }
 
+// Plan implements Driver.
 func (r rbdBackups) Plan(values Values) Plan {
 	plan := r.plan("cinder.backup.drivers.ceph.CephBackupDriver", values)
 	plan.Options = []Option{
