@@ -62,7 +62,7 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 		case attached < 0:
 			problem(name, "this Cinder has no such CinderBackend: create it with the same spec.cinderRef, or remove the entry")
 		case !f.VolumeBackends[attached].DeletionTimestamp.IsZero():
-			// It stays mounted until it is detached, so a running migration can finish.
+			// It stays mounted until it is detached, so a running copy to a temporary volume can finish.
 			problem(name, "that CinderBackend is being deleted: name another one")
 		case !usable:
 			problem(name, "that CinderBackend has no usable configuration: read its conditions")
