@@ -11,7 +11,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deprecated"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -82,7 +82,7 @@ func (p *Pass) Fork() *Pass {
 //
 // Deprecated: The controller does not use it.
 type Facts struct {
-	render.Facts
+	deprecated.Facts
 	Config                                         map[string]string
 	FrozenBackends, RejectedBackends, HeldBackends map[string]bool
 	FrozenBackup, HeldBackup                       bool

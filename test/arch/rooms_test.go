@@ -87,6 +87,7 @@ var rooms = []room{
 	{folder: "controllers/cinder", may: join(belowSteps, []string{
 		"controllers/orphans", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes",
 	})},
+	{folder: steps + "deprecated"},
 	{folder: steps + "pass", may: belowSteps},
 	{folder: steps + "jobs", may: belowSteps},
 	{folder: steps + "sharing", may: belowSteps},
