@@ -127,7 +127,7 @@ func (r rbd) plan(class string, values Values) Plan {
 	fast := Needs{Files: []File{conf}, Env: []corev1.EnvVar{{Name: "CEPH_KEYRING", Value: cephDir + "$cluster.$name.keyring"}}}
 	return Plan{
 		Class: class, Pod: Needs{Files: []File{conf, keyring}}, DataPath: Needs{Files: []File{keyring}}, FastPath: fast, Egress: egress,
-		ConflictHint: "if they use different Ceph clusters, give one another spec.rbd.clusterName; otherwise give them the same monitors, and each user one key",
+		ConflictHint: "if they use different Ceph clusters, set a different spec.rbd.clusterName in each; otherwise set the same spec.rbd.monitors, and use one key for each Ceph user",
 	}
 }
 

@@ -60,7 +60,7 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 			problem(name, "that is the export of this backend in another spelling, and Cinder would delete each volume that moves there: remove the entry")
 			continue
 		case attached < 0:
-			problem(name, "this Cinder has no such CinderBackend: create it with the same spec.cinderRef, or remove the entry")
+			problem(name, "this Cinder has no such CinderBackend: correct or remove the entry, or create the CinderBackend with the same spec.cinderRef")
 		case !f.VolumeBackends[attached].DeletionTimestamp.IsZero():
 			// It stays mounted until it is detached, so a running copy to a temporary volume can finish.
 			problem(name, "that CinderBackend is being deleted: name another one")
@@ -74,7 +74,7 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 	for _, c := range workload.DestinationConflicts(source) {
 		// An export also works with the mount options of another backend.
 		if c.File != "" {
-			problem(c.Dropped.Name, "it needs another %s than %s: %s", c.File, c.Kept.Name, c.Dropped.ConflictHint)
+			problem(c.Dropped.Name, "its file %s differs from that of CinderBackend %s: %s", c.File, c.Kept.Name, c.Dropped.ConflictHint)
 		}
 	}
 	return source, strings.Join(problems, "; ")
