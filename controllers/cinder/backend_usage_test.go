@@ -199,6 +199,12 @@ func TestDetach_TakesAFailedCountForNoZero(t *testing.T) {
 	// An old count is repeated.
 	old := f.failJob(usageJob, batchv1.JobReasonDeadlineExceeded, "", time.Now().Add(-time.Hour))
 	f.another(old)
+	waiting := f.failJob(usageJob, batchv1.JobReasonPodFailurePolicy, "volumes=0 snapshots=0 migrations=1", time.Now())
+	f.awaitDetaching("is migrating 1 volume, possibly to this backend")
+	if err := f.children.Delete(t.Context(), waiting, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
+		t.Fatal(err)
+	}
+	f.another(waiting)
 	f.endJob(usageJob, true)
 	f.collect("cinder-volume-nfs-a")
 	f.endJob(serviceRemoveJob, true)

@@ -37,6 +37,7 @@ def volume_data_get_for_host(context, host, count_only):
 `,
 	"cinder/objects.py": `
 import os
+from datetime import datetime, timedelta, timezone
 from cinder import exception
 def register_all(): pass
 class Service:
@@ -48,6 +49,14 @@ class Service:
         return Service()
     def save(self):
         print('disabled: %s, %s' % (self.disabled, self.disabled_reason))
+class Volume:
+    def __init__(self, id, hours):
+        self.id, self.updated_at = id, datetime.now(timezone.utc) - timedelta(hours=hours)
+class VolumeList:
+    def get_all(context, filters):
+        if filters == {'migration_status': ['starting', 'migrating']}:
+            return [Volume('direct', 1), Volume('copied', 1), Volume('stuck', 25)] * (os.environ['STATE'] == '0 0 migrating')
+        return [Volume('copy', 1)] * (filters == {'migration_status': 'target:copied'})
 class Snapshot:
     def __init__(self, id): self.id = id
 class SnapshotList:
@@ -68,6 +77,7 @@ func TestBackendUsage_CountsAfterTheServiceIsDisabled(t *testing.T) {
 	}{
 		"nothing is left":            {state: "0 0", output: disabled, message: "volumes=0 snapshots=0"},
 		"a volume is left":           {state: "1 0", output: disabled, message: "volumes=1 snapshots=0", exit: 10},
+		"a volume may be on its way": {state: "0 0 migrating", output: disabled, message: "volumes=0 snapshots=0 migrations=1", exit: 10},
 		"more than a page":           {state: "2 2001", output: disabled, message: "volumes=2 snapshots=2001", exit: 10},
 		"somebody has disabled it":   {state: "0 0", service: "disabled", message: "volumes=0 snapshots=0"},
 		"no service was ever there":  {state: "3 0", service: "missing", message: "volumes=3 snapshots=0", exit: 10},

@@ -1,12 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Make each process of Cinder keep one pool of database connections.
-
-The constructor of cinder.db.base.Base replaces the pool. The scheduler runs it for each new
-volume, and the backup service for each operation. Connections that are in use at that moment stay
-open until Python's garbage collector finds them, and a request that waits for one of them stalls.
-So no setting limits the connections of a busy service. This module turns that one call off. Cinder
-still replaces the pool before it forks.
+"""Correct two faults of Cinder that no option avoids, when it imports their modules.
 
 Python imports this module at its start, because the script start puts the folder on PYTHONPATH.
 It must not import Cinder or threading: eventlet has not patched them yet.
@@ -20,6 +14,7 @@ import os
 import sys
 from collections.abc import Callable, Sequence
 from types import ModuleType
+from typing import Any
 
 BASE = "cinder.db.base"
 # BASE calls dispose_engine of the first module up to 2026.1, and of the second one since 2026.2.
@@ -36,28 +31,64 @@ def unless_constructing(dispose: Callable[[], object]) -> Callable[[], None]:
     return dispose_engine
 
 
-class BaseLoader(importlib.machinery.SourceFileLoader):
-    """Loads BASE, and then wraps dispose_engine in the modules that it has imported."""
+def keep_pool(_: ModuleType) -> None:
+    """Make each process keep one pool of database connections.
+
+    The constructor in BASE replaces the pool. The scheduler runs it for each new volume, and the
+    backup service for each operation. Connections that are in use at that moment stay open until
+    Python's garbage collector finds them, and a request that waits for one of them stalls. So no
+    setting limits the connections of a busy service. Cinder still replaces the pool before it forks.
+    """
+    for owner in OWNERS:
+        names = getattr(sys.modules.get(owner), "__dict__", {})
+        if "dispose_engine" in names:
+            names["dispose_engine"] = unless_constructing(names["dispose_engine"])
+
+
+def keep_migrated_file(nfs: ModuleType) -> None:
+    """Keep the copy of a migrated volume from replacing a file.
+
+    The NFS driver gives the copy the name of the original, and Cinder then deletes the original. If
+    both backends reach one directory by different names, that deletes the only file.
+    """
+    update = nfs.NfsDriver.update_migrated_volume
+
+    def update_migrated_volume(
+        self: Any, ctxt: Any, volume: Any, new_volume: Any, original_volume_status: str
+    ) -> Any:
+        folder = os.path.dirname(self.local_path(new_volume))
+        if os.path.lexists(
+            os.path.join(folder, nfs.CONF.volume_name_template % volume.id)
+        ):
+            # The copy of an attached volume keeps its own name.
+            original_volume_status = "in-use"
+        return update(self, ctxt, volume, new_volume, original_volume_status)
+
+    nfs.NfsDriver.update_migrated_volume = update_migrated_volume
+
+
+CORRECTIONS = {BASE: keep_pool, "cinder.volume.drivers.nfs": keep_migrated_file}
+
+
+class Loader(importlib.machinery.SourceFileLoader):
+    """Loads a module, and then corrects it."""
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
-        for owner in OWNERS:
-            names = getattr(sys.modules.get(owner), "__dict__", {})
-            if "dispose_engine" in names:
-                names["dispose_engine"] = unless_constructing(names["dispose_engine"])
+        CORRECTIONS[self.name](module)
 
 
-class BaseFinder:
-    """An import hook for BASE alone."""
+class Finder:
+    """An import hook for the modules in CORRECTIONS."""
 
     def find_spec(
         self, name: str, path: Sequence[str] | None = None, target: object = None
     ) -> importlib.machinery.ModuleSpec | None:
-        if name != BASE:
+        if name not in CORRECTIONS:
             return None
         spec = importlib.machinery.PathFinder.find_spec(name, path)
         if spec and isinstance(spec.loader, importlib.machinery.SourceFileLoader):
-            spec.loader = BaseLoader(name, spec.loader.path)
+            spec.loader = Loader(name, spec.loader.path)
         return spec
 
 
@@ -70,5 +101,5 @@ def run_hidden_module() -> None:
         spec.loader.exec_module(importlib.util.module_from_spec(spec))
 
 
-sys.meta_path.insert(0, BaseFinder())
+sys.meta_path.insert(0, Finder())
 run_hidden_module()

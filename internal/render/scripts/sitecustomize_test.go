@@ -32,3 +32,31 @@ cinder.db.api.dispose_engine()
 		}
 	}
 }
+
+// Two backends can reach one directory by different names. The copy must not replace the original
+// then, because Cinder deletes the file of the original next. The driver here is a mock.
+func TestStart_KeepsAMigratedVolumeFromReplacingAFile(t *testing.T) {
+	i := newImage(t)
+	for _, folder := range []string{"cinder", "cinder/volume", "cinder/volume/drivers"} {
+		i.write("python/"+folder+"/__init__.py", "")
+	}
+	i.write("export/volume-shared", "")
+	i.write("python/cinder/volume/drivers/nfs.py", `
+import os, types
+CONF = types.SimpleNamespace(volume_name_template='volume-%s')
+class NfsDriver:
+    def local_path(self, volume): return os.environ['EXPORT'] + '/volume-' + volume.id
+    def update_migrated_volume(self, ctxt, volume, new_volume, original_volume_status):
+        return 'renamed' if original_volume_status == 'available' else 'kept'
+`)
+	i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
+from types import SimpleNamespace as Volume
+from cinder.volume.drivers import nfs
+for name in 'shared', 'elsewhere':
+    print(name, nfs.NfsDriver().update_migrated_volume(None, Volume(id=name), Volume(id='copy'), 'available'))
+`)
+	got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python"), "EXPORT=" + filepath.Join(i.root, "export")}, "start", "cinder-service")
+	if want := "shared kept\nelsewhere renamed\n"; err != nil || got != want {
+		t.Errorf("got %q, error %v, want %q", got, err, want)
+	}
+}

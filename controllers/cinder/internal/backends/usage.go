@@ -129,7 +129,11 @@ func describeCount(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend,
 	}
 	output, err := jobs.Output(ctx, p, job)
 	left := "volumes or snapshots"
-	var volumes, snapshots int
+	var volumes, snapshots, migrations int
+	if _, scanErr := fmt.Sscanf(output, "volumes=0 snapshots=0 migrations=%d", &migrations); scanErr == nil {
+		return stillAttached(p, b, fmt.Sprintf("Cinder is migrating %s, possibly to this backend; the detach continues after the migration has ended or is one day old",
+			plural(migrations, "volume"))), nil
+	}
 	if _, err := fmt.Sscanf(output, "volumes=%d snapshots=%d", &volumes, &snapshots); err == nil {
 		left = plural(volumes, "volume") + " and " + plural(snapshots, "snapshot")
 	}
