@@ -65,6 +65,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 		t.cause = cause.Message
 	}
 	t.conditions(root)
+	t.warnings(root)
 	t.satellites(root)
 	if c.Spec.TargetClusterRef == nil {
 		t.children(root.Add(output.Plain, "On the hub"))
@@ -116,6 +117,21 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 	}
 }
 
+// warnings adds one line for the problems that only events describe. A ready Cinder can have them.
+func (t *treeBuilder) warnings(parent *output.Node) {
+	c := t.s.Cinder
+	var names []string
+	for _, w := range c.Status.Warnings {
+		if w.Subject != "" {
+			w.Reason += " (" + w.Subject + ")"
+		}
+		names = append(names, w.Reason)
+	}
+	if len(names) > 0 {
+		parent.Add(output.Warn, "Warnings: %s. See: %s", strings.Join(names, ", "), t.env.Command("kubectl describe cinder -n "+c.Namespace+" "+c.Name, ""))
+	}
+}
+
 // satellites adds the volume backends and the backup backends.
 func (t *treeBuilder) satellites(root *output.Node) {
 	var ready []string
@@ -125,7 +141,12 @@ func (t *treeBuilder) satellites(root *output.Node) {
 		case deleted && c.Status == metav1.ConditionTrue:
 			root.Add(output.Warn, "%s is being deleted", name)
 		case deleted:
-			root.Add(output.Warn, "%s is being deleted: %s", name, c.Message)
+			// The message may begin with the same words, and the line has them once.
+			rest, repeats := strings.CutPrefix(t.message(c.Message), name+" is being deleted")
+			if !repeats {
+				rest = ": " + rest
+			}
+			root.Add(output.Warn, "%s is being deleted%s", name, rest)
 		case c.Status == metav1.ConditionTrue:
 			ready = append(ready, name)
 		default:

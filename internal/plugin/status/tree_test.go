@@ -5,6 +5,7 @@ package status
 
 import (
 	"bytes"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -70,6 +71,28 @@ func TestShow_APodThatCannotMountItsExport(t *testing.T) {
 	var out bytes.Buffer
 	show(env, s, &out, output.Painter{})
 	rendertest.Golden(t, "pods.txt", out.String())
+}
+
+func TestText_ShowsWarningsAndDeletedBackends(t *testing.T) {
+	const cause, deleted = "Secret openstack/db does not exist", "CinderBackend nfs-b is being deleted and stays attached; "
+	notReady := func(message string) []metav1.Condition {
+		return []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: message}}
+	}
+	s := &inspect.Subject{Cinder: &v1alpha1.Cinder{}, Backends: make([]v1alpha1.CinderBackend, 1)}
+	s.Cinder.Namespace, s.Cinder.Name, s.Cinder.Status.Conditions = "openstack", "cinder", notReady(cause)
+	s.Cinder.Status.Warnings = []v1alpha1.WarningStatus{{Reason: "SharedExport"}, {Reason: v1alpha1.EventMigrationTargetUnusable, Subject: "nfs-a"}}
+	b := &s.Backends[0]
+	b.Name, b.DeletionTimestamp, b.Status.Conditions = "nfs-b", new(metav1.Now()), notReady(deleted+cause)
+
+	got := Text(cli.New(genericiooptions.NewTestIOStreamsDiscard()), s)
+	for _, want := range []string{
+		"─ Warnings: SharedExport, MigrationTargetUnusable (nfs-a). See: kubectl describe cinder -n openstack cinder\n",
+		"─ " + deleted + "see above\n",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the output lacks %q:\n%s", want, got)
+		}
+	}
 }
 
 func TestDeploymentLacks(t *testing.T) {
