@@ -216,6 +216,11 @@ type CinderStatus struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// paused is true while the operator changes nothing because of the annotation
+	// cinder.openstack.c5c3.io/paused.
+	// +optional
+	Paused bool `json:"paused,omitempty"`
+
 	// causes classify conditions that are not True, where a program needs more than
 	// the reason.
 	// +optional
@@ -356,7 +361,7 @@ type TargetClusterStatusRef struct {
 // +kubebuilder:printcolumn:name="Endpoint",type=string,JSONPath=`.status.endpoint`
 // +kubebuilder:printcolumn:name="Target",type=string,JSONPath=`.spec.targetClusterRef.name`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Paused",type=string,JSONPath=`.metadata.annotations.cinder\.openstack\.c5c3\.io/paused`
+// +kubebuilder:printcolumn:name="Paused",type=boolean,JSONPath=`.status.paused`
 // +kubebuilder:printcolumn:name="Phase",type=string,priority=1,JSONPath=`.status.upgradePhase`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=='Ready')].message`
 type Cinder struct {

@@ -37,9 +37,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - jsonPath: .metadata.annotations.cinder\.openstack\.c5c3\.io/paused
+    - jsonPath: .status.paused
       name: Paused
-      type: string
+      type: boolean
     - jsonPath: .status.upgradePhase
       name: Phase
       priority: 1
@@ -5540,6 +5540,11 @@ spec:
                   this status describes.
                 format: int64
                 type: integer
+              paused:
+                description: |-
+                  paused is true while the operator changes nothing because of the annotation
+                  cinder.openstack.c5c3.io/paused.
+                type: boolean
               reason:
                 description: |-
                   reason explains why the Cinder is not ready. It is the reason of the first

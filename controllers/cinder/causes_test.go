@@ -62,6 +62,9 @@ func TestCauses_AreReportedDuringAPause(t *testing.T) {
 		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationPaused, "true")
 	})
 	f.awaitCondition(v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonPaused)
+	if !f.get().Status.Paused {
+		t.Error("status.paused is false")
+	}
 	for _, obj := range []client.Object{
 		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "bus"}},
 		&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-scheduler"}},

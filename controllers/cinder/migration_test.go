@@ -75,7 +75,9 @@ func TestMigration_SourceFollowsOnlyWhatItNeedsOfTheDestination(t *testing.T) {
 	})
 	generation := f.deployment(own).Generation
 	step("an option of the destination", func() {
-		f.edit(rbd, func() { rbd.Spec.RBD.Pool, rbd.Spec.ExtraOptions = "other", map[string]string{"rbd_max_clone_depth": "3"} })
+		f.edit(rbd, func() {
+			rbd.Spec.RBD.Pool, rbd.Spec.ExtraOptions = "other", map[string]string{"rbd_max_clone_depth": "3"}
+		})
 	}, func(*v1alpha1.Cinder) error {
 		if f.deployment(own).Generation == generation {
 			return errors.New("the destination has its old options")

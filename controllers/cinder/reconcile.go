@@ -113,7 +113,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveE
 // finish writes the status, and then records the events and metrics of the pass.
 func (r *Reconciler) finish(ctx context.Context, p *pass.Pass, status *pipeline.StatusWriter, res ctrl.Result, err error) (ctrl.Result, error) {
 	cr := p.Cinder
-	if cr.Paused() {
+	if cr.Status.Paused = cr.Paused(); cr.Paused() {
 		keepObservedGenerations(p)
 	} else {
 		cr.Status.ObservedGeneration = cr.Generation

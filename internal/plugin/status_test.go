@@ -127,8 +127,7 @@ func TestStatus_TheNextStepMendsTheCinder(t *testing.T) {
 func TestGetCinders_ShowsThePauseOfACinderThatIsNotReady(t *testing.T) {
 	ns := lab.Namespace(t, "get-paused")
 	cinder := harness.Cinder(ns, "cinder", "")
-	cinder.Annotations = map[string]string{v1alpha1.AnnotationPaused: "true"}
-	withStatus(t, cinder, v1alpha1.CinderStatus{Reason: v1alpha1.ReasonWaitingForScheduler})
+	withStatus(t, cinder, v1alpha1.CinderStatus{Reason: v1alpha1.ReasonWaitingForScheduler, Paused: true})
 	got := lab.Run(t, "kubectl", harness.HubName, "--", "get", "cinders", "-n", ns)
 	if !regexp.MustCompile(`AGE +PAUSED\ncinder +WaitingForScheduler .* true\b`).MatchString(got) {
 		t.Errorf("got\n%s", got)

@@ -54,7 +54,7 @@ func TestCRDs_HaveTheirNamesVersionsAndColumns(t *testing.T) {
 		v1alpha1.KindCinder: {
 			{"Ready", ready("status"), false}, {"Reason", ".status.reason", false}, {"Release", ".status.installedRelease", false}, {"Endpoint", ".status.endpoint", false},
 			{"Target", ".spec.targetClusterRef.name", false}, {"Age", ".metadata.creationTimestamp", false},
-			{"Paused", `.metadata.annotations.cinder\.openstack\.c5c3\.io/paused`, false},
+			{"Paused", ".status.paused", false},
 			{"Phase", ".status.upgradePhase", true}, {"Message", ready("message"), true},
 		},
 		v1alpha1.KindCinderBackend: {
