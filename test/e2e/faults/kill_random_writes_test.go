@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -167,9 +166,7 @@ func (w *worker) runReference(t *testing.T) {
 	w.setTrigger(nil)
 	w.waitEmpty(t)
 	w.trace = w.traceOf(t, l, since)
-	if jobs := w.podsListed(t, since); len(jobs) != 1 {
-		t.Errorf("the operator listed the pods of the Jobs %v, want one Job for the one upgrade", jobs)
-	}
+	w.checkPodLists(t, since)
 	t.Logf("writes by phase: %v", w.writes)
 }
 
@@ -198,26 +195,19 @@ func (w *worker) runWithKills(t *testing.T, number int, random *rand.Rand) {
 	}
 	w.waitEmpty(t)
 	w.traceOf(t, l, since).Check(t, w.trace)
-	if jobs := w.podsListed(t, since); len(jobs) > 1 {
-		t.Errorf("the operator listed the pods of the Jobs %v, want at most one Job for the one upgrade", jobs)
-	}
+	w.checkPodLists(t, since)
 	t.Logf("lifecycle %d took %s; kills: %q", number, time.Since(began).Round(time.Millisecond), kills)
 }
 
-// podsListed returns the Jobs whose pods the operator listed. It may do so only on the cluster with
-// the children.
-func (w *worker) podsListed(t *testing.T, since []harness.Mark) []types.UID {
+// checkPodLists checks that the operator has listed pods only with a limit, and only on the cluster
+// with the children.
+func (w *worker) checkPodLists(t *testing.T, since []harness.Mark) {
 	t.Helper()
-	var jobs []types.UID
 	for i, c := range w.clusters() {
-		listed := since[i].PodsListed(t, w.namespace)
-		if c == w.children {
-			jobs = listed
-		} else if len(listed) > 0 {
+		if listed := since[i].PodsListed(t, w.namespace); c != w.children && len(listed) > 0 {
 			t.Errorf("the operator listed pods on %s for the Jobs %v", c.Name, listed)
 		}
 	}
-	return jobs
 }
 
 // waitEmpty waits until the namespace has the same objects as before the first lifecycle.

@@ -92,8 +92,8 @@ func (m Mark) Writes(t testing.TB) []Request {
 	})
 }
 
-// PodsListed returns the UIDs of the Jobs whose pods the operator listed to read their termination
-// messages. The operator may also list the pods of a workload, with a label selector and a limit.
+// PodsListed returns the UIDs of the Jobs whose pods the operator listed. The operator may list the
+// pods of a Job or of another workload, with a label selector and a limit.
 //
 // Any other request for pods fails the test, both in the namespace and across all namespaces. An
 // informer for pods would cache every pod of a cluster.
@@ -108,15 +108,12 @@ func (m Mark) PodsListed(t testing.TB, namespace string) []types.UID {
 		if err != nil {
 			t.Fatal(err)
 		}
-		job, one := strings.CutPrefix(uri.Query().Get("labelSelector"), batchv1.ControllerUidLabel+"=")
-		if r.Verb == "list" && r.ObjectRef.Namespace == namespace && uri.Query().Has("limit") && uri.Query().Has("labelSelector") {
-			continue
-		}
-		if r.Verb != "list" || r.ObjectRef.Namespace != namespace || !one || strings.Contains(job, ",") {
+		query := uri.Query()
+		if r.Verb != "list" || r.ObjectRef.Namespace != namespace || !query.Has("limit") || !query.Has("labelSelector") {
 			t.Errorf("%s: %s %s", m.cluster.Name, r.Verb, r.RequestURI)
-			continue
+		} else if job, ok := strings.CutPrefix(query.Get("labelSelector"), batchv1.ControllerUidLabel+"="); ok {
+			jobs = append(jobs, types.UID(job))
 		}
-		jobs = append(jobs, types.UID(job))
 	}
 	return jobs
 }
