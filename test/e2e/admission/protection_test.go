@@ -116,7 +116,7 @@ func prepare(t *testing.T, obj client.Object) {
 }
 
 // refused matches the message of a condition if the operator does not render the object.
-var refused = regexp.MustCompile(`(is not|cannot be) rendered`)
+var refused = regexp.MustCompile(`cannot be rendered`)
 
 // isProcessed returns an error until a condition of the object contains the text, and the operator
 // either uses the object or refuses to render it. The operator uses a Cinder without a backend if
@@ -126,7 +126,7 @@ func isProcessed(obj client.Object, message string) error {
 	done := meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionReady) || meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionDeploymentReady)
 	found := false
 	for _, c := range conditions {
-		done = done || refused.MatchString(c.Message)
+		done = done || c.Reason == v1alpha1.ReasonConfigError || refused.MatchString(c.Message)
 		found = found || strings.Contains(c.Message, message)
 	}
 	if !done || !found {
