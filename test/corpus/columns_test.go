@@ -23,6 +23,7 @@ func TestColumnsPrintTheStatus(t *testing.T) {
 	hub.Get(t, client.ObjectKeyFromObject(stored), cinder)
 	cinder.Status = v1alpha1.CinderStatus{
 		Reason: v1alpha1.ReasonDBSyncFailed, Endpoint: "https://volume.example.org/", InstalledRelease: "2026.1", TargetRelease: "2026.2", UpgradePhase: v1alpha1.UpgradePhaseMigrating,
+		Paused: true,
 		Conditions: []metav1.Condition{{
 			Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonNotAllReady, Message: "Job cinder-db-sync failed",
 			LastTransitionTime: metav1.Now(), ObservedGeneration: cinder.Generation,
@@ -57,7 +58,7 @@ func TestColumnsPrintTheStatus(t *testing.T) {
 			wide = append(wide, cell)
 		}
 	}
-	if want := []any{"columns", "False", "DBSyncFailed", "2026.1", "https://volume.example.org/", "edge-1"}; !slices.Equal(narrow, want) {
+	if want := []any{"columns", "False", "DBSyncFailed", "2026.1", "https://volume.example.org/", "edge-1", true}; !slices.Equal(narrow, want) {
 		t.Errorf("kubectl get prints %q, want %q", narrow, want)
 	}
 	if want := []any{"Migrating", "Job cinder-db-sync failed"}; !slices.Equal(wide, want) {
