@@ -45,6 +45,8 @@ type fixture struct {
 	api, keystone *gophercloud.ServiceClient
 	// fault runs at the next call of midway, if it is set.
 	fault func(*testing.T)
+	// exportFolder is the folder on the NFS server that has the exports of the volume backends.
+	exportFolder string
 }
 
 // newFleet starts the environment of up.sh. It has no Cinder yet. extraImages are names for images.sh.

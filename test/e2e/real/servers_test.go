@@ -119,7 +119,7 @@ func (f *fixture) sql(t *testing.T, statements string) string {
 
 // export returns the folder that stands for the NFS export of a backend.
 func (f *fixture) export(backend string) string {
-	return f.lab.Path("exports", "nfs.example.org", backend)
+	return f.lab.Path("exports", "nfs.example.org", f.exportFolder, backend)
 }
 
 // fill writes 32 MiB of random data into a volume. It writes to the storage, as a hypervisor does.

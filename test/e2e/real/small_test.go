@@ -37,7 +37,8 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
 	f.cinder.Spec.Database.Host = databaseIP
 	runServices(t, lab.Hub, f.cinder)
-	for _, dir := range []string{f.export("cinder-nfs"), f.export("cinder-backups")} {
+	f.exportFolder = f.cinder.Namespace // as in harness.Backend
+	for _, dir := range []string{f.export("cinder-nfs"), lab.Path("exports", "nfs.example.org", "cinder-backups")} {
 		if err := errors.Join(os.MkdirAll(dir, 0o755), os.Chown(dir, cinderUser, cinderUser)); err != nil {
 			t.Fatal(err)
 		}
