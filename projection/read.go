@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -26,13 +27,16 @@ func (s *Scope) Get(ctx context.Context, name string, into client.Object) error 
 	if err != nil {
 		return err
 	}
-	found, err := s.readCached(ctx, ref, into)
+	// Read into a copy. A caller that ignores NotFound must not get the object of another owner.
+	live, _ := into.DeepCopyObject().(client.Object)
+	found, err := s.readCached(ctx, ref, live)
 	if err != nil {
 		return s.wrap("get", ref, err)
 	}
-	if !found || !s.oursByLabels(into) {
+	if !found || !s.oursByLabels(live) {
 		return notFound(ref)
 	}
+	reflect.ValueOf(into).Elem().Set(reflect.ValueOf(live).Elem())
 	return nil
 }
 

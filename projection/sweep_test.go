@@ -176,8 +176,9 @@ func TestGetAndList_ReturnOnlyOwnChildrenFromTheCache(t *testing.T) {
 		t.Errorf("got %v, %v", got, err)
 	}
 	for _, name := range []string{"absent", "theirs", "of-another-owner"} {
-		if err := f.scope.Get(f.ctx, name, &corev1.Secret{}); client.IgnoreNotFound(err) != nil || err == nil {
-			t.Errorf("%s: got %v, want NotFound", name, err)
+		into := &corev1.Secret{}
+		if err := f.scope.Get(f.ctx, name, into); client.IgnoreNotFound(err) != nil || err == nil || into.Data != nil {
+			t.Errorf("%s: got %v and the data %q, want NotFound and no data", name, err, into.Data)
 		}
 	}
 	for _, c := range []struct {

@@ -13,8 +13,8 @@ type NFSExportSpec struct {
 	Server string `json:"server"`
 
 	// path is the exported path: absolute, in printable ASCII without spaces. If
-	// you change it to another export, Cinder no longer finds its data on the
-	// previous export.
+	// you change it to another export, Cinder cannot find the data that is on
+	// the first one.
 	// +required
 	// +kubebuilder:validation:Pattern=`^/[!-~]*$`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^/[!-~]*$')`,message="must be an absolute path in printable ASCII without white space, such as /exports/cinder"

@@ -137,8 +137,8 @@ spec:
                   path:
                     description: |-
                       path is the exported path: absolute, in printable ASCII without spaces. If
-                      you change it to another export, Cinder no longer finds its data on the
-                      previous export.
+                      you change it to another export, Cinder cannot find the data that is on
+                      the first one.
                     pattern: ^/[!-~]*$
                     type: string
                     x-kubernetes-validations:

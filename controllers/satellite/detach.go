@@ -97,15 +97,15 @@ func (r *reconciler) addFinalizer(ctx context.Context, s satellite) error {
 // clusterMayBeGone reports whether the status of the Cinder says that its cluster or its database
 // cannot be reached.
 func clusterMayBeGone(parent *v1alpha1.Cinder, backend string) bool {
-	return detachingStatus(parent, backend).DetachingCause == v1alpha1.CauseDatabaseUnreachable ||
+	return serviceStatus(parent, backend).DetachingCause == v1alpha1.CauseDatabaseUnreachable ||
 		parent.Status.CauseOf(v1alpha1.ConditionDatabaseReady) == v1alpha1.CauseDatabaseUnreachable ||
 		slices.ContainsFunc(parent.Status.Conditions, func(c metav1.Condition) bool {
 			return c.Status != metav1.ConditionTrue && slices.Contains(unreachableReasons[c.Type], c.Reason)
 		})
 }
 
-// detachingStatus is the progress of the detach in the status of the Cinder, or empty.
-func detachingStatus(parent *v1alpha1.Cinder, backend string) v1alpha1.VolumeServiceStatus {
+// serviceStatus returns the entry of a volume backend in the status of the Cinder, or an empty one.
+func serviceStatus(parent *v1alpha1.Cinder, backend string) v1alpha1.VolumeServiceStatus {
 	for _, v := range parent.Status.VolumeServices {
 		if v.Backend == backend {
 			return v
@@ -120,7 +120,7 @@ func detachingMessage(parent *v1alpha1.Cinder, backend string, abandoned bool) s
 	if parent.Paused() {
 		return fmt.Sprintf("Cinder %q is paused; the CinderBackend is detached when somebody removes the annotation %s from the Cinder", parent.Name, v1alpha1.AnnotationPaused)
 	}
-	message := detachingStatus(parent, backend).Detaching
+	message := serviceStatus(parent, backend).Detaching
 	if message == "" {
 		message = fmt.Sprintf("waiting for Cinder %q to unregister the volume service", parent.Name)
 	}

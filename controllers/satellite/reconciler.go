@@ -210,10 +210,8 @@ func (r *reconciler) projectionBlocker(parent *v1alpha1.Cinder) string {
 // migrationWarning returns what the Cinder says about spec.migrateTo of a volume backend, as a suffix
 // for a message.
 func (r *reconciler) migrationWarning(parent *v1alpha1.Cinder, s satellite) string {
-	for _, service := range parent.Status.VolumeServices {
-		if r.kind.hasFinalizer && service.Backend == s.GetName() && service.MigrationWarning != "" {
-			return "; " + service.MigrationWarning
-		}
+	if warning := serviceStatus(parent, s.GetName()).MigrationWarning; warning != "" && r.kind.name == v1alpha1.KindCinderBackend {
+		return "; " + warning
 	}
 	return ""
 }

@@ -60,16 +60,16 @@ func TestHealth_SharedConnections(t *testing.T) {
 	}
 }
 
-func TestHealth_UpgradeIsAFindingOnlyAfterItFailed(t *testing.T) {
+func TestHealth_UpgradeIsAFindingUnlessItsProgressIsSeen(t *testing.T) {
 	ns := lab.Namespace(t, "health-upgrade")
-	for name, reason := range map[string]string{"runs": v1alpha1.ReasonExpandInProgress, "failed": v1alpha1.ReasonExpandFailed} {
+	for name, reason := range map[string]string{"runs": v1alpha1.ReasonExpandInProgress, "unread": v1alpha1.ReasonExpandInProgress, "failed": v1alpha1.ReasonExpandFailed} {
 		status := v1alpha1.CinderStatus{Reason: reason, InstalledRelease: "2025.2", TargetRelease: "2026.1", UpgradePhase: v1alpha1.UpgradePhaseExpanding}
 		for _, typ := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionDatabaseReady} {
 			status.Conditions = append(status.Conditions, metav1.Condition{Type: typ, Status: metav1.ConditionFalse, Reason: reason, LastTransitionTime: metav1.Now()})
 		}
-		withStatus(t, harness.Cinder(ns, name, ""), status)
+		withStatus(t, harness.Cinder(ns, name, map[string]string{"unread": "not-registered"}[name]), status)
 	}
-	if got := run(t, "health"); strings.Contains(got.Out, ns+"/runs") || !strings.Contains(got.Out, ns+"/failed is not ready") {
+	if got := run(t, "health"); strings.Contains(got.Out, ns+"/runs") || !strings.Contains(got.Out, ns+"/unread is not ready") || !strings.Contains(got.Out, ns+"/failed is not ready") {
 		t.Error(got.both())
 	}
 }

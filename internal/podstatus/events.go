@@ -68,6 +68,8 @@ func newestEvent(events []corev1.Event, reason string) *corev1.Event {
 	return newest
 }
 
+// isTimeoutEvent finds the kubelet's summary after a timeout. It has the same reason and source as the
+// event with the cause, so only its text differs. This only selects the event that a message quotes.
 func isTimeoutEvent(e *corev1.Event) bool {
 	return strings.HasPrefix(e.Message, "Unable to attach or mount volumes")
 }

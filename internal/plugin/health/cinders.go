@@ -56,7 +56,7 @@ func (c *checker) checkCinder(ctx context.Context, cinder *v1alpha1.Cinder) {
 	if cause == nil || cause.Reason == v1alpha1.ReasonTargetClusterUnavailable && c.away[inspect.ClusterName(cinder)] {
 		return
 	}
-	if upgradeProgresses(cinder, c.now) && !c.hasFailingPod(ctx, cinder) {
+	if upgradeProgresses(cinder, c.now) && c.podsCanRun(ctx, cinder) {
 		c.upgrading++
 		return
 	}

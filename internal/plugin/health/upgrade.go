@@ -51,9 +51,9 @@ func upgradeProgresses(cinder *v1alpha1.Cinder, now time.Time) bool {
 	return upgrading
 }
 
-// hasFailingPod finds an upgrade that is stuck long before its time is over, for example because its
-// image does not exist. The status names such a cause only in a message.
-func (c *checker) hasFailingPod(ctx context.Context, cinder *v1alpha1.Cinder) bool {
+// podsCanRun finds an upgrade that is stuck long before its time is over, for example because its
+// image does not exist. It returns false if a read fails, because the progress is unknown then.
+func (c *checker) podsCanRun(ctx context.Context, cinder *v1alpha1.Cinder) bool {
 	key := client.ObjectKeyFromObject(cinder)
 	s, err := inspect.Read(ctx, c.env, c.hub, key)
 	if err != nil {
@@ -63,7 +63,7 @@ func (c *checker) hasFailingPod(ctx context.Context, cinder *v1alpha1.Cinder) bo
 	for _, line := range s.Unseen {
 		c.unchecked("Upgrade of Cinder %s: %s", key, line)
 	}
-	return slices.ContainsFunc(s.Pods, func(pod corev1.Pod) bool { return fails(&pod, c.now) })
+	return len(s.Unseen) == 0 && !slices.ContainsFunc(s.Pods, func(pod corev1.Pod) bool { return fails(&pod, c.now) })
 }
 
 // fails reports whether a pod cannot run. A pod that has ended does not count: it can be older than the upgrade.

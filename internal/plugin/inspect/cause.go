@@ -74,6 +74,11 @@ func ReadyCondition(obj metav1.Object, conditions []metav1.Condition) *metav1.Co
 	})
 }
 
+// PauseConfirmed reports whether the operator has confirmed a pause in the condition Ready.
+func PauseConfirmed(c *v1alpha1.Cinder) bool {
+	return ReadyCondition(c, c.Status.Conditions).Reason == v1alpha1.ReasonPaused
+}
+
 // ClusterCause reports whether the operator cannot use the target cluster for a Cinder. The cause is
 // empty for most problems, and always with an operator that does not write status.causes.
 func ClusterCause(c *v1alpha1.Cinder) (cause v1alpha1.Cause, unavailable bool) {

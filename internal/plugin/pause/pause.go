@@ -17,6 +17,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
+	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/plugin/output"
 )
 
@@ -49,7 +50,7 @@ objects by hand.`,
 			if err != nil {
 				return err
 			}
-			if w.wait && !cinder.Paused() && saysPaused(cinder) {
+			if w.wait && !cinder.Paused() && inspect.PauseConfirmed(cinder) {
 				// Ready still reports the previous pause. The wait below would mistake it for the
 				// new pause.
 				if err := w.await(cmd.Context(), env, hub, cinder, false); err != nil {
@@ -99,7 +100,7 @@ Ready then has another reason than Paused.`,
 			if err != nil {
 				return err
 			}
-			if w.wait && saysPaused(cinder) {
+			if w.wait && inspect.PauseConfirmed(cinder) {
 				if err := w.await(cmd.Context(), env, hub, cinder, false); err != nil {
 					return err
 				}
@@ -136,18 +137,12 @@ func unconfirmed(cinder *v1alpha1.Cinder, paused bool) (string, error) {
 	switch {
 	case cinder.Paused() != paused:
 		return "", fmt.Errorf("another client changed the annotation %s of Cinder %s in the meantime", v1alpha1.AnnotationPaused, client.ObjectKeyFromObject(cinder))
-	case saysPaused(cinder) == paused:
+	case inspect.PauseConfirmed(cinder) == paused:
 		return "", nil
 	case paused:
 		return "the operator has not confirmed the pause" + hint, nil
 	}
 	return "the operator has not confirmed the end of the pause" + hint, nil
-}
-
-// saysPaused reports whether the operator has confirmed the pause in the condition Ready.
-func saysPaused(cinder *v1alpha1.Cinder) bool {
-	ready := meta.FindStatusCondition(cinder.Status.Conditions, v1alpha1.ConditionReady)
-	return ready != nil && ready.Reason == v1alpha1.ReasonPaused
 }
 
 func find(ctx context.Context, env *cli.Env, name string) (*cli.Cluster, *v1alpha1.Cinder, error) {

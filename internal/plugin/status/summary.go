@@ -40,7 +40,7 @@ type causeSummary struct {
 
 func summarize(c *v1alpha1.Cinder) summary {
 	return summary{
-		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: c.Paused(),
+		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: inspect.PauseConfirmed(c),
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
 		Cause: (*causeSummary)(inspect.CauseOf(c)),
 	}

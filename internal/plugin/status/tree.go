@@ -139,14 +139,9 @@ func (t *treeBuilder) satellites(root *output.Node) {
 		name, c := kind+" "+obj.GetName(), inspect.ReadyCondition(obj, conditions)
 		switch deleted := obj.GetDeletionTimestamp() != nil; {
 		case deleted && c.Status == metav1.ConditionTrue:
-			root.Add(output.Warn, "%s is being deleted", name)
+			root.Add(output.Warn, "%s is terminating", name)
 		case deleted:
-			// The message may begin with the same words, and the line has them once.
-			rest, repeats := strings.CutPrefix(t.message(c.Message), name+" is being deleted")
-			if !repeats {
-				rest = ": " + rest
-			}
-			root.Add(output.Warn, "%s is being deleted%s", name, rest)
+			root.Add(output.Warn, "%s is terminating: %s", name, t.message(c.Message))
 		case c.Status == metav1.ConditionTrue:
 			ready = append(ready, name)
 		default:

@@ -87,10 +87,21 @@ func TestText_ShowsWarningsAndDeletedBackends(t *testing.T) {
 	got := Text(cli.New(genericiooptions.NewTestIOStreamsDiscard()), s)
 	for _, want := range []string{
 		"─ Warnings: SharedExport, MigrationTargetUnusable (nfs-a). See: kubectl describe cinder -n openstack cinder\n",
-		"─ " + deleted + "see above\n",
+		"─ CinderBackend nfs-b is terminating: " + deleted + "see above\n",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the output lacks %q:\n%s", want, got)
+		}
+	}
+}
+
+// A script must not change the objects of a Cinder while the operator may still be at work.
+func TestSummarize_ShowsAPauseAfterTheOperatorHasConfirmedIt(t *testing.T) {
+	c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationPaused: "true"}}}
+	for reason, want := range map[string]bool{v1alpha1.ReasonAllReady: false, v1alpha1.ReasonPaused: true} {
+		c.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Reason: reason}}
+		if got := summarize(c).Paused; got != want {
+			t.Errorf("with the reason %s, paused is %t", reason, got)
 		}
 	}
 }

@@ -24,22 +24,32 @@ import (
 func (f *fixture) movesVolumes(t *testing.T) {
 	f.createCephUser(t, "archive", "archive")
 	f.apply(t, "rbd-b.yaml")
+	// This backend reaches the directory of nfs-b by another name.
+	alias := harness.Backend(f.cinder, "nfs-alias")
+	alias.Spec.NFS.Path = "/nfs-b/"
+	f.lab.Hub.Create(t, alias)
 	f.createVolumeTypes(t, "rbd-b")
 	all := []volume{f.createVolume(t, "nfs-b"), f.createVolume(t, "nfs-b")}
+	stays := f.createVolume(t, "nfs-b")
 	source := &v1alpha1.CinderBackend{ObjectMeta: named("nfs-b")}
 	f.lab.Hub.Delete(t, source)
 	f.lab.WaitFor(t, timeout, source, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "spec.migrateTo"})
 	f.lab.WaitReady(t, timeout, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-b")})
+	f.lab.WaitReady(t, timeout, alias)
 	f.waitReady(t)
 
 	before := f.pods(t)
-	f.allowMigration(t, "nfs-b", "nfs-a", "rbd-b")
+	f.allowMigration(t, "nfs-b", "nfs-a", "rbd-b", alias.Name)
 	after := f.pods(t)
 	for name, pod := range before {
 		if after[name] == nil && pod.Labels[render.LabelComponent] != render.VolumeComponent("nfs-b") {
 			t.Errorf("the pod %s has restarted; there are %v", name, slices.Sorted(maps.Keys(after)))
 		}
 	}
+
+	f.movesWithinOneDirectory(t, stays, alias.Name)
+	f.lab.Hub.Delete(t, alias)
+	f.waitDetached(t, alias.Name)
 
 	all = append(all, f.createVolume(t, "rbd-b"))
 	var checksums []string
@@ -67,6 +77,19 @@ func (f *fixture) movesVolumes(t *testing.T) {
 	arrives(1, "nfs-a")
 	f.delete(t, all[0].resource, all[1].resource, all[2].resource)
 	f.waitDetached(t, "nfs-b")
+}
+
+// Cinder would rename the copy over the original, and then delete that file.
+func (f *fixture) movesWithinOneDirectory(t *testing.T, v volume, alias string) {
+	t.Helper()
+	f.fill(t, v)
+	want := f.checksum(t, v)
+	f.migrate(t, v, alias)
+	f.waitMoved(t, v, alias)
+	file := v
+	file.id = f.sql(t, "SELECT COALESCE(_name_id, id) FROM cinder.volumes WHERE id = '"+v.id+"'")
+	f.expectChecksum(t, file, want)
+	f.delete(t, v.resource)
 }
 
 // allowMigration sets spec.migrateTo of a backend, and waits until its new pod is ready.

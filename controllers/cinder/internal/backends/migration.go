@@ -5,7 +5,6 @@ package backends
 
 import (
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -56,9 +55,6 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 		case name == source.Name:
 			problem(name, "that is this backend itself: remove the entry")
 			continue
-		case spellsExportDifferently(source, destination):
-			problem(name, "that is the export of this backend in another spelling, and Cinder would delete each volume that moves there: remove the entry")
-			continue
 		case attached < 0:
 			problem(name, "this Cinder has no such CinderBackend: correct or remove the entry, or create the CinderBackend with the same spec.cinderRef")
 		case !f.VolumeBackends[attached].DeletionTimestamp.IsZero():
@@ -78,22 +74,4 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 		}
 	}
 	return source, strings.Join(problems, "; ")
-}
-
-// spellsExportDifferently reports whether two backends name one directory in two ways. Cinder compares
-// exports as text. If they differ, it renames the copy to the name of the original, and then deletes
-// the original. In one directory, these are the same file.
-func spellsExportDifferently(a, b render.Backend) bool {
-	directory := func(e storage.Export) string {
-		host, _ := render.CanonicalHost(e.Server, "")
-		return host + ":" + path.Clean(e.Path)
-	}
-	for _, x := range a.Pod.Exports {
-		for _, y := range b.Pod.Exports {
-			if x.Export() != y.Export() && directory(x) == directory(y) {
-				return true
-			}
-		}
-	}
-	return false
 }

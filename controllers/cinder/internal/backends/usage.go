@@ -31,18 +31,11 @@ func detachWithVolumes(b *v1alpha1.CinderBackend) bool {
 // detachJobs returns the Job that counts the volumes of a backend, and the Job that removes its
 // service from the database. Each may be nil. It reads the cache.
 func detachJobs(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (count, removal *batchv1.Job, err error) {
-	get := func(name, annotation string) *batchv1.Job {
-		job := &batchv1.Job{}
-		// After NotFound, job can hold the Job of another owner.
-		if getErr := p.Scope.Get(ctx, name, job); getErr != nil {
-			err = errors.Join(err, client.IgnoreNotFound(getErr))
-			return nil
-		}
-		return jobOf(b, annotation, job)
-	}
-	count = get(render.BackendUsageName(p.Cinder.Name, b.Name), render.AnnotationCountedBackendUID)
-	removal = get(render.ServiceRemoveName(p.Cinder.Name, b.Name), render.AnnotationBackendUID)
-	return count, removal, err
+	count, removal = &batchv1.Job{}, &batchv1.Job{}
+	err = errors.Join(
+		client.IgnoreNotFound(p.Scope.Get(ctx, render.BackendUsageName(p.Cinder.Name, b.Name), count)),
+		client.IgnoreNotFound(p.Scope.Get(ctx, render.ServiceRemoveName(p.Cinder.Name, b.Name), removal)))
+	return jobOf(b, render.AnnotationCountedBackendUID, count), jobOf(b, render.AnnotationBackendUID, removal), err
 }
 
 // jobOf returns the Job if its annotation has the UID of the backend, else nil. A Job with another UID
