@@ -87,7 +87,7 @@ var rooms = []room{
 	{folder: "controllers/cinder", may: join(belowSteps, []string{
 		"controllers/orphans", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes",
 	})},
-	{folder: steps + "deprecated"},
+	{folder: steps + "deprecated", may: []string{"api/v1alpha1"}},
 	{folder: steps + "pass", may: belowSteps},
 	{folder: steps + "jobs", may: belowSteps},
 	{folder: steps + "sharing", may: belowSteps},
