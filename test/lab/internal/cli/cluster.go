@@ -15,6 +15,7 @@ import (
 
 	"c5c3.io/cinder-operator/test/lab/internal/control"
 	"c5c3.io/cinder-operator/test/lab/internal/egress"
+	"c5c3.io/cinder-operator/test/lab/internal/reporter"
 )
 
 func newOperation(o *options, operation, short string) *cobra.Command {
@@ -62,6 +63,32 @@ func newHealth(o *options) *cobra.Command {
 	}
 	cmd.Flags().StringVar(&rule.Pods, "pods", "", "label selector; empty selects all pods")
 	cmd.Flags().StringVar(&rule.Namespace, "namespace", "", "only pods of this namespace")
+	return cmd
+}
+
+func newReport(o *options) *cobra.Command {
+	rule := control.Report{Answer: egress.OK}
+	var file string
+	cmd := &cobra.Command{
+		Use:   "report CLUSTER [FAULT...]",
+		Short: "Decide which faults the fake reporters of Cinders report (none: all is well); the newest rule that selects a pod wins",
+		Long:  "Decide which faults the fake reporters of Cinders report. NAME is a backend, scheduler or backup; the default is all backends.\n\nFaults: " + reporter.Usage(),
+		Args:  cobra.MinimumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			rule.Report.Faults = args[1:]
+			if file != "" {
+				if rule.Report.Body, err = os.ReadFile(file); err != nil {
+					return fmt.Errorf("read the body: %w", err)
+				}
+			}
+			return o.withClient(cmd, func(ctx context.Context, client *control.Client) error {
+				return client.Report(ctx, args[0], rule)
+			})
+		},
+	}
+	cmd.Flags().StringVar(&rule.Pods, "pods", "", "label selector; empty selects all reporters")
+	cmd.Flags().StringVar(&rule.Namespace, "namespace", "", "only pods of this namespace")
+	cmd.Flags().StringVar(&file, "body", "", "a file that is sent in place of the report")
 	return cmd
 }
 

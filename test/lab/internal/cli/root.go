@@ -72,7 +72,7 @@ func New() *cobra.Command {
 		newOperation(o, control.Pause, "Stop the execution of an API server: connections stay open and silent"),
 		newOperation(o, control.Resume, "Let a paused API server go on"),
 		newOperation(o, control.Wipe, "Lose a cluster with everything that it stored: a new, empty one takes its address"),
-		newBlackHole(o), newHealth(o), newWebhook(o),
+		newBlackHole(o), newHealth(o), newReport(o), newWebhook(o),
 		newJobEnd(o), newAccount(o), newCRDs(o), newKubectl(o), newExec(o),
 	)
 	return root

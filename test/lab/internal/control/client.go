@@ -73,6 +73,11 @@ func (c *Client) Health(ctx context.Context, cluster string, health Health) erro
 	return c.call(ctx, http.MethodPost, at(PathHealth, cluster), health, nil)
 }
 
+// Report decides what reporters report.
+func (c *Client) Report(ctx context.Context, cluster string, report Report) error {
+	return c.call(ctx, http.MethodPost, at(PathReport, cluster), report, nil)
+}
+
 // Webhook forwards a Service to the host.
 func (c *Client) Webhook(ctx context.Context, cluster string, webhook Webhook) error {
 	return c.call(ctx, http.MethodPost, at(PathWebhook, cluster), webhook, nil)

@@ -15,6 +15,7 @@ const (
 	PathOperation = "/v1/clusters/{cluster}/{operation}"
 	PathBlackHole = "/v1/clusters/{cluster}/black-hole"
 	PathHealth    = "/v1/clusters/{cluster}/health"
+	PathReport    = "/v1/clusters/{cluster}/report"
 	PathWebhook   = "/v1/clusters/{cluster}/webhook"
 )
 
@@ -64,6 +65,9 @@ type BlackHole struct {
 
 // Health is the body of PathHealth.
 type Health = egress.Rule
+
+// Report is the body of PathReport.
+type Report = egress.Rule
 
 // Webhook is the body of PathWebhook.
 type Webhook struct {

@@ -15,9 +15,11 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes"
 
 	"c5c3.io/cinder-operator/test/lab/internal/abstract"
+	"c5c3.io/cinder-operator/test/lab/internal/reporter"
 )
 
 const (
@@ -31,7 +33,10 @@ const (
 type Proxy struct {
 	Rules  Rules
 	Routes Routes
+	// Reports decide what a reporter reports while Rules let its pod answer OK.
+	Reports Rules
 
+	cluster  string
 	client   kubernetes.Interface
 	listener net.Listener
 	ctx      context.Context
@@ -40,13 +45,13 @@ type Proxy struct {
 }
 
 // Start listens on an abstract socket. The client asks the API server whose egress it is who has an address.
-func Start(socket string, client kubernetes.Interface) (*Proxy, error) {
+func Start(cluster, socket string, client kubernetes.Interface) (*Proxy, error) {
 	listener, err := abstract.Listen(socket)
 	if err != nil {
 		return nil, fmt.Errorf("listen for the egress of an API server: %w", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	p := &Proxy{client: client, listener: listener, ctx: ctx, cancel: cancel}
+	p := &Proxy{cluster: cluster, client: client, listener: listener, ctx: ctx, cancel: cancel}
 	p.wg.Go(p.accept)
 	return p, nil
 }
@@ -111,7 +116,7 @@ func (p *Proxy) serve(conn net.Conn) error {
 	if err := accept(conn); err != nil {
 		return err
 	}
-	return answer(conn, reader, pod.Namespace+"/"+pod.Name, p.Rules.For(pod))
+	return p.answer(ctx, conn, reader, pod)
 }
 
 func accept(conn net.Conn) error {
@@ -127,10 +132,11 @@ func refuse(conn net.Conn, status int, reason error) error {
 
 // answer plays the pod for one request. The connection is closed after it, so that the next request finds the rules
 // as they are then.
-func answer(conn net.Conn, reader *bufio.Reader, pod string, as Answer) error {
+func (p *Proxy) answer(ctx context.Context, conn net.Conn, reader *bufio.Reader, pod *corev1.Pod) error {
+	as := p.Rules.For(pod)
 	req, err := http.ReadRequest(reader)
 	if err != nil {
-		return ignoreEOF(fmt.Errorf("read request to Pod %s: %w", pod, err))
+		return ignoreEOF(fmt.Errorf("read request to Pod %s/%s: %w", pod.Namespace, pod.Name, err))
 	}
 	if as == Silent {
 		// Until the other end gives up.
@@ -148,6 +154,14 @@ func answer(conn net.Conn, reader *bufio.Reader, pod string, as Answer) error {
 	if to := as.location(); to != "" {
 		status, body = http.StatusFound, "Found"
 		header.Set("Location", to)
+	}
+	if as == OK && reporter.Asked(pod, req) {
+		var report []byte
+		if status, report, err = reporter.Answer(ctx, p.client, p.cluster, pod, req, p.Reports.find(pod).Report); err != nil {
+			return refuse(conn, http.StatusBadGateway, err)
+		}
+		body = string(report)
+		header.Set("Content-Type", "application/json")
 	}
 	resp := &http.Response{
 		StatusCode: status, ProtoMajor: 1, ProtoMinor: 1, Request: req, Close: true,

@@ -11,6 +11,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+
+	"c5c3.io/cinder-operator/test/lab/internal/reporter"
 )
 
 // Answer is how a pod answers to HTTP: one of Answers, or a URL that it redirects to.
@@ -44,6 +46,8 @@ type Rule struct {
 	// Pods is a label selector.
 	Pods   string `json:"pods"`
 	Answer Answer `json:"answer"`
+	// Report is what a reporter reports. It counts only in Proxy.Reports.
+	Report reporter.Play `json:"report,omitzero"`
 
 	selector labels.Selector
 }
@@ -58,6 +62,9 @@ type Rules struct {
 func (r *Rules) Set(rule Rule) error {
 	if !slices.Contains(Answers, rule.Answer) && rule.Answer.location() == "" {
 		return fmt.Errorf("unknown answer %q, neither one of %v nor a URL", rule.Answer, Answers)
+	}
+	if err := rule.Report.Validate(); err != nil {
+		return err
 	}
 	selector, err := labels.Parse(rule.Pods)
 	if err != nil {
@@ -81,7 +88,9 @@ func (r *Rules) List() []Rule {
 }
 
 // For decides how a pod answers.
-func (r *Rules) For(pod *corev1.Pod) Answer {
+func (r *Rules) For(pod *corev1.Pod) Answer { return r.find(pod).Answer }
+
+func (r *Rules) find(pod *corev1.Pod) Rule {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, rule := range slices.Backward(r.rules) {
@@ -89,8 +98,8 @@ func (r *Rules) For(pod *corev1.Pod) Answer {
 			continue
 		}
 		if rule.selector.Matches(labels.Set(pod.Labels)) {
-			return rule.Answer
+			return rule
 		}
 	}
-	return OK
+	return Rule{Answer: OK}
 }

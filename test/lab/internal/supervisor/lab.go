@@ -183,7 +183,7 @@ func (l *lab) newLabCluster(name string, port int) (*labCluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	proxy, err := egress.Start(l.opts.Dir.EgressSocket(name), client)
+	proxy, err := egress.Start(name, l.opts.Dir.EgressSocket(name), client)
 	if err != nil {
 		return nil, err
 	}

@@ -42,6 +42,9 @@ func newServer(ctx context.Context, l *lab, down func()) *http.Server {
 	mux.HandleFunc("POST "+control.PathHealth, onCluster(ctx, l, func(_ context.Context, m *labCluster, body control.Health) error {
 		return m.egress.Rules.Set(body)
 	}))
+	mux.HandleFunc("POST "+control.PathReport, onCluster(ctx, l, func(_ context.Context, m *labCluster, body control.Report) error {
+		return m.egress.Reports.Set(body)
+	}))
 	mux.HandleFunc("POST "+control.PathWebhook, onCluster(ctx, l, func(_ context.Context, m *labCluster, body control.Webhook) error {
 		return m.egress.Routes.Set(body.Service, body.To)
 	}))

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package reporter
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/kubernetes"
+)
+
+const (
+	labelName      = "app.kubernetes.io/name"
+	labelInstance  = "app.kubernetes.io/instance"
+	labelComponent = "app.kubernetes.io/component"
+
+	binaryScheduler = "cinder-scheduler"
+	binaryVolume    = "cinder-volume"
+	binaryBackup    = "cinder-backup"
+
+	// serviceDownTime is how long Cinder takes a service to be up after its last heartbeat. So a quick restart shows
+	// in no report.
+	serviceDownTime = time.Minute
+)
+
+// Asked reports whether a request asks a reporter's pod for its report.
+func Asked(pod *corev1.Pod, req *http.Request) bool {
+	return pod.Labels[labelComponent] == "reporter" && req.Method == http.MethodGet && req.URL.Path == "/report"
+}
+
+// Answer returns the status and the body with which a reporter's pod in a cluster answers.
+func Answer(ctx context.Context, client kubernetes.Interface, cluster string, pod *corev1.Pod, req *http.Request, play Play) (int, []byte, error) {
+	if !authorized(pod, req.Header.Get("X-Report-Token")) {
+		return http.StatusForbidden, nil, nil
+	}
+	if play.Body != nil {
+		return http.StatusOK, play.Body, nil
+	}
+	cinder := pod.Labels[labelInstance]
+	selector := labels.Set{labelName: pod.Labels[labelName], labelInstance: cinder}
+	deployments, err := client.AppsV1().Deployments(pod.Namespace).List(ctx, metav1.ListOptions{LabelSelector: selector.String()})
+	if err != nil {
+		return 0, nil, fmt.Errorf("list the Deployments of Cinder %s/%s: %w", pod.Namespace, cinder, err)
+	}
+	body, err := json.Marshal(compose(cluster, cinder, servicesOf(cinder, deployments.Items, time.Now()), play))
+	return http.StatusOK, body, err
+}
+
+func authorized(pod *corev1.Pod, token string) bool {
+	sum := sha256.Sum256([]byte(token))
+	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
+		return slices.Contains(c.Env, corev1.EnvVar{Name: "REPORT_TOKEN_SHA256", Value: hex.EncodeToString(sum[:])})
+	})
+}
+
+// servicesOf returns the rows that the pods of these Deployments would write into the table of services.
+func servicesOf(cinder string, deployments []appsv1.Deployment, now time.Time) []service {
+	var services []service
+	for i := range deployments {
+		component := deployments[i].Spec.Template.Labels[labelComponent]
+		s := service{name: component, Up: isUp(&deployments[i], now)}
+		if backend, ok := strings.CutPrefix(component, "volume-"); ok {
+			s.name, s.Binary, s.Host = backend, binaryVolume, cinder+"@"+backend
+		} else if s.Binary, s.Host = "cinder-"+component, cinder+"-"+component; s.Binary != binaryScheduler && s.Binary != binaryBackup {
+			continue
+		}
+		services = append(services, s)
+	}
+	return services
+}
+
+func isUp(d *appsv1.Deployment, now time.Time) bool {
+	since := d.CreationTimestamp
+	for _, c := range d.Status.Conditions {
+		if c.Type == appsv1.DeploymentAvailable {
+			since = c.LastTransitionTime
+		}
+	}
+	return d.Status.ReadyReplicas > 0 || now.Sub(since.Time) < serviceDownTime
+}
