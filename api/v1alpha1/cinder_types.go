@@ -84,6 +84,10 @@ type CinderSpec struct {
 	// +optional
 	Jobs *JobSpec `json:"jobs,omitempty"`
 
+	// reporter configures the Deployment that reads the state of Cinder for the hub.
+	// +optional
+	Reporter *ReporterSpec `json:"reporter,omitempty"`
+
 	// keystoneEndpoint is the URL of Keystone that the services use. If it is not set,
 	// the API runs without authentication (auth_strategy = noauth).
 	// +optional
@@ -204,7 +208,8 @@ type CinderSpec struct {
 // CinderStatus is the observed state of a Cinder.
 type CinderStatus struct {
 	// conditions describe the state of each part. Ready is True when all other
-	// conditions are True, except ExtraConfigHealthy and DeletionProtected.
+	// conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
+	// VolumesHealthy and Upgradeable.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -273,6 +278,12 @@ type CinderStatus struct {
 	// +listType=map
 	// +listMapKey=backend
 	VolumeServices []VolumeServiceStatus `json:"volumeServices,omitempty"`
+
+	// services are the states of the scheduler, the volume services and the backup
+	// service, with the capacity of each backend.
+	// +optional
+	// +listType=atomic
+	Services []ServiceStatus `json:"services,omitempty"`
 
 	// targetCluster is the cluster that has the objects of this Cinder. The operator
 	// compares its UID to detect that the registration points to another cluster.

@@ -122,6 +122,15 @@ type CinderBackendStatus struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// service is the state of the volume service, as in status.services of the
+	// Cinder. It is empty while the Cinder has no such service.
+	// +optional
+	Service ServiceState `json:"service,omitempty"`
+
+	// capacity is the capacity of the storage, if it is known.
+	// +optional
+	Capacity *CapacityStatus `json:"capacity,omitempty"`
+
 	// observedGeneration is the generation of the spec that this status describes.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -137,6 +146,9 @@ type CinderBackendStatus struct {
 // +kubebuilder:printcolumn:name="Type",type=string,JSONPath=`.spec.type`
 // +kubebuilder:printcolumn:name="Cinder",type=string,JSONPath=`.spec.cinderRef.name`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Service",type=string,JSONPath=`.status.service`
+// +kubebuilder:printcolumn:name="Size",type=string,JSONPath=`.status.capacity.size`
+// +kubebuilder:printcolumn:name="Full%",type=integer,JSONPath=`.status.capacity.fullPercent`
 // +kubebuilder:printcolumn:name="Reason",type=string,priority=1,JSONPath=`.status.reason`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=='Ready')].message`
 type CinderBackend struct {

@@ -108,6 +108,11 @@ type CinderBackupBackendStatus struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// service is the state of the backup service, as in status.services of the
+	// Cinder. It is empty while the Cinder has no such service.
+	// +optional
+	Service ServiceState `json:"service,omitempty"`
+
 	// observedGeneration is the generation of the spec that this status describes.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -124,6 +129,7 @@ type CinderBackupBackendStatus struct {
 // +kubebuilder:printcolumn:name="Type",type=string,JSONPath=`.spec.type`
 // +kubebuilder:printcolumn:name="Cinder",type=string,JSONPath=`.spec.cinderRef.name`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Service",type=string,JSONPath=`.status.service`
 // +kubebuilder:printcolumn:name="Reason",type=string,priority=1,JSONPath=`.status.reason`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=='Ready')].message`
 type CinderBackupBackend struct {

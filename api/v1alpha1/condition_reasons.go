@@ -159,6 +159,31 @@ const (
 	ReasonWaitingForParent       = "WaitingForParent"
 )
 
+// Reasons of ServicesUp. ReportUnavailable is also a reason of VolumesHealthy and Upgradeable.
+const (
+	ReasonAllServicesUp             = "AllServicesUp"
+	ReasonDatabaseReadOnly          = "DatabaseReadOnly"
+	ReasonServiceDown               = "ServiceDown"
+	ReasonSchedulerNotAnswering     = "SchedulerNotAnswering"
+	ReasonServiceDisabled           = "ServiceDisabled"
+	ReasonBackendFull               = "BackendFull"
+	ReasonBackendUnknownToScheduler = "BackendUnknownToScheduler"
+	ReasonReportUnavailable         = "ReportUnavailable"
+)
+
+// Reasons of VolumesHealthy.
+const (
+	ReasonNoStuckWork     = "NoStuckWork"
+	ReasonVolumesStranded = "VolumesStranded"
+	ReasonWorkStuck       = "WorkStuck"
+)
+
+// Reasons of Upgradeable. StaleServices is also a reason of DatabaseReady.
+const (
+	ReasonNoStaleServices = "NoStaleServices"
+	ReasonStaleServices   = "StaleServices"
+)
+
 // Reasons of ConfigProjected.
 const (
 	ReasonConfigProjected      = "ConfigProjected"

@@ -28,6 +28,19 @@ const (
 	ConditionExtraConfigHealthy = "ExtraConfigHealthy"
 )
 
+// Condition types of a Cinder that come from its reporter. They are outside the aggregate: they describe what happens
+// within Cinder, which the operator cannot repair.
+const (
+	// ConditionServicesUp is True when all services send heartbeats and every backend takes new volumes.
+	ConditionServicesUp = "ServicesUp"
+
+	// ConditionVolumesHealthy is True when no work is stuck and every volume has a service.
+	ConditionVolumesHealthy = "VolumesHealthy"
+
+	// ConditionUpgradeable is True when no stale service would keep the old RPC version after an upgrade.
+	ConditionUpgradeable = "Upgradeable"
+)
+
 // Condition types of a CinderBackend and of a CinderBackupBackend.
 const (
 	// ConditionCredentialsReady is True when the storage's credentials are there, or none are needed.

@@ -38,6 +38,9 @@ const (
 	// AnnotationAcceptCluster names, by the UID of its kube-system namespace, a cluster that has taken the name of the
 	// one a Cinder was created on, and lets the Cinder be created anew there.
 	AnnotationAcceptCluster = "cinder.openstack.c5c3.io/accept-cluster"
+
+	// AnnotationIgnoreStaleServices, with the value "true" on a Cinder, lets an upgrade start although Upgradeable is False.
+	AnnotationIgnoreStaleServices = "cinder.openstack.c5c3.io/ignore-stale-services"
 )
 
 // Paused tells whether somebody paused the Cinder by annotation.

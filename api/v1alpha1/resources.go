@@ -18,6 +18,8 @@ const (
 	DefaultMemory           int64 = 368 * mebibyte
 	DefaultBackupMemory     int64 = 2048 * mebibyte
 	DefaultMigrationMemory  int64 = 1024 * mebibyte
+	DefaultReporterCPUMilli int64 = 10
+	DefaultReporterMemory   int64 = 128 * mebibyte
 	DefaultAPIBaseMemory    int64 = 224 * mebibyte
 	DefaultAPIProcessMemory int64 = 248 * mebibyte
 	DefaultAPIThreadMemory  int64 = 32 * mebibyte
@@ -45,13 +47,25 @@ func (s *CinderSpec) resources(component Component, defaultMemory int64) corev1.
 	} else if d := s.DeploymentSpecOf(component); d != nil {
 		block = d.Resources
 	}
+	return withDefaults(block, DefaultCPUMilli, defaultMemory)
+}
 
+// EffectiveReporterResources returns the resources of the reporter, by the rules of EffectiveResources.
+func (s *CinderSpec) EffectiveReporterResources() corev1.ResourceRequirements {
+	var block *corev1.ResourceRequirements
+	if s.Reporter != nil {
+		block = s.Reporter.Resources
+	}
+	return withDefaults(block, DefaultReporterCPUMilli, DefaultReporterMemory)
+}
+
+func withDefaults(block *corev1.ResourceRequirements, cpuMilli, defaultMemory int64) corev1.ResourceRequirements {
 	var out corev1.ResourceRequirements
 	if block != nil {
 		out = *block.DeepCopy()
 	}
 	if !names(out, corev1.ResourceCPU) {
-		set(&out.Requests, corev1.ResourceCPU, *resource.NewMilliQuantity(DefaultCPUMilli, resource.DecimalSI))
+		set(&out.Requests, corev1.ResourceCPU, *resource.NewMilliQuantity(cpuMilli, resource.DecimalSI))
 	}
 	if !names(out, corev1.ResourceMemory) {
 		memory := *resource.NewQuantity(defaultMemory, resource.BinarySI)

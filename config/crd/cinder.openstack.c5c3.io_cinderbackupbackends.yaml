@@ -31,6 +31,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.service
+      name: Service
+      type: string
     - jsonPath: .status.reason
       name: Reason
       priority: 1
@@ -363,6 +366,11 @@ spec:
                 description: |-
                   reason is the reason of the first condition that is not True, in the order of
                   their dependencies. It is empty while Ready is True.
+                type: string
+              service:
+                description: |-
+                  service is the state of the backup service, as in status.services of the
+                  Cinder. It is empty while the Cinder has no such service.
                 type: string
             type: object
         required:

@@ -20,6 +20,7 @@ const (
 	ComponentAPI       = "api"
 	ComponentScheduler = "scheduler"
 	ComponentBackup    = "backup"
+	ComponentReporter  = "reporter"
 	ComponentJob       = "job"
 )
 
@@ -37,6 +38,8 @@ const (
 	// an upgrade. Each service caches the RPC versions of its peers when it starts, so it would
 	// continue to use the old versions.
 	AnnotationInstalledRelease = "cinder.c5c3.io/installed-release"
+	// AnnotationCodeHash is the digest of the reporter's code. It restarts the reporter when the code changes.
+	AnnotationCodeHash = "cinder.c5c3.io/code-hash"
 
 	// AnnotationJobHash is the digest of the pod template and the other annotations of a Job.
 	AnnotationJobHash = "cinder.c5c3.io/job-spec-hash"

@@ -49,6 +49,9 @@ func VolumeName(cinder, backend string) string { return FitName(MaxName, cinder,
 // BackupName returns the name of the backup Deployment.
 func BackupName(cinder string) string { return FitName(MaxName, cinder, "backup") }
 
+// ReporterName returns the name of the Deployment, the Service and the ConfigMap of the reporter.
+func ReporterName(cinder string) string { return FitName(MaxName, cinder, "reporter") }
+
 // ConfigBase returns the base name of the immutable ConfigMaps with the shared configuration.
 func ConfigBase(cinder string) string { return cinder + "-config" }
 

@@ -17,9 +17,11 @@ const (
 	VolumeDir       = "/etc/cinder/volume.conf.d"
 	BackupDir       = "/etc/cinder/backup.conf.d"
 	ScriptsDir      = "/etc/cinder/scripts"
-	StateDir        = storage.StateDir
-	ConversionDir   = StateDir + "/conversion"
-	TempDir         = "/tmp"
+	// ReporterDir has the Python package of the reporter.
+	ReporterDir   = "/etc/cinder-reporter"
+	StateDir      = storage.StateDir
+	ConversionDir = StateDir + "/conversion"
+	TempDir       = "/tmp"
 	// ImageDir is the directory of the image with the OpenStack code and its data files.
 	ImageDir = "/var/lib/openstack"
 

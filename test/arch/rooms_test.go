@@ -79,6 +79,7 @@ var rooms = []room{
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/report", mayNot: join(clients, multicluster), helper: true},
 	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 

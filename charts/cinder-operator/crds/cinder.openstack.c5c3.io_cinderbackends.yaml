@@ -31,6 +31,15 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.service
+      name: Service
+      type: string
+    - jsonPath: .status.capacity.size
+      name: Size
+      type: string
+    - jsonPath: .status.capacity.fullPercent
+      name: Full%
+      type: integer
     - jsonPath: .status.reason
       name: Reason
       priority: 1
@@ -313,6 +322,23 @@ spec:
               observedGeneration: -1
             description: status is the state of the backend.
             properties:
+              capacity:
+                description: capacity is the capacity of the storage, if it is known.
+                properties:
+                  fullPercent:
+                    description: |-
+                      fullPercent is the higher of two shares: the used space of the size, and the
+                      provisioned space of the limit that over-subscription allows.
+                    format: int32
+                    type: integer
+                  size:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: size is the size of the storage.
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                    x-kubernetes-int-or-string: true
+                type: object
               conditions:
                 description: |-
                   conditions are CredentialsReady, ConfigProjected and Ready. Ready is True if
@@ -384,6 +410,11 @@ spec:
                 description: |-
                   reason is the reason of the first condition that is not True, in the order of
                   their dependencies. It is empty while Ready is True.
+                type: string
+              service:
+                description: |-
+                  service is the state of the volume service, as in status.services of the
+                  Cinder. It is empty while the Cinder has no such service.
                 type: string
             type: object
         required:

@@ -3612,6 +3612,78 @@ spec:
                 description: region is the region name of the services in Keystone's
                   catalog.
                 type: string
+              reporter:
+                description: reporter configures the Deployment that reads the state
+                  of Cinder for the hub.
+                properties:
+                  enabled:
+                    description: |-
+                      enabled runs the reporter. Without it, the Cinder has no capacity in its
+                      status, and no conditions ServicesUp, VolumesHealthy and Upgradeable. Defaults
+                      to true.
+                    type: boolean
+                  resources:
+                    description: |-
+                      resources are the requests and limits of the container. Defaults to a request
+                      of 10m CPU, and 128Mi of memory as request and limit.
+                    properties:
+                      claims:
+                        description: |-
+                          Claims lists the names of resources, defined in spec.resourceClaims,
+                          that are used by this container.
+
+                          This field depends on the
+                          DynamicResourceAllocation feature gate.
+
+                          This field is immutable. It can only be set for containers.
+                        items:
+                          description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                          properties:
+                            name:
+                              description: |-
+                                Name must match the name of one entry in pod.spec.resourceClaims of
+                                the Pod where this field is used. It makes that resource available
+                                inside a container.
+                              type: string
+                            request:
+                              description: |-
+                                Request is the name chosen for a request in the referenced claim.
+                                If empty, everything from the claim is made available, otherwise
+                                only the result of this request.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Limits describes the maximum amount of compute resources allowed.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Requests describes the minimum amount of compute resources required.
+                          If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                          otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                    type: object
+                type: object
               scheduler:
                 description: scheduler configures the scheduler.
                 properties:
@@ -5459,7 +5531,8 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state of each part. Ready is True when all other
-                  conditions are True, except ExtraConfigHealthy and DeletionProtected.
+                  conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
+                  VolumesHealthy and Upgradeable.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -5571,6 +5644,47 @@ spec:
                 required:
                 - database
                 type: object
+              services:
+                description: |-
+                  services are the states of the scheduler, the volume services and the backup
+                  service, with the capacity of each backend.
+                items:
+                  description: ServiceStatus is the state of one service.
+                  properties:
+                    backend:
+                      description: backend is the name of the CinderBackend of a volume
+                        service.
+                      type: string
+                    capacity:
+                      description: capacity is the capacity of the backend, if it
+                        is known.
+                      properties:
+                        fullPercent:
+                          description: |-
+                            fullPercent is the higher of two shares: the used space of the size, and the
+                            provisioned space of the limit that over-subscription allows.
+                          format: int32
+                          type: integer
+                        size:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          description: size is the size of the storage.
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                      type: object
+                    state:
+                      description: |-
+                        state is Up if Cinder gives the service new work, and Running if its pod is
+                        ready and no report says more. The other states are NotReady, Down, Disabled,
+                        Frozen, Full, UnknownToScheduler and Unknown.
+                      type: string
+                    type:
+                      description: type is Scheduler, Volume or Backup.
+                      type: string
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               targetCluster:
                 description: |-
                   targetCluster is the cluster that has the objects of this Cinder. The operator

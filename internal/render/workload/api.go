@@ -150,13 +150,15 @@ func askKeystone(probe *corev1.Probe, question string, timeout int32) {
 
 // Service renders the Service of the API. Its selector contains the component, so it never selects
 // the pod of a Job.
-func Service(c *v1alpha1.Cinder) *corev1.Service {
+func Service(c *v1alpha1.Cinder) *corev1.Service { return httpService(c, c.Name, render.ComponentAPI) }
+
+func httpService(c *v1alpha1.Cinder, name, component string) *corev1.Service {
 	return &corev1.Service{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Service"},
-		ObjectMeta: meta(c, c.Name, render.Labels(c.Name, render.ComponentAPI)),
+		ObjectMeta: meta(c, name, render.Labels(c.Name, component)),
 		Spec: corev1.ServiceSpec{
 			Type:     corev1.ServiceTypeClusterIP,
-			Selector: render.SelectorLabels(c.Name, render.ComponentAPI),
+			Selector: render.SelectorLabels(c.Name, component),
 			Ports: []corev1.ServicePort{{
 				Name: PortName, Port: render.APIPort, Protocol: corev1.ProtocolTCP, TargetPort: intstr.FromString(PortName),
 			}},

@@ -27,16 +27,21 @@ func AsksKeystone(template corev1.PodTemplateSpec) bool {
 // credentials returns the environment variables with the credentials, which every process and Job
 // gets. oslo.config prefers the environment to any file, so the ConfigMap needs no credential.
 func credentials(c *v1alpha1.Cinder) []corev1.EnvVar {
-	env := []corev1.EnvVar{
-		fromSecret("OS_DATABASE__CONNECTION", render.DBConnectionName(c.Name), render.KeyConnection),
-		fromSecret("OS_DEFAULT__TRANSPORT_URL", render.TransportURLName(c.Name), render.KeyTransportURL),
-	}
+	env := connections(c)
 	if c.Spec.KeystoneEnabled() {
 		for _, name := range []string{envKeystonePassword, "OS_SERVICE_USER__PASSWORD", "OS_NOVA__PASSWORD"} {
 			env = append(env, fromSecret(name, render.ServiceUserName(c.Name), render.KeyPassword))
 		}
 	}
 	return env
+}
+
+// connections returns the environment variables with the URLs of the database and the message bus.
+func connections(c *v1alpha1.Cinder) []corev1.EnvVar {
+	return []corev1.EnvVar{
+		fromSecret("OS_DATABASE__CONNECTION", render.DBConnectionName(c.Name), render.KeyConnection),
+		fromSecret("OS_DEFAULT__TRANSPORT_URL", render.TransportURLName(c.Name), render.KeyTransportURL),
+	}
 }
 
 // migration returns the environment variables of the db-sync Job. Its database can differ from the

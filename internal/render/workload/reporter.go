@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"strconv"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// ContainerReporter is the name of the reporter's container.
+const ContainerReporter = "reporter"
+
+const volumeReporter = "reporter"
+
+// Reporter renders the Deployment of the reporter. It needs the same connections as the scheduler, so
+// its pod has the placement and the metadata of the scheduler's pods. token is what the hub sends; the
+// pod gets only its SHA-256. codeHash is the digest of the ConfigMap with the code.
+//
+// The reporter listens on the port of the API, which the NetworkPolicy already opens for the hub.
+func Reporter(c *v1alpha1.Cinder, f render.Facts, token, codeHash string) *appsv1.Deployment {
+	name := render.ReporterName(c.Name)
+	m := serviceMounts(c, f)
+	m.add(volumeReporter, render.ReporterDir+"/reporter", true, configMap(name))
+	f.AuthtokenHash, f.InstalledRelease = "", ""
+	d := deployment(c, f, service{
+		name: name, component: v1alpha1.ComponentScheduler, label: render.ComponentReporter, replicas: 1, volumes: m.volumes,
+		container: corev1.Container{
+			Name:    ContainerReporter,
+			Command: append([]string{"python3", "-m", "reporter"}, sharedConfAlone()...),
+			Env: append(connections(c),
+				corev1.EnvVar{Name: "PYTHONPATH", Value: render.ReporterDir},
+				corev1.EnvVar{Name: "REPORT_PORT", Value: strconv.Itoa(int(render.APIPort))},
+				corev1.EnvVar{Name: "REPORT_TOKEN_SHA256", Value: fmt.Sprintf("%x", sha256.Sum256([]byte(token)))}),
+			Ports: []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},
+			ReadinessProbe: &corev1.Probe{
+				ProbeHandler:   corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: "/healthz", Port: intstr.FromString(PortName)}},
+				TimeoutSeconds: 5,
+			},
+			VolumeMounts: m.mounts,
+		},
+	})
+	// The account has one connection for the reporter. Recreate would wait for a pod on a lost node.
+	d.Spec.Strategy = appsv1.DeploymentStrategy{
+		Type:          appsv1.RollingUpdateDeploymentStrategyType,
+		RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: ptr.To(intstr.FromInt32(0)), MaxUnavailable: ptr.To(intstr.FromInt32(1))},
+	}
+	template := &d.Spec.Template
+	metav1.SetMetaDataAnnotation(&template.ObjectMeta, render.AnnotationCodeHash, codeHash)
+	pod := &template.Spec
+	pod.Containers[0].Resources, pod.Containers[0].Lifecycle = c.Spec.EffectiveReporterResources(), nil
+	// The rules that keep schedulers apart would also keep the reporter away from them.
+	pod.TopologySpreadConstraints = nil
+	if pod.Affinity != nil {
+		pod.Affinity = &corev1.Affinity{NodeAffinity: pod.Affinity.NodeAffinity}
+	}
+	return d
+}
+
+// ReporterService renders the Service through which the hub reads the report.
+func ReporterService(c *v1alpha1.Cinder) *corev1.Service {
+	return httpService(c, render.ReporterName(c.Name), render.ComponentReporter)
+}
