@@ -1,0 +1,19 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The reporter reads the state of one Cinder, and serves its last result to the hub.
+
+One thread reads the database, one asks the scheduler, and the main thread serves HTTP. They share
+only the report, so none of them waits for another.
+
+    __main__   configuration and wiring
+    readers    when each part is read
+    queries    services and work, as SQL
+    capacity   pools, as the scheduler's capacity filter sees them
+    report     the last result of each part, and its JSON
+    server     HTTP
+    database   the connection to the database
+    scheduler  the call to the scheduler
+
+Only __main__, database and scheduler need the libraries of Cinder's image. No module imports Cinder
+itself, because its modules move between releases. The Go package internal/report parses the report.
+"""

@@ -1,0 +1,153 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Services and work, as SQL for MariaDB and MySQL. No statement selects a user's data.
+
+Cinder writes times in UTC by the clocks of its pods, and the scheduler compares them with its own
+clock. So now is the time of this pod, in UTC and without a zone. The clock and the time zone of the
+database server do not matter.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import Any, Protocol
+
+from .report import Data, fit
+
+# More rows than this never fit into the report. The limit bounds the memory for an answer.
+MAX_ROWS = 4000
+
+# These states end within seconds. So does creating, until the scheduler has chosen a host.
+SHORT_STATES = ("attaching", "detaching", "extending", "reserved")
+SHORT_LIMIT = timedelta(hours=1)
+# These states can copy or erase a whole volume, and write no progress meanwhile.
+LONG_STATES = (
+    "backing-up",
+    "creating",
+    "deleting",
+    "downloading",
+    "migrating",
+    "restoring",
+    "restoring-backup",
+    "retyping",
+    "uploading",
+)
+LONG_LIMIT = timedelta(days=1)
+ERROR = "error"
+
+# The detail of a user message that means "Could not find any available weighted backend".
+NO_VALID_BACKEND = "003"
+
+
+class Query(Protocol):
+    """Runs a statement with :named parameters, and returns its rows."""
+
+    def __call__(
+        self, sql: str, parameters: Mapping[str, object], /
+    ) -> Sequence[Sequence[Any]]: ...
+
+
+# The newest heartbeat comes first, so that only the oldest rows can miss the report.
+SERVICES = f"""
+SELECT `binary`, host, updated_at >= :alive, disabled, frozen FROM services
+WHERE deleted = 0 AND host <> ''
+  AND `binary` IN ('cinder-scheduler', 'cinder-volume', 'cinder-backup')
+ORDER BY updated_at DESC, id LIMIT {MAX_ROWS}"""
+
+# The inner query reads only the index on (deleted, host).
+HOSTS = f"""
+SELECT SUBSTRING_INDEX(pool, '#', 1) AS backend, SUM(n) AS total
+FROM (SELECT host AS pool, COUNT(*) AS n FROM volumes
+      WHERE deleted = 0 AND host <> '' GROUP BY host) AS pools
+GROUP BY backend ORDER BY total DESC, backend LIMIT {MAX_ROWS}"""
+
+FAILURES = """
+SELECT COUNT(*), COUNT(CASE WHEN detail_id = :detail THEN 1 END) FROM messages
+WHERE created_at >= :since"""
+
+
+def _list(words: Sequence[str]) -> str:
+    return ", ".join(f"'{word}'" for word in words)
+
+
+def _states(table: str, unscheduled: str = "FALSE", migrating: str = "FALSE") -> str:
+    """Return the statement that counts the rows of a table by state, and the stuck ones.
+
+    No index has the status. "deleted + 0" keeps the server from using an index on deleted: it
+    would fetch each row on its own, in random order, which takes much longer than one scan.
+    """
+    busy = f"status IN ({_list(SHORT_STATES + LONG_STATES)})"
+    failed = f"SUBSTR(status, 1, {len(ERROR)}) = '{ERROR}'"
+    short = (
+        f"status IN ({_list(SHORT_STATES)}) OR status = 'creating' AND {unscheduled}"
+    )
+    return f"""
+SELECT CASE WHEN {busy} THEN status WHEN {failed} THEN '{ERROR}' ELSE 'migrating' END AS state,
+  COUNT(*),
+  COUNT(CASE WHEN COALESCE(updated_at, created_at) < CASE WHEN {short} THEN :short ELSE :long END
+        THEN 1 END)
+FROM {table}
+WHERE deleted + 0 = 0
+  AND (status NOT IN ('available', 'in-use') AND ({busy} OR {failed}) OR {migrating})
+GROUP BY state ORDER BY state"""
+
+
+NO_HOST = "COALESCE(host, '') = ''"
+# A volume keeps its status during a migration.
+MIGRATING = "migration_status IN ('starting', 'migrating', 'completing')"
+STATES = {
+    "volume": _states("volumes", NO_HOST, MIGRATING),
+    "snapshot": _states("snapshots"),
+    "backup": _states("backups", NO_HOST),
+}
+
+
+def services(query: Query, now: datetime, down_time: timedelta) -> list[Data]:
+    """Return the items of the part services. down_time is Cinder's service_down_time."""
+    rows = query(SERVICES, {"alive": _time(now - down_time)})
+    items = (
+        {
+            "binary": _word(binary),
+            "host": host.partition("#")[0],
+            "up": bool(up),
+            "disabled": bool(disabled),
+            "frozen": bool(frozen),
+        }
+        for binary, host, up, disabled, frozen in rows
+    )
+    return fit("services", items)
+
+
+def work(query: Query, now: datetime) -> Data:
+    """Return the part work."""
+    hosts = ({"host": host, "volumes": int(n)} for host, n in query(HOSTS, {}))
+    limits = {"short": _time(now - SHORT_LIMIT), "long": _time(now - LONG_LIMIT)}
+    states = [
+        {
+            "kind": kind,
+            "state": _word(state),
+            "count": count,
+            "stuck": 0 if state == ERROR else stuck,
+        }
+        for kind, sql in STATES.items()
+        for state, count, stuck in query(sql, limits)
+    ]
+    since = _time(now - timedelta(hours=1))
+    [(failures, no_backend)] = query(
+        FAILURES, {"detail": NO_VALID_BACKEND, "since": since}
+    )
+    return {
+        "hosts": fit("hosts", hosts),
+        "states": states,
+        "failures": {"noValidBackend": no_backend, "other": failures - no_backend},
+    }
+
+
+def _time(value: datetime) -> str:
+    return value.isoformat(" ", "seconds")
+
+
+def _word(value: str) -> str:
+    """Return a word as Cinder writes it. SQL compares without case and trailing spaces."""
+    return value.rstrip().lower()
