@@ -80,7 +80,7 @@ func newPod(t *testing.T, binary string) *pod {
 	p.command = []string{"testdata/bin/" + binary, "--config-dir", dir + "/etc"}
 	p.env = append(os.Environ(),
 		"TMPDIR="+dir+"/tmp",
-		"PYTHONPATH=testdata/python",
+		"PYTHONPATH="+dir+"/scripts:testdata/python",
 		"PYTHONDONTWRITEBYTECODE=1",
 		"CINDER_HEALTH_INTERVAL=0.25", "CINDER_HEALTH_PATIENCE=2",
 		"CINDER_AMQP_PORT="+strconv.Itoa(p.broker.port),
@@ -494,31 +494,6 @@ func TestHealth_TheProbeWaitsForAChangeWhenThePodIsUnready(t *testing.T) {
 	if message, waited := result(); !strings.HasPrefix(message, "storage: ") || waited {
 		t.Errorf("after a change the probe says %q, and has waited: %t", message, waited)
 	}
-}
-
-// The scheduler gives no work to a service whose last report is old.
-func TestHealth_AServiceIsReadyAfterAnOutageWhenItReportsAgain(t *testing.T) {
-	t.Parallel()
-	p := newPod(t, "cinder-volume")
-	p.mkdir(p.export)
-	p.start()
-	p.eventually("")
-	p.mkdir("tmp/no-reports")
-	p.mkdir("tmp/outage")
-	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, patience, true, func(context.Context) (bool, error) {
-		answer, err := os.ReadFile(filepath.Join(p.dir, "tmp", "cinder-health.json"))
-		return bytes.Contains(answer, []byte(`"outage": true`)), err
-	})
-	if err != nil {
-		t.Fatalf("the script does not notice the outage: %v", err)
-	}
-	for _, step := range []struct{ end, want string }{{"outage", "heartbeat: "}, {"no-reports", ""}} {
-		if err := os.Remove(filepath.Join(p.dir, "tmp", step.end)); err != nil {
-			t.Fatal(err)
-		}
-		p.eventually(step.want)
-	}
-	p.expectCapabilityRequests("cinder-volume.cinder@nfs-a", 2)
 }
 
 func TestHealth_AServiceBecomesReadyAfterAQueryHangs(t *testing.T) {

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Correct two faults of Cinder that no option avoids, when it imports their modules.
+"""Correct two faults of Cinder that no option avoids, and note its heartbeats, when it imports their modules.
 
 Python imports this module at its start, because the script start puts the folder on PYTHONPATH.
 It must not import Cinder or threading: eventlet has not patched them yet.
@@ -8,6 +8,7 @@ It must not import Cinder or threading: eventlet has not patched them yet.
 
 from __future__ import annotations
 
+import contextlib
 import importlib.machinery
 import importlib.util
 import os
@@ -67,7 +68,17 @@ def keep_migrated_file(nfs: ModuleType) -> None:
     nfs.NfsDriver.update_migrated_volume = update_migrated_volume
 
 
-CORRECTIONS = {BASE: keep_pool, "cinder.volume.drivers.nfs": keep_migrated_file}
+def note_heartbeats(service: ModuleType) -> None:
+    """Make a service note its heartbeats for the readiness probe. It also works without that."""
+    with contextlib.suppress(ImportError, AttributeError):
+        importlib.import_module("cinder_heartbeat").install(service)
+
+
+CORRECTIONS = {
+    BASE: keep_pool,
+    "cinder.service": note_heartbeats,
+    "cinder.volume.drivers.nfs": keep_migrated_file,
+}
 
 
 class Loader(importlib.machinery.SourceFileLoader):

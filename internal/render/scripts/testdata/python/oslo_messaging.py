@@ -25,7 +25,7 @@ def declare_topic_consumer(exchange_name, topic):
         raise MessagingException from error
 
 
-def Target(topic, version, server=None):
+def Target(topic, version=None, server=None):
     """Return the name of the queue."""
     del version
     return topic + "." + server if server else topic
@@ -39,7 +39,7 @@ def get_rpc_transport(options):
 
 def get_rpc_client(transport, target):
     def cast(context, method):
-        if os.environ.get("BROKEN_MESSAGING"):
+        if os.environ.get("BROKEN_MESSAGING") or os.path.exists(os.environ["TMPDIR"] + "/broker-alarm"):
             raise OSError
         with open(os.path.join(os.environ["TMPDIR"], "messages"), "a", encoding="utf-8") as file:
             print(target, method, context, *transport.arguments, file=file)

@@ -39,6 +39,8 @@ class Engine:
 
     @contextlib.contextmanager
     def begin(self):
+        if os.path.exists(os.environ["TMPDIR"] + "/read-only"):
+            raise sqlite3.OperationalError
         with self.connect() as connection:
             yield connection
             connection.execute("COMMIT", {})

@@ -1,0 +1,3 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""As much of Cinder as the heartbeats use."""
