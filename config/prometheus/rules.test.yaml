@@ -236,3 +236,205 @@ tests:
   promql_expr_test:
   - {eval_time: 4m, expr: *firing}
   - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderSharedExport"}', value: 1}]}
+
+- name: CinderServiceDown fires after 5 minutes, once for each Cinder
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Down"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="rbd", state="UnknownToScheduler"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDown"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="ServicesUp", reason="SchedulerNotAnswering"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 2}]}
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 2}]}
+  alert_rule_test:
+  - eval_time: 5m
+    alertname: CinderServiceDown
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: n, cinder: a}
+      exp_annotations:
+        summary: A service of Cinder n/a is down
+        description: "A service of Cinder n/a has not worked for 5 minutes. The volume service of nfs is Down. The volume service of rbd is UnknownToScheduler. Next: kubectl describe cinder a -n n"
+        runbook_url: docs/runbooks/CinderServiceDown.md
+    - exp_labels: {severity: critical, namespace: n, cinder: b}
+      exp_annotations:
+        summary: A service of Cinder n/b is down
+        description: "A service of Cinder n/b has not worked for 5 minutes (SchedulerNotAnswering). Next: kubectl describe cinder b -n n"
+        runbook_url: docs/runbooks/CinderServiceDown.md
+
+- name: CinderServiceDown fires alone for a read-only database, which also makes the pods unready
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="DatabaseReadOnly"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="SchedulerReady", reason="WaitingForScheduler"}', values: '0x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="NotReady"}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 1}]}
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 1}]}
+
+- name: A pod that stays unready is CinderNotReady alone
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="Ready", reason="WaitingForScheduler"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="SchedulerReady", reason="WaitingForScheduler"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="SchedulerNotAnswering"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumesHealthy", reason="ReportUnavailable"}', values: '0x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="UnknownToScheduler"}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderNotReady"}', value: 1}]}
+
+- name: A rollout fires nothing
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  # The volume service finishes its work for 12 minutes, and the scheduler needs 2 more to know it. The other backend is disabled.
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumeServicesReady", reason="WaitingForVolumeServices"}', values: '0x12 stale'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDown"}', values: '0x12 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="NotReady"}', values: '1x12 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="UnknownToScheduler"}', values: '_x13 1 1 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Up"}', values: '_x15 1x45'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="old", state="Disabled"}', values: '1x60'}
+  # The reporter restarts.
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumesHealthy", reason="ReportUnavailable"}', values: '0x3 stale'}
+  promql_expr_test:
+  - {eval_time: 60m, expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])'}
+
+- name: A Cinder without a reporter fires nothing, nor do stale services or one disabled backend of two
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Running"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="scheduler", backend="", state="Running"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="Upgradeable", reason="StaleServices"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDisabled"}', values: '0x60'}
+  - {series: 'cinder_operator_service_state{cinder="b", namespace="n", target_cluster="", service="volume", backend="nfs", state="Disabled"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="b", namespace="n", target_cluster="", service="volume", backend="rbd", state="Up"}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 50m, expr: *firing}
+
+- name: CinderUpgradeStuck fires alone when stale services hold an upgrade
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="Ready", reason="StaleServices"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="DatabaseReady", reason="StaleServices"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="Upgradeable", reason="StaleServices"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 15m, expr: *firing}
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderUpgradeStuck"}', value: 1}]}
+
+- name: CinderNoBackendAvailable fires after 5 minutes, in place of CinderPoolNearlyFull
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Disabled"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="rbd", state="Full"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="backup", backend="backups", state="Up"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDisabled"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderNoBackendAvailable"}', value: 1}]}
+  alert_rule_test:
+  - eval_time: 5m
+    alertname: CinderNoBackendAvailable
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: n, cinder: a}
+      exp_annotations:
+        summary: No backend of Cinder n/a takes new volumes
+        description: "No backend of Cinder n/a has taken new volumes for 5 minutes. nfs is Disabled. rbd is Full. Next: kubectl get cinderbackends -n n"
+        runbook_url: docs/runbooks/CinderNoBackendAvailable.md
+
+- name: CinderPoolNearlyFull fires after 15 minutes, for used space, provisioned space or a refusal by the scheduler
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_backend_capacity_bytes{cinder="a", namespace="n", target_cluster="", backend="used"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_free_bytes{cinder="a", namespace="n", target_cluster="", backend="used"}', values: '10x60'}
+  - {series: 'cinder_operator_backend_provisioned_bytes{cinder="a", namespace="n", target_cluster="", backend="used"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_provision_limit_bytes{cinder="a", namespace="n", target_cluster="", backend="used"}', values: '2000x60'}
+  - {series: 'cinder_operator_backend_capacity_bytes{cinder="a", namespace="n", target_cluster="", backend="promised"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_free_bytes{cinder="a", namespace="n", target_cluster="", backend="promised"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_provisioned_bytes{cinder="a", namespace="n", target_cluster="", backend="promised"}', values: '1900x60'}
+  - {series: 'cinder_operator_backend_provision_limit_bytes{cinder="a", namespace="n", target_cluster="", backend="promised"}', values: '2000x60'}
+  - {series: 'cinder_operator_backend_capacity_bytes{cinder="a", namespace="n", target_cluster="", backend="reserved"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_free_bytes{cinder="a", namespace="n", target_cluster="", backend="reserved"}', values: '30x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="reserved", state="Full"}', values: '1x60'}
+  # These have room, or unknown figures.
+  - {series: 'cinder_operator_backend_capacity_bytes{cinder="a", namespace="n", target_cluster="", backend="roomy"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_free_bytes{cinder="a", namespace="n", target_cluster="", backend="roomy"}', values: '16x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="roomy", state="Up"}', values: '1x60'}
+  - {series: 'cinder_operator_backend_capacity_bytes{cinder="a", namespace="n", target_cluster="", backend="unknown"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_provisioned_bytes{cinder="a", namespace="n", target_cluster="", backend="zero"}', values: '1x60'}
+  - {series: 'cinder_operator_backend_provision_limit_bytes{cinder="a", namespace="n", target_cluster="", backend="zero"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderPoolNearlyFull"}', value: 3}]}
+  alert_rule_test:
+  - eval_time: 15m
+    alertname: CinderPoolNearlyFull
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: n, cinder: a, backend: used}
+      exp_annotations:
+        summary: The pool of CinderBackend n/used is nearly full
+        description: "The pool of CinderBackend n/used of Cinder a is 90% full. A full pool takes no new volumes. Next: kubectl get cinderbackends -n n"
+        runbook_url: docs/runbooks/CinderPoolNearlyFull.md
+    - exp_labels: {severity: warning, namespace: n, cinder: a, backend: promised}
+      exp_annotations:
+        summary: The pool of CinderBackend n/promised is nearly full
+        description: "The pool of CinderBackend n/promised of Cinder a is 95% full. A full pool takes no new volumes. Next: kubectl get cinderbackends -n n"
+        runbook_url: docs/runbooks/CinderPoolNearlyFull.md
+    - exp_labels: {severity: warning, namespace: n, cinder: a, backend: reserved}
+      exp_annotations:
+        summary: The pool of CinderBackend n/reserved is nearly full
+        description: "The pool of CinderBackend n/reserved of Cinder a is 100% full. A full pool takes no new volumes. Next: kubectl get cinderbackends -n n"
+        runbook_url: docs/runbooks/CinderPoolNearlyFull.md
+
+- name: CinderWorkStuck fires after 15 minutes, and a restart of the reporter does not end it
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_work_stuck{cinder="a", namespace="n", target_cluster="", kind="volume"}', values: '5x20 stale _x4 5x34'}
+  - {series: 'cinder_operator_work_stuck{cinder="a", namespace="n", target_cluster="", kind="backup"}', values: '1x20 stale _x4 1x34'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumesHealthy", reason="WorkStuck"}', values: '0x60'}
+  - {series: 'cinder_operator_work_stuck{cinder="b", namespace="n", target_cluster="", kind="volume"}', values: '0x60'}
+  - {series: 'cinder_operator_volumes_in_error{cinder="b", namespace="n", target_cluster=""}', values: '9x60'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderWorkStuck"}', value: 1}]}
+  - {eval_time: 24m, expr: *firing, exp_samples: [{labels: '{alertname="CinderWorkStuck"}', value: 1}]}
+
+- name: CinderVolumesStranded fires after 30 minutes
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_volumes_stranded{cinder="a", namespace="n", target_cluster=""}', values: '3x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumesHealthy", reason="VolumesStranded"}', values: '0x60'}
+  - {series: 'cinder_operator_volumes_stranded{cinder="b", namespace="n", target_cluster=""}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 29m, expr: *firing}
+  - {eval_time: 30m, expr: *firing, exp_samples: [{labels: '{alertname="CinderVolumesStranded"}', value: 1}]}
+
+- name: CinderReportStale fires after 15 minutes, once for all three conditions
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ReportUnavailable"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumesHealthy", reason="ReportUnavailable"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="Upgradeable", reason="ReportUnavailable"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderReportStale"}', value: 1}]}
+
+- name: The alerts about storage are silent on a cluster that is down, and for a deleted Cinder
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_target_cluster_up{cluster="edge-1", source="Secret"}', values: '0x60'}
+  - {series: 'cinder_operator_deletion_timestamp_seconds{cinder="b", namespace="n", target_cluster="", kind="Cinder", name="b"}', values: '0x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="edge-1", service="volume", backend="nfs", state="Down"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="edge-1", service="volume", backend="rbd", state="Frozen"}', values: '1x60'}
+  - {series: 'cinder_operator_work_stuck{cinder="a", namespace="n", target_cluster="edge-1", kind="volume"}', values: '1x60'}
+  - {series: 'cinder_operator_volumes_stranded{cinder="a", namespace="n", target_cluster="edge-1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="edge-1", type="ServicesUp", reason="ReportUnavailable"}', values: '0x60'}
+  - {series: 'cinder_operator_service_state{cinder="b", namespace="n", target_cluster="", service="volume", backend="nfs", state="Down"}', values: '1x60'}
+  - {series: 'cinder_operator_service_state{cinder="b", namespace="n", target_cluster="", service="volume", backend="rbd", state="Frozen"}', values: '1x60'}
+  - {series: 'cinder_operator_work_stuck{cinder="b", namespace="n", target_cluster="", kind="volume"}', values: '1x60'}
+  - {series: 'cinder_operator_volumes_stranded{cinder="b", namespace="n", target_cluster=""}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="ServicesUp", reason="ReportUnavailable"}', values: '0x60'}
+  - {series: 'cinder_operator_backend_capacity_bytes{cinder="c", namespace="n", target_cluster="edge-1", backend="nfs"}', values: '100x60'}
+  - {series: 'cinder_operator_backend_free_bytes{cinder="c", namespace="n", target_cluster="edge-1", backend="nfs"}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderTargetClusterDown"}', value: 1}]}

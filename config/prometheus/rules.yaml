@@ -152,17 +152,18 @@ spec:
       expr: |-
         label_replace(max by (cluster) (cinder_operator_target_cluster_up) == 1, "target_cluster", "$1", "cluster", "(.+)")
         or vector(1)
-    # The reasons left out have alerts of their own below.
+    # The conditions left out are no parts of Ready. The reasons left out have alerts of their own below.
     - alert: CinderNotReady
       expr: |-
         count by (namespace, cinder, target_cluster) (
           cinder_operator_cinder_unmet_condition_timestamp_seconds{
-            type!~"Ready|ExtraConfigHealthy|DeletionProtected",
-            reason!~"(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|DBPurgeJobFailed|ServiceRemoveJobFailed"
+            type!~"Ready|ExtraConfigHealthy|DeletionProtected|ServicesUp|VolumesHealthy|Upgradeable",
+            reason!~"(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices|DBPurgeJobFailed|ServiceRemoveJobFailed"
           }
         )
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
       for: 15m
       keep_firing_for: 5m
       labels:
@@ -183,7 +184,7 @@ spec:
           ) > 60 * 60
           or
           time() - max by (namespace, cinder, target_cluster) (
-            cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DatabaseReady", reason=~"(Expand|Migrate|Contract)Failed|Upgrade(PathInvalid|TargetChanged)|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch"}
+            cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DatabaseReady", reason=~"(Expand|Migrate|Contract)Failed|Upgrade(PathInvalid|TargetChanged)|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices"}
           ) > 10 * 60
         )
         and on (target_cluster) cinder_operator:connected_clusters
@@ -295,3 +296,123 @@ spec:
           Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares an NFS export with another Cinder.
           Each offers all free space of the export. Next: kubectl cinder health
         runbook_url: docs/runbooks/CinderSharedExport.md
+    # A pod that is not ready, as in a rollout, is left to CinderNotReady. No rollout makes the database read-only.
+    - alert: CinderServiceDown
+      expr: |-
+        count by (namespace, cinder, target_cluster) (
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
+          or
+          (
+            cinder_operator_service_state{state=~"Down|UnknownToScheduler"}
+            or
+            cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="SchedulerNotAnswering"}
+          )
+          unless on (namespace, cinder)
+            cinder_operator_cinder_unmet_condition_timestamp_seconds{type=~"SchedulerReady|VolumeServicesReady|BackupServiceReady", reason!="ServiceRemoveJobFailed"}
+        )
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+      for: 5m
+      keep_firing_for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is down
+        description: >-
+          A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has not worked for 5 minutes
+          {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='ServicesUp', reason=~'DatabaseReadOnly|SchedulerNotAnswering', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
+          {{- range printf "cinder_operator_service_state{state=~'Down|UnknownToScheduler', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query | sortByLabel "backend" }} The {{ .Labels.service }} service{{ with .Labels.backend }} of {{ . }}{{ end }} is {{ .Labels.state }}.{{ end }}
+          Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderServiceDown.md
+    # A backend without a ready pod may be in a rollout. If all backends are down, CinderServiceDown fires.
+    - record: cinder_operator:cinders_without_available_backend
+      expr: |-
+        count by (namespace, cinder, target_cluster) (cinder_operator_service_state{service="volume", state=~"Disabled|Frozen|Full"})
+        unless on (namespace, cinder) cinder_operator_service_state{service="volume", state=~"Up|Running|NotReady|Unknown"}
+    - alert: CinderNoBackendAvailable
+      expr: |-
+        cinder_operator:cinders_without_available_backend
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+      for: 5m
+      keep_firing_for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: No backend of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} takes new volumes
+        description: >-
+          No backend of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has taken new volumes for 5 minutes.
+          {{- range printf "cinder_operator_service_state{service='volume', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query | sortByLabel "backend" }} {{ .Labels.backend }} is {{ .Labels.state }}.{{ end }}
+          Next: kubectl get cinderbackends -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderNoBackendAvailable.md
+    # The higher of two shares counts, and label_replace keeps them apart. Reserved space can make a pool Full below the threshold.
+    - alert: CinderPoolNearlyFull
+      expr: |-
+        max by (namespace, cinder, backend, target_cluster) (
+          label_replace(1 - cinder_operator_backend_free_bytes / (cinder_operator_backend_capacity_bytes > 0), "share", "used", "", "")
+          or
+          cinder_operator_backend_provisioned_bytes / (cinder_operator_backend_provision_limit_bytes > 0)
+          or
+          cinder_operator_service_state{service="volume", state="Full"}
+        ) >= 0.85
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) cinder_operator:cinders_without_available_backend
+      for: 15m
+      keep_firing_for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: The pool of CinderBackend {{ $labels.namespace }}/{{ $labels.backend }} is nearly full
+        description: >-
+          The pool of CinderBackend {{ $labels.namespace }}/{{ $labels.backend }} of Cinder {{ $labels.cinder }} is {{ $value | humanizePercentage }} full.
+          A full pool takes no new volumes. Next: kubectl get cinderbackends -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderPoolNearlyFull.md
+    - alert: CinderWorkStuck
+      expr: |-
+        sum by (namespace, cinder, target_cluster) (max by (namespace, cinder, target_cluster, kind) (cinder_operator_work_stuck)) > 0
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+      for: 15m
+      keep_firing_for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: Operations of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} are stuck
+        description: >-
+          Volumes, snapshots or backups of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} whose operation does not end: {{ $value }}.
+          Their users cannot change them. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderWorkStuck.md
+    - alert: CinderVolumesStranded
+      expr: |-
+        max by (namespace, cinder, target_cluster) (cinder_operator_volumes_stranded) > 0
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+      for: 30m
+      keep_firing_for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: Volumes of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} have no volume service
+        description: >-
+          Volumes of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} on a host without a volume service: {{ $value }}.
+          Nobody can attach or delete them. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderVolumesStranded.md
+    # A Cinder whose reporter is switched off has no such conditions. One that is not Ready may have no database to report on.
+    - alert: CinderReportStale
+      expr: |-
+        count by (namespace, cinder, target_cluster) (cinder_operator_cinder_unmet_condition_timestamp_seconds{reason="ReportUnavailable"})
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder)
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="Ready", reason!~"StaleServices|DBPurgeJobFailed|ServiceRemoveJobFailed"}
+      for: 15m
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The hub has no fresh report of Cinder {{ $labels.namespace }}/{{ $labels.cinder }}
+        description: >-
+          The hub has had no fresh report of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} for 15 minutes. The alerts about its services,
+          pools and volumes cannot fire. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderReportStale.md
