@@ -122,7 +122,21 @@ func DBMigrate(c *v1alpha1.Cinder, f render.Facts, installed, target string) *ba
 		name:    render.DBMigrateName(c.Name),
 		command: append([]string{"/bin/sh", "-c", migrateScript, "db-migrate"}, sharedConfAlone()...),
 		rerun:   installed + "-" + target, annotations: connectsWith(f.DBConnectionHash),
+		env: upgradeCheckEnv(c),
 	})
+}
+
+// upgradeCheckEnv hides two options of the operator from the upgrade check, which warns of any
+// periodic_interval but 60 and of a policy file that does not exist. It still sees the user's values.
+func upgradeCheckEnv(c *v1alpha1.Cinder) []corev1.EnvVar {
+	env := credentials(c)
+	if _, set := c.Spec.ExtraConfig["DEFAULT"]["periodic_interval"]; !set {
+		env = append(env, corev1.EnvVar{Name: "OS_DEFAULT__PERIODIC_INTERVAL", Value: "60"})
+	}
+	if _, set := c.Spec.ExtraConfig["oslo_policy"]["policy_file"]; !set {
+		env = append(env, corev1.EnvVar{Name: "OS_OSLO_POLICY__POLICY_FILE", Value: "/dev/null"})
+	}
+	return env
 }
 
 // DBContract renders the Job for the contract phase of an upgrade.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -125,6 +126,25 @@ func TestUpgradeCheck_ReportsItsSeverityAndAlwaysEnds(t *testing.T) {
 		if code != want || args != alone+" upgrade check" ||
 			message != workload.MigrateMessage+strconv.Itoa(exit) {
 			t.Errorf("exit %d becomes %d, args %q, message %q", exit, code, args, message)
+		}
+	}
+}
+
+func TestUpgradeCheck_SeesOnlyTheOptionsOfTheUser(t *testing.T) {
+	for variable, extra := range map[string]map[string]map[string]string{
+		"OS_DEFAULT__PERIODIC_INTERVAL": {"DEFAULT": {"periodic_interval": "30"}},
+		"OS_OSLO_POLICY__POLICY_FILE":   {"oslo_policy": {"policy_file": "/etc/policy.yaml"}},
+	} {
+		c, f := plain()
+		hidden := func() bool {
+			env := workload.DBMigrate(c, f, "2026.1", "2026.2").Spec.Template.Spec.Containers[0].Env
+			return slices.ContainsFunc(env, func(v corev1.EnvVar) bool { return v.Name == variable })
+		}
+		if !hidden() {
+			t.Errorf("the Job lacks %s, so the check warns of the operator's value", variable)
+		}
+		if c.Spec.ExtraConfig = extra; hidden() {
+			t.Errorf("%s hides the user's value", variable)
 		}
 	}
 }

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 1f12e9ce89731e1c516af24b25733e97f450c55c6090a343ebb380c469fbe773
+    cinder.c5c3.io/job-spec-hash: 721c1ca5db1ddba454691eea6be056839ba66f31ec6d89c12981efea83ee5f0d
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -71,6 +71,10 @@ spec:
             secretKeyRef:
               key: password
               name: cinder-service-user
+        - name: OS_DEFAULT__PERIODIC_INTERVAL
+          value: "60"
+        - name: OS_OSLO_POLICY__POLICY_FILE
+          value: /dev/null
         image: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
         imagePullPolicy: IfNotPresent
         name: cinder-manage

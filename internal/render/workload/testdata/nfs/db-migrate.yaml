@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: d8949fe8dec16c6c77a45010d33a4fef9e93ae8ec9c6fa7514bccc5611bf93a3
+    cinder.c5c3.io/job-spec-hash: 396b0b90dcc1be288dfe01c53037b8a724a4df2071b1d4e000771645beae3793
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -64,6 +64,10 @@ spec:
             secretKeyRef:
               key: password
               name: cinder-service-user
+        - name: OS_DEFAULT__PERIODIC_INTERVAL
+          value: "60"
+        - name: OS_OSLO_POLICY__POLICY_FILE
+          value: /dev/null
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         name: cinder-manage

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 614b2468fa0bc723d701987c0c2d43a0aa663273957d4614fb7f4df86c0e541e
+    cinder.c5c3.io/job-spec-hash: 026922f78d9a84971cb036e595d8da11ecb6d52eb40df6dab12dccee15701b72
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -49,6 +49,10 @@ spec:
             secretKeyRef:
               key: transport_url
               name: cinder-transport-url
+        - name: OS_DEFAULT__PERIODIC_INTERVAL
+          value: "60"
+        - name: OS_OSLO_POLICY__POLICY_FILE
+          value: /dev/null
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         name: cinder-manage
