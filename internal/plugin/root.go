@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/orphans"
 	"c5c3.io/cinder-operator/internal/plugin/pause"
 	"c5c3.io/cinder-operator/internal/plugin/report"
+	"c5c3.io/cinder-operator/internal/plugin/selftest"
 	"c5c3.io/cinder-operator/internal/plugin/status"
 	"c5c3.io/cinder-operator/internal/plugin/targets"
 )
@@ -41,7 +42,7 @@ list the objects that they could not read, and show the others.`,
 	root.SetErr(env.ErrOut)
 	env.AddFlags(root.PersistentFlags())
 	root.AddCommand(
-		status.NewCommand(env), health.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
+		status.NewCommand(env), health.NewCommand(env), selftest.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
 		pause.NewCommand(env), pause.NewResumeCommand(env), newVersionCommand(env),
 	)
 	return root

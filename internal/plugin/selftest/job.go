@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package selftest
+
+import (
+	_ "embed" // for the script
+	"fmt"
+	"maps"
+	"strconv"
+	"strings"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+//go:embed volumes.py
+var script string
+
+// labelRun is on all objects of a run. Its value is the name of the Job.
+const labelRun = "cinder.c5c3.io/test-run"
+
+// keepSeconds is how long a Job stays after its end, if the command does not delete it.
+const keepSeconds int32 = 600
+
+// runTime returns the longest duration of a Job. Its steps are the start of the pod, the login, the
+// removal of old volumes, and the creation and the deletion on each backend.
+func runTime(step time.Duration, backends int) time.Duration {
+	const lastRequests = time.Minute
+	return time.Duration(3+2*backends)*step + lastRequests
+}
+
+// newJob renders the Job from the pod template of the purge. That template has the image, the
+// configuration, the credentials and the pod settings that the operator gives to Jobs, whichever
+// version of the operator runs.
+func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []string, step time.Duration) *batchv1.Job {
+	hosts := make([]string, len(backends))
+	for i, backend := range backends {
+		hosts[i] = render.VolumeHost(c.Name, backend)
+	}
+	labels := render.SelectorLabels(c.Name, render.ComponentJob)
+	labels[labelRun] = name
+	template := purge.Spec.JobTemplate.Spec.Template.DeepCopy()
+	for key, value := range labels {
+		metav1.SetMetaDataLabel(&template.ObjectMeta, key, value)
+	}
+	template.Spec.Containers[0].Command = []string{
+		"python3", "-c", script,
+		fmt.Sprintf("http://%s.%s.svc:%d", c.Name, c.Namespace, render.APIPort),
+		strconv.FormatFloat(step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),
+		"--config-file", render.SharedConf, "--config-dir", render.SecretConfigDir,
+	}
+	return &batchv1.Job{
+		ObjectMeta: metav1.ObjectMeta{
+			Name: name, Namespace: c.Namespace, Labels: labels, OwnerReferences: ownedBy("batch/v1", "CronJob", purge),
+		},
+		Spec: batchv1.JobSpec{
+			BackoffLimit:            ptr.To[int32](0),
+			ActiveDeadlineSeconds:   ptr.To(int64(runTime(step, len(backends)).Seconds())),
+			TTLSecondsAfterFinished: ptr.To(keepSeconds),
+			Template:                *template,
+		},
+	}
+}
+
+// ownedBy returns a reference for the garbage collector only. A controller would treat the object as
+// its own.
+func ownedBy(apiVersion, kind string, owner metav1.Object) []metav1.OwnerReference {
+	return []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: owner.GetName(), UID: owner.GetUID()}}
+}
+
+// newPolicies renders the two NetworkPolicies that let the pod of a Job reach the API. Create them
+// only beside the policy of the Cinder: alone, they would close the API for all other clients.
+func newPolicies(c *v1alpha1.Cinder, job *batchv1.Job) []*networkingv1.NetworkPolicy {
+	test := metav1.LabelSelector{MatchLabels: job.Labels}
+	api := metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, render.ComponentAPI)}
+	ports := []networkingv1.NetworkPolicyPort{{Port: ptr.To(intstr.FromInt32(render.APIPort))}}
+	policy := func(suffix string, spec networkingv1.NetworkPolicySpec) *networkingv1.NetworkPolicy {
+		return &networkingv1.NetworkPolicy{
+			ObjectMeta: metav1.ObjectMeta{
+				Name: job.Name + suffix, Namespace: job.Namespace, Labels: maps.Clone(job.Labels), OwnerReferences: ownedBy("batch/v1", "Job", job),
+			},
+			Spec: *spec.DeepCopy(),
+		}
+	}
+	return []*networkingv1.NetworkPolicy{
+		policy("-egress", networkingv1.NetworkPolicySpec{
+			PodSelector: test, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
+			Egress: []networkingv1.NetworkPolicyEgressRule{{To: []networkingv1.NetworkPolicyPeer{{PodSelector: &api}}, Ports: ports}},
+		}),
+		policy("-ingress", networkingv1.NetworkPolicySpec{
+			PodSelector: api, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
+			Ingress: []networkingv1.NetworkPolicyIngressRule{{From: []networkingv1.NetworkPolicyPeer{{PodSelector: &test}}, Ports: ports}},
+		}),
+	}
+}

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package selftest
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"unicode"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/internal/plugin/output"
+)
+
+// result is the termination message of volumes.py.
+type result struct {
+	// Error is why no backend was tested.
+	Error string `json:"error"`
+	// Backends has the order of the script's arguments. Names would take too much of the message.
+	Backends []struct {
+		Seconds int    `json:"seconds"`
+		Error   string `json:"error"`
+	} `json:"backends"`
+	// Removed counts the volume types of earlier runs that were removed with their volumes.
+	Removed int    `json:"removed"`
+	Warning string `json:"warning"`
+}
+
+// parse reads a termination message. After a crash the message is the end of the log, and ok is false.
+func parse(message string, backends int) (r result, ok bool) {
+	err := json.Unmarshal([]byte(message), &r)
+	return r, err == nil && (r.Error != "" || len(r.Backends) == backends)
+}
+
+// print prints a line for each backend, and returns an error unless all have passed.
+func (r *run) print(res result) error {
+	key, hide := client.ObjectKeyFromObject(r.s.Cinder), r.s.Redactor()
+	line := func(text string) string {
+		return strings.Join(strings.FieldsFunc(hide.Text(text), func(c rune) bool { return c == ' ' || !unicode.IsPrint(c) }), " ")
+	}
+	if res.Error != "" {
+		return fmt.Errorf("Cinder %s fails the test: %s", key, line(res.Error))
+	}
+	if res.Removed > 0 {
+		r.progress.Done("Removed the objects that earlier runs have left: %d", res.Removed)
+	}
+	if res.Warning != "" {
+		r.progress.Warn("%s", line(res.Warning))
+	}
+	table, failed := output.Table{Header: []string{"BACKEND", "RESULT", "MESSAGE"}}, 0
+	for i, b := range res.Backends {
+		if b.Error == "" {
+			table.Add(r.backends[i], output.Cell{Text: "Passed", Style: output.Good}, fmt.Sprintf("created and deleted a volume in %ds", b.Seconds))
+			continue
+		}
+		failed++
+		table.Add(r.backends[i], output.Cell{Text: "Failed", Style: output.Bad}, line(b.Error))
+	}
+	table.Print(r.env.Out, output.NewPainter(r.env.Out))
+	if failed > 0 {
+		return fmt.Errorf("Cinder %s fails the test on %d of %d backends\nNext: %s", key, failed, len(r.backends), r.statusCommand())
+	}
+	return nil
+}

@@ -1,0 +1,370 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Creates and deletes a volume on each backend of a Cinder, through its API.
+
+  volumes.py URL SECONDS RESULT_FILE HOST[,HOST...] OPTION...
+
+SECONDS limits each step. The options name the configuration files of Cinder.
+
+Only a volume type can choose a backend. So each volume gets a private type, and both
+have one name that ends with a random number. The name also says when they expire.
+Until then other runs leave them alone, because their own run may still use them.
+"""
+
+# The script is an argument of the container. It must have no dollar sign, which
+# Kubernetes would expand.
+import http.client
+import json
+import os
+import re
+import secrets
+import signal
+import sys
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import urlsplit
+
+Object = dict[str, Any]
+
+MARK = "cinder-operator-test"
+NAME = re.compile(MARK + r"-(?P<expires>[0-9]{10})-[0-9a-f]{12}")
+DESCRIPTION = "Temporary. Created by kubectl cinder test."
+# The times are in seconds. MARGIN allows for slow requests and for clocks that differ.
+REQUEST_TIMEOUT, PAUSE, MARGIN = 30, 0.5, 300
+# Kubernetes cuts a longer termination message.
+MAX_RESULT = 4096
+
+
+class Failure(Exception):
+    """A step has failed. The text is for the user.
+
+    status is that of an HTTP response. final means that another attempt cannot help.
+    """
+
+    def __init__(self, text: str, status: int = 0, final: bool = False) -> None:
+        super().__init__(text)
+        self.status = status
+        # A refusal would come again, and Keystone may lock a user for it.
+        self.final = final or 400 <= status < 500
+
+
+@dataclass
+class Login:
+    """The user of the test."""
+
+    user_id: str
+    token: Callable[[], str]
+
+
+def log_in(options: list[str]) -> Login:
+    """Log in as the service user, or as a user of its own if there is no Keystone."""
+    if "OS_KEYSTONE_AUTHTOKEN__PASSWORD" not in os.environ:
+        return Login(MARK, lambda: f"{MARK}:{MARK}")
+
+    from keystoneauth1 import exceptions, loading
+    from oslo_config import cfg
+
+    conf, section = cfg.ConfigOpts(), "keystone_authtoken"
+    loading.register_auth_conf_options(conf, section)
+    loading.register_session_conf_options(conf, section)
+    conf(options, project="cinder")
+    auth = loading.load_auth_from_conf_options(conf, section)
+    session = loading.load_session_from_conf_options(
+        conf, section, auth=auth, timeout=REQUEST_TIMEOUT
+    )
+
+    def token() -> str:
+        try:
+            return str(session.get_token())
+        except exceptions.ClientException as error:
+            raise Failure(
+                "the service user cannot log in; check Keystone, spec.keystoneEndpoint, "
+                f"spec.serviceUser and spec.caBundle. The error is: {error}",
+                getattr(error, "http_status", 0),
+            ) from error
+
+    token()
+    return Login(session.get_user_id(), token)
+
+
+@dataclass
+class API:
+    """A client of the volume API."""
+
+    url: str
+    login: Login
+
+    def call(self, method: str, path: str, body: Object | None = None) -> Object:
+        """Send one request, and return the body of the answer."""
+        headers = {
+            "X-Auth-Token": self.login.token(),
+            "Content-Type": "application/json",
+            "Accept": "application/json",
+            # The first version that can delete a volume in the state error_deleting.
+            "OpenStack-API-Version": "volume 3.23",
+        }
+        connection = http.client.HTTPConnection(
+            urlsplit(self.url).netloc, timeout=REQUEST_TIMEOUT
+        )
+        try:
+            payload = json.dumps(body) if body else None
+            connection.request(method, "/v3" + path, payload, headers)
+            response = connection.getresponse()
+            text = response.read().decode(errors="replace")
+        except (OSError, http.client.HTTPException) as error:
+            raise Failure(f"the API at {self.url} does not answer: {error}") from error
+        finally:
+            connection.close()
+        if response.status < 300:
+            return dict(json.loads(text or "{}"))
+        try:
+            # The only key of an error names its kind, such as badRequest.
+            text = next(iter(json.loads(text).values()))["message"]
+        except (ValueError, LookupError, TypeError, AttributeError, StopIteration):
+            text = response.reason
+        text = f"{method} {path} fails with status {response.status}: {text}"
+        if response.status == http.client.FORBIDDEN:
+            text = (
+                "the service user lacks a permission; give it the role admin in its "
+                f"project, and check spec.policyOverrides. {text}"
+            )
+        raise Failure(text, response.status)
+
+
+def wait(seconds: float, ask: Callable[[], str | None]) -> None:
+    """Call ask until it returns None. Otherwise it returns what is still missing."""
+    deadline = time.monotonic() + seconds
+    while True:
+        try:
+            missing = ask()
+        except Failure as failure:
+            if failure.final:
+                raise
+            missing = str(failure)
+        if missing is None:
+            return
+        if time.monotonic() >= deadline:
+            raise Failure(f"after {seconds:g} s, {missing}")
+        time.sleep(PAUSE)
+
+
+class Test:
+    """One run of the test."""
+
+    api: API
+
+    def __init__(self, seconds: float) -> None:
+        self.seconds = seconds
+        self.stopped = False
+        self.services: dict[str, Object] = {}
+
+    def connect(self, url: str, options: list[str]) -> None:
+        """Wait for the API. A proxy or a NetworkPolicy may be slower than this pod."""
+
+        def ask() -> None:
+            self.api = API(url, log_in(options))
+            answer = self.api.call("GET", "/os-services?binary=cinder-volume")
+            self.services = {s["host"]: s for s in answer["services"]}
+
+        wait(min(self.seconds, 30), ask)
+
+    def zone(self, host: str) -> str:
+        """Return the availability zone of a backend that can take a volume."""
+        service = self.services.get(host)
+        if service is None:
+            raise Failure(f"Cinder has no volume service {host}")
+        if service["status"] != "enabled":
+            reason = service.get("disabled_reason") or "no reason is given"
+            raise Failure(f"the volume service {host} is disabled: {reason}")
+        if service["state"] != "up":
+            raise Failure(f"the volume service {host} is down")
+        return str(service["zone"])
+
+    def check(self, host: str) -> None:
+        """Create a volume on one backend, and delete it."""
+        if self.stopped:
+            raise Failure("the Job was stopped before this backend")
+        zone = self.zone(host)
+        expires = int(time.time() + 2 * self.seconds + MARGIN)
+        name = f"{MARK}-{expires}-{secrets.token_hex(6)}"
+        problems = []
+        try:
+            self.create(name, host, zone)
+        except Failure as failure:
+            problems.append(str(failure))
+        # A request without an answer may have created its object, too.
+        try:
+            for volume_type in self.types():
+                if volume_type["name"] == name:
+                    self.remove(volume_type, self.seconds)
+        except Failure as failure:
+            problems.append(f"{failure}; a later run removes {name}")
+        if problems:
+            raise Failure("; ".join(problems))
+
+    def create(self, name: str, host: str, zone: str) -> None:
+        """Create a volume type and a volume, and wait until the volume is available."""
+        common = {"name": name, "description": DESCRIPTION}
+        body: Object = common | {
+            "os-volume-type-access:is_public": False,
+            "extra_specs": {"volume_backend_name": host.partition("@")[2]},
+        }
+        volume_type = self.api.call("POST", "/types", {"volume_type": body})
+        body = common | {
+            "size": 1,
+            "volume_type": volume_type["volume_type"]["id"],
+            "availability_zone": zone,
+        }
+        volume = self.api.call("POST", "/volumes", {"volume": body})["volume"]
+
+        def ask() -> str | None:
+            volume.update(self.api.call("GET", f"/volumes/{volume['id']}")["volume"])
+            if volume["status"] != "creating" or self.stopped:
+                return None
+            has_host = volume.get("os-vol-host-attr:host")
+            service = "volume service" if has_host else "scheduler"
+            return f"the volume is still being created; check the {service}"
+
+        wait(self.seconds, ask)
+        if volume["status"] == "creating":
+            raise Failure("the Job was stopped while the volume was being created")
+        if volume["status"] != "available":
+            raise Failure(f"the volume is not created: {self.reason(volume)}")
+        actual = (volume.get("os-vol-host-attr:host") or host).partition("#")[0]
+        if actual != host:
+            raise Failure(
+                f"the scheduler has put the volume on {actual}; "
+                "add CapabilitiesFilter to scheduler_default_filters"
+            )
+
+    def reason(self, volume: Object) -> str:
+        """Return what Cinder tells the user about a volume that has failed."""
+        try:
+            answer = self.api.call("GET", f"/messages?resource_uuid={volume['id']}")
+        except Failure as failure:
+            return f"its state is {volume['status']}, and {failure}"
+        texts = dict.fromkeys(m["user_message"] for m in answer["messages"])
+        return " ".join(texts) or (
+            f"its state is {volume['status']}; "
+            f"search the log of the volume service for {volume['id']}"
+        )
+
+    def types(self) -> list[Object]:
+        """Return the volume types of all runs."""
+        return [
+            t
+            for t in self.api.call("GET", "/types?is_public=false")["volume_types"]
+            if NAME.fullmatch(t["name"])
+            and t["description"] == DESCRIPTION
+            and not t["is_public"]
+        ]
+
+    def volumes(self, name: str) -> list[Object]:
+        """Return the volumes that a run has created with its type, in this project."""
+        return [
+            v
+            for v in self.api.call("GET", f"/volumes/detail?name={name}")["volumes"]
+            if (v["name"], v["volume_type"], v["description"], v["user_id"], v["size"])
+            == (name, name, DESCRIPTION, self.api.login.user_id, 1)
+        ]
+
+    def delete(self, path: str) -> None:
+        """Delete an object. Another run may have been faster."""
+        try:
+            self.api.call("DELETE", path)
+        except Failure as failure:
+            if failure.status != http.client.NOT_FOUND:
+                raise
+
+    def remove(self, volume_type: Object, seconds: float) -> None:
+        """Delete the volume of a run, and then its type.
+
+        Even with force, Cinder keeps a volume that is attached or has a snapshot.
+        It also keeps a type that any volume has.
+        """
+        asked: set[str] = set()
+
+        def ask() -> str | None:
+            for volume in self.volumes(volume_type["name"]):
+                status, path = volume["status"], f"/volumes/{volume['id']}"
+                if status == "error_deleting" and path in asked:
+                    reason = self.reason(volume)
+                    raise Failure(f"the volume is not deleted: {reason}", final=True)
+                # A volume service that still creates the volume could leave its data.
+                busy = status == "creating" and volume.get("os-vol-host-attr:host")
+                if status != "deleting" and not busy:
+                    force = "?force=true" if status == "error_deleting" else ""
+                    self.delete(path + force)
+                    asked.add(path)
+                return f"volume {volume['id']} is not deleted, its state is {status}"
+            return None
+
+        wait(seconds, ask)
+        self.delete(f"/types/{volume_type['id']}")
+
+    def remove_expired(self, result: Object) -> None:
+        """Remove what earlier runs have left. A failure is only a warning."""
+        deadline = time.monotonic() + self.seconds
+        try:
+            types = self.types()
+        except Failure as failure:
+            result["warning"] = f"cannot look for objects of earlier runs: {failure}"
+            return
+        for volume_type in types:
+            name = NAME.fullmatch(volume_type["name"])
+            if not name or int(name["expires"]) > time.time():
+                continue
+            left = deadline - time.monotonic()
+            if self.stopped or left <= 0:
+                return
+            try:
+                self.remove(volume_type, min(round(left, 1), 20))
+                result["removed"] = result.get("removed", 0) + 1
+            except Failure as failure:
+                result["warning"] = f"{name[0]} of an earlier run stays: {failure}"
+
+
+def encode(result: Object) -> str:
+    """Return the result as JSON, with texts that are short enough for MAX_RESULT."""
+    for length in range(1000, 0, -10):
+        for entry in [result, *result["backends"]]:
+            for key in entry.keys() & {"error", "warning"}:
+                if len(entry[key]) > length:
+                    entry[key] = entry[key][:length] + "..."
+        text = json.dumps(result, separators=(",", ":"))
+        if len(text) <= MAX_RESULT:
+            break
+    return text
+
+
+def main(url: str, seconds: str, result_file: str, hosts: str, *options: str) -> int:
+    """Run the test, and write the result. Its backends have the order of the hosts."""
+    test = Test(float(seconds))
+    # The grace period of the pod is the time to delete the current volume.
+    signal.signal(signal.SIGTERM, lambda *_: setattr(test, "stopped", True))
+    result: Object = {"backends": []}
+    try:
+        test.connect(url, list(options))
+    except Failure as failure:
+        result["error"] = str(failure)
+    else:
+        # Old volumes go first, because they count against the quota.
+        test.remove_expired(result)
+        for host in hosts.split(","):
+            start = time.monotonic()
+            try:
+                test.check(host)
+                result["backends"].append({"seconds": round(time.monotonic() - start)})
+            except Failure as failure:
+                result["backends"].append({"error": str(failure)})
+    print(json.dumps(result, indent=2))
+    with open(result_file, "w", encoding="ascii") as file:
+        file.write(encode(result))
+    return int(any("error" in entry for entry in [result, *result["backends"]]))
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
