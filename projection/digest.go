@@ -53,7 +53,20 @@ func (s *Scope) Digest(ctx context.Context, text []byte) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	mac := hmac.New(sha256.New, secret.Data[dataDigestKey])
+	return keyedDigest(secret, text), nil
+}
+
+// ReadDigest is Digest without a write. It returns a NotFound error if the key does not exist.
+func (s *Scope) ReadDigest(ctx context.Context, text []byte) (string, error) {
+	secret := &corev1.Secret{}
+	if err := s.Get(ctx, DigestKeyName(s.owner.Name), secret); err != nil {
+		return "", err
+	}
+	return keyedDigest(secret, text), nil
+}
+
+func keyedDigest(key *corev1.Secret, text []byte) string {
+	mac := hmac.New(sha256.New, key.Data[dataDigestKey])
 	mac.Write(text)
-	return hex.EncodeToString(mac.Sum(nil)), nil
+	return hex.EncodeToString(mac.Sum(nil))
 }

@@ -78,13 +78,17 @@ type ServiceRequest struct {
 	Port string
 	// Path is the HTTP path with its leading slash.
 	Path string
+	// HeaderName and HeaderValue are an optional header. The API server does not pass Authorization on.
+	HeaderName, HeaderValue string
+	// BodyLimit is the number of bytes to read of the response. Defaults to 4 KiB.
+	BodyLimit int64
 }
 
 // ServiceResponse is the response of the Service, or of the API server if it could not reach the
 // Service.
 type ServiceResponse struct {
 	StatusCode int
-	// Body is the response body, cut to 4 KiB.
+	// Body is the response body, cut to the limit of the request.
 	Body []byte
 	// FromProxy is true if the API server answered instead of the Service, for example because the
 	// Service has no endpoints or refused the connection. Body is then a metav1.Status.

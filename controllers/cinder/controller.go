@@ -29,6 +29,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/controllers/orphans"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 	"c5c3.io/cinder-operator/projection"
@@ -102,6 +103,7 @@ type Reconciler struct {
 	backends   *backends.Reconciler
 	database   *database.Reconciler
 	probes     *probes.Prober
+	state      *state.Reconciler
 	conditions conditionMetric
 
 	unregistered  *unregisteredSince
@@ -128,7 +130,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		Named(controllerName).
 		For(&v1alpha1.Cinder{}, onHub[0], onHub[1], mcbuilder.WithPredicates(
 			// Each phase of an upgrade begins in a pass of its own.
-			pipeline.StatusChanged(func(c *v1alpha1.Cinder) v1alpha1.UpgradePhase { return c.Status.UpgradePhase }))).
+			pipeline.StatusChanged(database.UpgradeProgress))).
 		Watches(&v1alpha1.Cinder{}, r.enqueueSharingCinders, onHub[0], onHub[1]).
 		Watches(&v1alpha1.CinderBackend{}, mapToParents(parentOfBackend), onHub[0], onHub[1], mcbuilder.WithPredicates(
 			pipeline.StatusChanged(func(b *v1alpha1.CinderBackend) string { return backends.CredentialsText(b.Status.Conditions) }))).
@@ -137,6 +139,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		WatchesRawSource(r.Registry.ClusterSource(r.cindersOfCluster)).
 		WatchesRawSource(r.Registry.ObjectSource(r.cindersOfObject)).
 		WatchesRawSource(r.probes.Changes()).
+		WatchesRawSource(r.state.Reports.Changes()).
 		// By default the builder drops errors that wrap ErrClusterNotFound.
 		WithClusterNotFoundWrapper(false).
 		WithOptions(controller.TypedOptions[mcreconcile.Request]{
@@ -151,10 +154,10 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the Cinder controller: %w", err)
 	}
-	if err := local.Add(r.probes); err != nil {
+	if err := errors.Join(local.Add(r.probes), local.Add(r.state.Reports)); err != nil {
 		return fmt.Errorf("set up the health probes: %w", err)
 	}
-	if err := registerStateMetrics(r.Registerer, r.env.Hub, local.Elected(), !r.WithoutTargetClusters); err != nil {
+	if err := registerStateMetrics(r.Registerer, r.env.Hub, r.state, local.Elected(), !r.WithoutTargetClusters); err != nil {
 		return err
 	}
 	if r.WithoutTargetClusters {
@@ -198,6 +201,7 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		brokerSecrets: newBrokerSecrets(),
 		protectedAt:   lru.New(maxCached),
 	}
+	r.state = &state.Reconciler{Reports: probes.NewReports(r.probes)}
 	var backendsErr, databaseErr, pipelineErr error
 	r.backends, backendsErr = backends.New(opts.Registerer)
 	r.database, databaseErr = database.New(opts.Registerer)

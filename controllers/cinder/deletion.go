@@ -166,6 +166,7 @@ func (r *Reconciler) removeFinalizers(ctx context.Context, p *pass.Pass) (held b
 func (r *Reconciler) forget(key types.NamespacedName) {
 	r.conditions.forget(key)
 	r.probes.Forget(key)
+	r.state.Reports.Forget(key)
 	r.brokerSecrets.forget(key)
 	r.database.Forget(key)
 	r.backends.Forget(key)

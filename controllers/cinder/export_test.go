@@ -19,6 +19,8 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 )
 
 // RunPass runs a pass over cr in memory, without storing its status. It returns the requeue
@@ -62,4 +64,7 @@ func WakeSharingAfterUpdate(ctx context.Context, hub client.Client, q workqueue.
 }
 
 // RegisterStateMetrics registers the metrics of conditions that are not True.
-var RegisterStateMetrics = registerStateMetrics
+func RegisterStateMetrics(to prometheus.Registerer, hub client.Reader, elected <-chan struct{}, targetClusters bool) error {
+	reports := probes.NewReports(probes.New(pass.Intervals{}, false))
+	return registerStateMetrics(to, hub, &state.Reconciler{Reports: reports}, elected, targetClusters)
+}

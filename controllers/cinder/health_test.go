@@ -11,6 +11,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/internal/report"
 )
 
 // health responds to probes of the API, because no pods run here. All other calls reach the real
@@ -78,5 +79,8 @@ type probedTarget struct {
 }
 
 func (t probedTarget) ServiceProxy(_ context.Context, req clusters.ServiceRequest) (clusters.ServiceResponse, error) {
+	if req.Path == report.Path {
+		return t.health.answer(req.Namespace + report.Path), nil
+	}
 	return t.health.answer(req.Namespace), nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 )
 
 // conditionMetric exports the conditions of each Cinder.
@@ -28,6 +29,11 @@ var conditionValues = map[metav1.ConditionStatus]float64{metav1.ConditionTrue: 1
 func (m conditionMetric) observe(cr *v1alpha1.Cinder) {
 	for _, c := range cr.Status.Conditions {
 		m.WithLabelValues(cr.Name, cr.Namespace, pass.ClusterName(cr), c.Type).Set(conditionValues[c.Status])
+	}
+	if !cr.Spec.ReporterEnabled() {
+		for _, typ := range state.Conditions {
+			m.DeleteLabelValues(cr.Name, cr.Namespace, pass.ClusterName(cr), typ)
+		}
 	}
 }
 

@@ -62,6 +62,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 		}
 	}
 	res, err = r.observeAfter(ctx, p, res, err)
+	r.state.Update(ctx, p)
 	return r.finish(ctx, p, status, res, err)
 }
 

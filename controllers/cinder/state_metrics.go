@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
@@ -27,7 +28,8 @@ const stateReadTimeout = 2 * time.Second
 // cache at each scrape. So the series match the output of kubectl, survive a restart of the
 // operator, and end with the object.
 type stateCollector struct {
-	hub client.Reader
+	hub   client.Reader
+	state *state.Reconciler
 	// elected is closed when this process becomes the leader. The other replicas export nothing, to
 	// avoid duplicate series.
 	elected <-chan struct{}
@@ -37,12 +39,12 @@ type stateCollector struct {
 	cinder, cluster, deletion, shared *prometheus.Desc
 }
 
-func newStateCollector(hub client.Reader, elected <-chan struct{}, targetClusters bool) *stateCollector {
+func newStateCollector(hub client.Reader, reports *state.Reconciler, elected <-chan struct{}, targetClusters bool) *stateCollector {
 	desc := func(name, help string, labels ...string) *prometheus.Desc {
 		return prometheus.NewDesc("cinder_operator_"+name+"_timestamp_seconds", help, labels, nil)
 	}
 	return &stateCollector{
-		hub: hub, elected: elected, targetClusters: targetClusters,
+		hub: hub, state: reports, elected: elected, targetClusters: targetClusters,
 		cinder: desc("cinder_unmet_condition",
 			"Unix time since when a condition of a Cinder is not True. A condition that is True has no series. The reason of Ready is that of the first condition that keeps the Cinder from being ready.",
 			"cinder", "namespace", "target_cluster", "type", "reason"),
@@ -64,6 +66,7 @@ func (s *stateCollector) Describe(to chan<- *prometheus.Desc) {
 	to <- s.cluster
 	to <- s.deletion
 	to <- s.shared
+	state.Describe(to)
 }
 
 // Collect implements prometheus.Collector. Objects that cannot be read have no series.
@@ -88,6 +91,7 @@ func (s *stateCollector) Collect(to chan<- prometheus.Metric) {
 		c := &cinders.Items[i]
 		target := pass.ClusterName(c)
 		clusterOf[client.ObjectKeyFromObject(c)] = target
+		s.state.Collect(to, c)
 		for _, cond := range c.Status.Conditions {
 			if cond.Status == metav1.ConditionTrue {
 				continue
@@ -142,8 +146,8 @@ func (s *stateCollector) collectShared(to chan<- prometheus.Metric, cinders []v1
 	}
 }
 
-func registerStateMetrics(to prometheus.Registerer, hub client.Reader, elected <-chan struct{}, targetClusters bool) error {
-	if err := to.Register(newStateCollector(hub, elected, targetClusters)); err != nil {
+func registerStateMetrics(to prometheus.Registerer, hub client.Reader, reports *state.Reconciler, elected <-chan struct{}, targetClusters bool) error {
+	if err := to.Register(newStateCollector(hub, reports, elected, targetClusters)); err != nil {
 		return fmt.Errorf("register the metrics of what is wrong: %w", err)
 	}
 	return nil

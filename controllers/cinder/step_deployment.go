@@ -94,7 +94,7 @@ func applyAPIDeployment(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, 
 // release; empty if there is none. A Deployment that is being deleted counts: the contract Job must
 // not run beside a process of the old release.
 func incompleteRollout(ctx context.Context, p *pass.Pass) (string, error) {
-	all, err := p.Deployments(ctx)
+	all, err := p.ServiceDeployments(ctx)
 	for _, d := range all {
 		if !d.DeletionTimestamp.IsZero() {
 			return fmt.Sprintf("Deployment %s is still being deleted", d.Name), nil

@@ -136,15 +136,15 @@ func mayHaveOldPods(ctx context.Context, p *pass.Pass) (bool, error) {
 	if p.Facts.AnyBackend(pass.Freeze, pass.Wait) || p.Facts.FrozenBackup || p.Facts.KeepsOldConfig {
 		return true, nil
 	}
-	var deployments appsv1.DeploymentList
-	if err := p.Scope.List(ctx, &deployments, nil); err != nil {
+	deployments, err := p.ServiceDeployments(ctx)
+	if err != nil {
 		return false, err
 	}
 	var jobList batchv1.JobList
 	if err := p.Scope.List(ctx, &jobList, nil); err != nil {
 		return false, err
 	}
-	return slices.ContainsFunc(deployments.Items, func(d appsv1.Deployment) bool { return !p.Facts.RolledOut[d.Name] }) ||
+	return slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return !p.Facts.RolledOut[d.Name] }) ||
 		slices.ContainsFunc(jobList.Items, func(j batchv1.Job) bool { return !jobs.Ended(&j) }), nil
 }
 

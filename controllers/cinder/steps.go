@@ -92,6 +92,7 @@ func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass
 			{Name: "BackupService", Condition: v1alpha1.ConditionBackupServiceReady, StopsOnError: (*pass.Pass).Rolling, Run: r.backends.RunBackupService},
 			{Name: "Deployment", Condition: v1alpha1.ConditionDeploymentReady, StopsOnError: (*pass.Pass).Rolling, Run: r.reconcileDeployment},
 			{Name: "DBPurge", Condition: v1alpha1.ConditionDBPurgeReady, StopsOnError: (*pass.Pass).Rolling, Run: r.database.Purge},
+			{Name: "Reporter", Condition: v1alpha1.ConditionServicesUp, Run: r.state.RunReporter},
 		},
 		Parallel: []step{
 			{Name: "HTTPRoute", Condition: v1alpha1.ConditionHTTPRouteReady, Run: r.reconcileHTTPRoute},

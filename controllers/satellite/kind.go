@@ -61,6 +61,8 @@ type satellite struct {
 	observedGeneration *int64
 	// reason is status.reason.
 	reason *string
+	// copyService copies the state of the service from the status of the Cinder.
+	copyService func(*v1alpha1.CinderStatus)
 }
 
 func satelliteOf(o any) satellite {
@@ -70,6 +72,10 @@ func satelliteOf(o any) satellite {
 			files:          func(c *v1alpha1.Cinder, v storage.Values) (map[string]string, error) { return conf.Backend(c, b, v) },
 			ignoredOptions: conf.LeftOutOfBackend(b),
 			conditions:     &b.Status.Conditions, observedGeneration: &b.Status.ObservedGeneration, reason: &b.Status.Reason,
+			copyService: func(parent *v1alpha1.CinderStatus) {
+				service := parent.ServiceOf(v1alpha1.ServiceVolume, b.Name)
+				b.Status.Service, b.Status.Capacity = service.State, service.Capacity.DeepCopy()
+			},
 		}
 	}
 	b := o.(*v1alpha1.CinderBackupBackend) //nolint:forcetypeassert // the other kind
@@ -78,5 +84,8 @@ func satelliteOf(o any) satellite {
 		files:          func(c *v1alpha1.Cinder, v storage.Values) (map[string]string, error) { return conf.Backup(c, b, v) },
 		ignoredOptions: conf.LeftOutOfBackup(b),
 		conditions:     &b.Status.Conditions, observedGeneration: &b.Status.ObservedGeneration, reason: &b.Status.Reason,
+		copyService: func(parent *v1alpha1.CinderStatus) {
+			b.Status.Service = parent.ServiceOf(v1alpha1.ServiceBackup, "").State
+		},
 	}
 }

@@ -74,6 +74,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 		return ctrl.Result{}, err
 	}
 	s.copyReadyReason()
+	r.copyService(ctx, s)
 	if werr := status.Write(ctx, r.store, obj); werr != nil {
 		if err == nil && apierrors.IsConflict(werr) {
 			return ctrl.Result{RequeueAfter: requeueConflict}, nil
@@ -89,6 +90,14 @@ func (r *reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 		return ctrl.Result{RequeueAfter: cmp.Or(r.Poll, requeueSecretPolling)}, nil
 	}
 	return ctrl.Result{}, nil
+}
+
+// copyService shows the state of the satellite's service, as the Cinder has it.
+func (r *reconciler) copyService(ctx context.Context, s satellite) {
+	parent := &v1alpha1.Cinder{}
+	if err := r.Client.Get(ctx, types.NamespacedName{Namespace: s.GetNamespace(), Name: s.cinder}, parent); client.IgnoreNotFound(err) == nil {
+		s.copyService(&parent.Status)
+	}
 }
 
 // passResult says whether to requeue after the poll interval, and whether to leave the status as it

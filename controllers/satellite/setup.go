@@ -5,6 +5,7 @@ package satellite
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -139,6 +140,7 @@ func readOfCinder(c *v1alpha1.Cinder) string {
 			fmt.Fprintln(&read, s.Backend, s.MigrationWarning, s.Detaching, s.DetachingCause)
 		}
 	}
+	_ = json.NewEncoder(&read).Encode(c.Status.Services) //nolint:errchkjson // neither the type nor the writer can fail
 	return read.String()
 }
 

@@ -47,13 +47,17 @@ func PeakConnections(c *v1alpha1.Cinder, volumeServices int) int32 {
 // connections counts perService connections for every scheduler pod, every volume service and the
 // backup service. It counts two for one migration Job, and two for every thread of the API, which
 // works on one request at a time. For the API, it takes the maximum number of pods under
-// autoscaling, plus the pods that a rollout starts beside them.
+// autoscaling, plus the pods that a rollout starts beside them. The reporter has one connection.
 func connections(c *v1alpha1.Cinder, volumeServices int, perService int64) float64 {
 	_, pods := c.Spec.EffectiveAPIReplicaBounds()
 	uwsgi := c.Spec.EffectiveUWSGI()
 	threads := (float64(pods) + surgePods(c, pods)) * float64(uwsgi.Processes) * float64(uwsgi.Threads)
 	services := float64(c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler)) + float64(volumeServices) + 1
-	return (threads+1)*connectionsAtRest + services*float64(perService)
+	total := (threads+1)*connectionsAtRest + services*float64(perService)
+	if c.Spec.ReporterEnabled() {
+		total++
+	}
+	return total
 }
 
 // serviceConnections returns the connections that count for a scheduler, a volume service or a backup

@@ -98,6 +98,10 @@ func ServiceRemoveName(cinder, backend string) string {
 	return FitName(MaxName, cinder, backend, "service-remove")
 }
 
+// BackupCleanupName returns the name of the Job that removes a removed backup service from the
+// service registry.
+func BackupCleanupName(cinder string) string { return FitName(MaxName, cinder, "backup-cleanup") }
+
 // BackendUsageName returns the name of the Job that counts the volumes of a backend.
 func BackendUsageName(cinder, backend string) string {
 	return FitName(MaxName, cinder, backend, "usage")

@@ -45,15 +45,16 @@ func Parse(body []byte, now time.Time) (*Report, error) {
 	return r, nil
 }
 
-// KeepParts takes over the parts that an earlier reporter has read, and this one has not read yet. So a
-// restart of the reporter changes no status. earlier may be nil.
-func (r *Report) KeepParts(earlier *Report) {
-	if earlier == nil {
-		return
+// Or fills the parts that a new reporter has not read yet from an earlier report. So a restart of the
+// reporter changes no status. Both reports may be nil.
+func (r *Report) Or(earlier *Report) *Report {
+	if r == nil || earlier == nil {
+		return cmp.Or(r, earlier)
 	}
 	keep(&r.Services, earlier.Services, &r.Services.Part)
 	keep(&r.Pools, earlier.Pools, &r.Pools.Part)
 	keep(&r.Work, earlier.Work, &r.Work.Part)
+	return r
 }
 
 // keep replaces data if its part was never read, except for the failure of the last read.

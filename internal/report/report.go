@@ -3,11 +3,16 @@
 
 package report
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 const (
 	// Path is the HTTP path of the report.
 	Path = "/report"
+	// TokenHeader is the HTTP header with the token of the hub.
+	TokenHeader = "X-Report-Token" //nolint:gosec // the name of a header
 	// Version is the only format that Parse accepts.
 	Version = 1
 	// MaxBytes is the size limit of a report.
@@ -20,6 +25,11 @@ type Report struct {
 	Services Services `json:"services"`
 	Pools    Pools    `json:"pools"`
 	Work     Work     `json:"work"`
+}
+
+// Complete reports whether the reporter has tried to read every part.
+func (r *Report) Complete() bool {
+	return !slices.ContainsFunc([]Part{r.Services.Part, r.Pools.Part, r.Work.Part}, func(p Part) bool { return p.AgeSeconds == nil && p.Error == "" })
 }
 
 // Part says how old the data of one part is.

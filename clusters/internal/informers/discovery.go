@@ -94,7 +94,7 @@ func discover(ctx context.Context, httpClient *http.Client, server *url.URL, old
 }
 
 func discoverGroups(ctx context.Context, httpClient *http.Client, from *url.URL) ([]apidiscoveryv2.APIGroupDiscovery, error) {
-	code, _, body, err := transport.Get(ctx, httpClient, from, acceptDiscovery, math.MaxInt64)
+	code, _, body, err := transport.Get(ctx, httpClient, from, map[string]string{"Accept": acceptDiscovery}, math.MaxInt64)
 	switch {
 	case err != nil:
 		return nil, err

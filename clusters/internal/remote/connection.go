@@ -342,7 +342,7 @@ func (c *Connection) readVersion(ctx context.Context) (string, error) {
 }
 
 func (c *Connection) get(ctx context.Context, path string) ([]byte, error) {
-	code, _, body, err := transport.Get(ctx, c.httpClient, c.reg.Server.JoinPath(path), "", probeBodyLimit)
+	code, _, body, err := transport.Get(ctx, c.httpClient, c.reg.Server.JoinPath(path), nil, probeBodyLimit)
 	if err == nil && code != http.StatusOK {
 		err = &transport.StatusError{Path: path, Code: code}
 	}

@@ -4,6 +4,7 @@
 package remote
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -42,7 +43,7 @@ func (c *Connection) ServiceProxy(ctx context.Context, req target.ServiceRequest
 	}
 	err = c.callWithDeadline(ctx, func(ctx context.Context) error {
 		at := c.reg.Server.JoinPath("api/v1/namespaces", req.Namespace, "services", req.Name+":"+req.Port, "proxy", req.Path)
-		code, header, body, err := transport.Get(ctx, c.httpClient, at, "", serviceBodyLimit)
+		code, header, body, err := transport.Get(ctx, c.httpClient, at, map[string]string{req.HeaderName: req.HeaderValue}, cmp.Or(req.BodyLimit, serviceBodyLimit))
 		if err != nil {
 			return fmt.Errorf("get Service %s/%s: %w", req.Namespace, req.Name, err)
 		}

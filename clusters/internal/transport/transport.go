@@ -173,15 +173,17 @@ func (t *Transport) connectionError(caller context.Context, err error) error {
 	return &Error{err}
 }
 
-// Get sends a GET request, and returns the response with at most limit bytes of its body. accept may
-// be empty.
-func Get(ctx context.Context, c *http.Client, from *url.URL, accept string, limit int64) (code int, header http.Header, content []byte, err error) {
+// Get sends a GET request, and returns the response with at most limit bytes of its body. It sends no
+// header with an empty value.
+func Get(ctx context.Context, c *http.Client, from *url.URL, headers map[string]string, limit int64) (code int, header http.Header, content []byte, err error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, from.String(), nil)
 	if err != nil {
 		return 0, nil, nil, err
 	}
-	if accept != "" {
-		req.Header.Set("Accept", accept)
+	for name, value := range headers {
+		if value != "" {
+			req.Header.Set(name, value)
+		}
 	}
 	resp, err := c.Do(req)
 	if err != nil {

@@ -183,6 +183,13 @@ func ServiceRemove(c *v1alpha1.Cinder, f render.Facts, backend string, uid types
 	})
 }
 
+// BackupCleanup renders the Job that removes the backup service from the service registry.
+func BackupCleanup(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job {
+	return job(c, f, jobIntent{
+		name: render.BackupCleanupName(c.Name), command: manage("service", "remove", ContainerBackup, render.BackupHost(c.Name)), deadline: detachDeadline,
+	})
+}
+
 // FoundVolumes reports whether a Job of BackendUsage or ServiceRemove failed because the host still
 // has volumes or snapshots.
 func FoundVolumes(j *batchv1.Job) bool {

@@ -130,6 +130,12 @@ func (p *Pass) Deployments(ctx context.Context) ([]appsv1.Deployment, error) {
 	return SortedByName(list.Items), err
 }
 
+// ServiceDeployments is Deployments without the reporter, for which nothing may wait.
+func (p *Pass) ServiceDeployments(ctx context.Context) ([]appsv1.Deployment, error) {
+	all, err := p.Deployments(ctx)
+	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return d.Labels[render.LabelComponent] == render.ComponentReporter }), err
+}
+
 // SortedByName sorts objects in place, and returns them.
 func SortedByName[T any, P interface {
 	*T

@@ -40,6 +40,8 @@ type Facts struct {
 	ReleaseStateChanged bool
 	// RolledOut has the names of the Deployments whose rollout is complete.
 	RolledOut map[string]bool
+	// ReporterError says why the objects of the reporter could not be applied.
+	ReporterError string
 	// MissingChildren counts the children that the observers have not found.
 	MissingChildren int
 	// DeletionBlocker says what the deletion of the Cinder waits for.

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package state
+
+import (
+	"math"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+const (
+	mebibyte = 1 << 20
+	gibibyte = 1 << 30
+	tebibyte = 1 << 40
+)
+
+// capacity returns the rounded capacity of a backend, or nil. A figure of was stays while the exact one
+// is near it, so a value on the edge of two rounded ones causes no writes.
+func (v view) capacity(s service, was *v1alpha1.CapacityStatus) *v1alpha1.CapacityStatus {
+	pool, _ := v.report.Pools.Backend(s.host)
+	if s.typ != v1alpha1.ServiceVolume || !v.report.Pools.Fresh(v.now) || pool.TotalGiB == nil || *pool.TotalGiB == 0 {
+		return nil
+	}
+	if was == nil {
+		was = &v1alpha1.CapacityStatus{}
+	}
+	bytes := *pool.TotalGiB * gibibyte
+	is := &v1alpha1.CapacityStatus{Size: was.Size}
+	if was.Size == nil || was.Size.Value() < roundSize(0.99*bytes) || was.Size.Value() > roundSize(1.01*bytes) {
+		is.Size = resource.NewQuantity(roundSize(bytes), resource.BinarySI)
+	}
+	if percent, known := pool.FullPercent(); known {
+		is.FullPercent = was.FullPercent
+		if was.FullPercent == nil || math.Abs(percent-float64(*was.FullPercent)) >= 1 {
+			is.FullPercent = new(int32(math.Round(percent)))
+		}
+	}
+	return is
+}
+
+// roundSize rounds to a whole number of the largest unit of which there are ten.
+func roundSize(bytes float64) int64 {
+	unit := float64(mebibyte)
+	for _, larger := range []float64{gibibyte, tebibyte} {
+		if bytes >= 10*larger {
+			unit = larger
+		}
+	}
+	return int64(math.Round(bytes/unit) * unit)
+}

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package state
+
+import (
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// descriptions has every metric of this file.
+var descriptions []*prometheus.Desc
+
+func describe(name, help string, labels ...string) *prometheus.Desc {
+	desc := prometheus.NewDesc("cinder_operator_"+name, help, append([]string{"cinder", "namespace", "target_cluster"}, labels...), nil)
+	descriptions = append(descriptions, desc)
+	return desc
+}
+
+var (
+	infoMetric        = describe("cinder_info", "The installed OpenStack release of a Cinder; always 1.", "release")
+	serviceMetric     = describe("service_state", "The state of a service, as in status.services; always 1. The service is scheduler, volume or backup.", "service", "backend", "state")
+	capacityMetric    = describe("backend_capacity_bytes", "Size of the storage of a backend. Backends on the same storage report the same space, so do not add them up.", "backend")
+	freeMetric        = describe("backend_free_bytes", "Free space on the storage of a backend.", "backend")
+	provisionedMetric = describe("backend_provisioned_bytes", "Space that the volumes of a backend may fill.", "backend")
+	limitMetric       = describe("backend_provision_limit_bytes", "Provisioned space at which the scheduler refuses new volumes.", "backend")
+	volumesMetric     = describe("backend_volumes", "Volumes of a backend.", "backend")
+	inFlightMetric    = describe("work_in_flight", "Objects on which a service works, without stuck ones. The kind is volume, snapshot or backup.", "kind")
+	stuckMetric       = describe("work_stuck", "Objects that have been in a short state for an hour, or in a state that copies data for a day.", "kind")
+	errorsMetric      = describe("volumes_in_error", "Volumes in a state of error. Users leave them there, so they are no fault.")
+	strandedMetric    = describe("volumes_stranded", "Volumes whose host is no backend of the Cinder, and has no service that is up.")
+	staleMetric       = describe("stale_services", "Services in the database that are down, and that the Cinder does not run.")
+	failuresMetric    = describe("user_failures_last_hour", "Failures that Cinder showed to users in the last hour. The cause is no_valid_backend or other.", "cause")
+	readMetric        = describe("report_timestamp_seconds", "Unix time at which the reporter last read a part: services, pools or work.", "part")
+)
+
+// Describe sends the descriptions of the metrics of Collect.
+func Describe(to chan<- *prometheus.Desc) {
+	for _, desc := range descriptions {
+		to <- desc
+	}
+}
+
+// Collect sends the metrics of a Cinder.
+func (r *Reconciler) Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder) {
+	collect(to, c, r.Reports.Last(c), time.Now())
+}
+
+// collect leaves out what is unknown. The labels never have a text of the report, so a reporter cannot
+// add series.
+func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Report, now time.Time) {
+	send := func(desc *prometheus.Desc, value float64, labels ...string) {
+		to <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, value, append([]string{c.Name, c.Namespace, pass.ClusterName(c)}, labels...)...)
+	}
+	if release := c.Status.InstalledRelease; release != "" {
+		send(infoMetric, 1, release)
+	}
+	for _, s := range c.Status.Services {
+		send(serviceMetric, 1, strings.ToLower(string(s.Type)), s.Backend, string(s.State))
+	}
+	if last == nil {
+		return
+	}
+	for name, part := range map[string]report.Part{"services": last.Services.Part, "pools": last.Pools.Part, "work": last.Work.Part} {
+		if !part.ReadAt.IsZero() {
+			send(readMetric, float64(part.ReadAt.Unix()), name)
+		}
+	}
+	v := view{cinder: c.Name, now: now, services: servicesOf(c, nil), report: last}
+	if last.Services.Fresh(now) {
+		send(staleMetric, float64(len(v.staleRows())))
+	}
+	if last.Pools.Fresh(now) {
+		for _, s := range c.Status.VolumeServices {
+			pool, _ := last.Pools.Backend(s.Host)
+			for desc, gib := range map[*prometheus.Desc]*float64{
+				capacityMetric: pool.TotalGiB, freeMetric: pool.FreeGiB, provisionedMetric: pool.ProvisionedGiB, limitMetric: pool.ProvisionLimitGiB,
+			} {
+				if gib != nil {
+					send(desc, *gib*gibibyte, s.Backend)
+				}
+			}
+		}
+	}
+	if last.Work.Fresh(now) {
+		v.collectWork(send)
+	}
+}
+
+func (v view) collectWork(send func(*prometheus.Desc, float64, ...string)) {
+	work := v.report.Work
+	for _, s := range v.services {
+		if s.typ == v1alpha1.ServiceVolume {
+			send(volumesMetric, sum(work.Hosts, func(h report.Host) (uint32, bool) { return h.Volumes, h.Host == s.host }), s.backend)
+		}
+	}
+	for _, kind := range report.Kinds {
+		send(inFlightMetric, sum(work.States, func(s report.State) (uint32, bool) { return s.InFlight(), s.Kind == kind }), kind)
+		send(stuckMetric, sum(work.States, func(s report.State) (uint32, bool) { return s.Stuck, s.Kind == kind }), kind)
+	}
+	send(errorsMetric, sum(work.States, func(s report.State) (uint32, bool) {
+		return s.Count, s.Kind == report.KindVolume && s.State == report.StateError
+	}))
+	if v.report.Services.Fresh(v.now) {
+		send(strandedMetric, sum(v.stranded(), func(h report.Host) (uint32, bool) { return h.Volumes, true }))
+	}
+	for cause, n := range map[string]*uint32{"no_valid_backend": work.Failures.NoValidBackend, "other": work.Failures.Other} {
+		if n != nil {
+			send(failuresMetric, float64(*n), cause)
+		}
+	}
+}
+
+func sum[T any](items []T, value func(T) (n uint32, counts bool)) (total float64) {
+	for _, item := range items {
+		if n, counts := value(item); counts {
+			total += float64(n)
+		}
+	}
+	return total
+}

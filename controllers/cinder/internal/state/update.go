@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package state
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/pipeline"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// Conditions are the types of the conditions that come from the report.
+var Conditions = []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable}
+
+// Update writes status.services and the Conditions. It reads only from memory while the reporter works.
+// If a read fails, the status stays as it is: the steps report the same failure.
+func (r *Reconciler) Update(ctx context.Context, p *pass.Pass) {
+	cr := p.Cinder
+	secrets := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionSecretsReady)
+	switch {
+	case cr.Status.InstalledRelease == "":
+	case secrets != nil && secrets.Reason == v1alpha1.ReasonTargetClusterUnavailable:
+		r.Reports.Forget(client.ObjectKeyFromObject(cr))
+		for i, s := range cr.Status.Services {
+			cr.Status.Services[i] = v1alpha1.ServiceStatus{Type: s.Type, Backend: s.Backend, State: v1alpha1.ServiceUnknown}
+		}
+		for _, typ := range Conditions {
+			p.SetUnknown(typ, v1alpha1.ReasonTargetClusterUnavailable, "the cluster of the services is unavailable; SecretsReady says why")
+		}
+	case p.Scope != nil:
+		pass.LogUnread(ctx, r.update(ctx, p))
+	}
+	if !cr.Spec.ReporterEnabled() {
+		for _, typ := range Conditions {
+			meta.RemoveStatusCondition(p.Conditions(), typ)
+		}
+	}
+}
+
+func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
+	cr := p.Cinder
+	all, err := p.Deployments(ctx)
+	if err != nil {
+		return err
+	}
+	deployments := map[string]*appsv1.Deployment{}
+	for i := range all {
+		deployments[all[i].Name] = &all[i]
+	}
+	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, deployments)}
+	pending, err := r.addReport(ctx, p, &v, deployments[render.ReporterName(cr.Name)])
+	if err != nil {
+		return err
+	}
+	statuses := make([]v1alpha1.ServiceStatus, len(v.services))
+	for i, s := range v.services {
+		was := cr.Status.ServiceOf(s.typ, s.backend)
+		statuses[i] = v1alpha1.ServiceStatus{Type: s.typ, Backend: s.backend, State: v.state(s), Capacity: v.capacity(s, was.Capacity)}
+		if pending && s.ready && !slices.Contains([]v1alpha1.ServiceState{"", v1alpha1.ServiceNotReady, v1alpha1.ServiceUnknown}, was.State) {
+			statuses[i] = was
+		}
+	}
+	cr.Status.Services = statuses
+	for _, c := range []metav1.Condition{v.servicesUp(), v.volumesHealthy(), v.upgradeable()} {
+		if pending && c.Status == metav1.ConditionUnknown {
+			if meta.FindStatusCondition(*p.Conditions(), c.Type) != nil {
+				// A restart of the operator must not change the status.
+				continue
+			}
+			c.Reason = v1alpha1.ReasonPending
+		}
+		pipeline.SetCondition(p.Conditions(), cr.Generation, c.Type, c.Status, c.Reason, c.Message)
+	}
+	return nil
+}
+
+// addReport adds the last report to the view, and what to say of a part that is too old. pending says that
+// a fetch runs, whose end starts another pass. reporter is nil if its Deployment does not exist.
+func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, reporter *appsv1.Deployment) (pending bool, _ error) {
+	name := fmt.Sprintf("Deployment %s/%s on %s", p.Cinder.Namespace, render.ReporterName(p.Cinder.Name), p.Target)
+	token, err := p.Scope.ReadDigest(ctx, []byte(tokenText))
+	if client.IgnoreNotFound(err) != nil {
+		return false, err
+	}
+	v.report = &report.Report{}
+	if reporter == nil || token == "" || !p.Cinder.Spec.ReporterEnabled() {
+		r.Reports.Forget(client.ObjectKeyFromObject(p.Cinder))
+		v.problem = func() string {
+			return cmp.Or(p.Facts.ReporterError, name+" does not exist; the operator creates it after the Deployments of the services")
+		}
+		return false, nil
+	}
+	available := 0
+	for _, s := range append(slices.Clone(v.services), service{ready: hasReadyPod(reporter)}) {
+		if s.ready {
+			available++
+		}
+	}
+	fetched := r.Reports.Current(p, token, available)
+	if fetched == nil {
+		v.problem = func() string { return "the hub has not fetched a report yet" }
+		return true, nil
+	}
+	v.report, v.reporter = cmp.Or(fetched.Report, v.report), name
+	if fetched.Problem != "" {
+		v.problem = sync.OnceValue(func() string {
+			return cmp.Or(p.Facts.ReporterError, p.Availability(ctx, reporter).Message, fetched.Problem+"; look at the pod of "+name)
+		})
+	}
+	return false, nil
+}
+
+// servicesOf returns the services that the Cinder should run.
+func servicesOf(cr *v1alpha1.Cinder, deployments map[string]*appsv1.Deployment) []service {
+	services := []service{{
+		typ: v1alpha1.ServiceScheduler, host: render.SchedulerHost(cr.Name), ready: hasReadyPod(deployments[render.SchedulerName(cr.Name)]),
+	}}
+	for _, s := range cr.Status.VolumeServices {
+		services = append(services, service{
+			typ: v1alpha1.ServiceVolume, backend: s.Backend, host: s.Host, detaching: s.Detaching != "",
+			ready: hasReadyPod(deployments[render.VolumeName(cr.Name, s.Backend)]),
+		})
+	}
+	if c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady); c != nil &&
+		c.Reason != v1alpha1.ReasonBackupNotConfigured && (c.Status != metav1.ConditionUnknown || deployments[render.BackupName(cr.Name)] != nil) {
+		services = append(services, service{
+			typ: v1alpha1.ServiceBackup, host: render.BackupHost(cr.Name), ready: hasReadyPod(deployments[render.BackupName(cr.Name)]),
+		})
+	}
+	return services
+}
+
+func hasReadyPod(d *appsv1.Deployment) bool {
+	return d != nil && d.DeletionTimestamp.IsZero() && d.Status.AvailableReplicas > 0
+}

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package state
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// view is all that is known of a Cinder. Its methods are pure.
+type view struct {
+	cinder   string
+	now      time.Time
+	services []service
+	// report is never nil. Only its fresh parts count.
+	report *report.Report
+	// reporter names the Deployment of the reporter.
+	reporter string
+	// problem says why the hub gets no report; nil if it gets one. It may read the reporter's pods.
+	problem func() string
+}
+
+// service is a service that the Cinder should run.
+type service struct {
+	typ           v1alpha1.ServiceType
+	backend, host string
+	// ready says that it has a ready pod. detaching says that its backend is being deleted.
+	ready, detaching bool
+}
+
+// types has the binary of each type of service, and the condition of its Deployment.
+var types = map[v1alpha1.ServiceType]struct{ binary, condition string }{
+	v1alpha1.ServiceScheduler: {report.BinaryScheduler, v1alpha1.ConditionSchedulerReady},
+	v1alpha1.ServiceVolume:    {report.BinaryVolume, v1alpha1.ConditionVolumeServicesReady},
+	v1alpha1.ServiceBackup:    {report.BinaryBackup, v1alpha1.ConditionBackupServiceReady},
+}
+
+func (s service) String() string {
+	switch s.typ {
+	case v1alpha1.ServiceVolume:
+		return "CinderBackend " + s.backend
+	case v1alpha1.ServiceBackup:
+		return "the backup service"
+	default:
+		return "the scheduler"
+	}
+}
+
+// unknown returns a condition that lacks a fresh part of the report.
+func (v view) unknown(typ string, part report.Part) metav1.Condition {
+	message := map[report.Failure]string{
+		report.DatabaseFailed:  "the reporter cannot read the database",
+		report.BrokerFailed:    "the reporter cannot connect to the message broker",
+		report.SchedulerFailed: "the reporter gets no answer from the scheduler",
+	}[part.Error]
+	message = cmp.Or(message, "the reporter has no recent data") + "; read the log of " + v.reporter
+	if v.problem != nil {
+		message = v.problem()
+	}
+	return metav1.Condition{Type: typ, Status: metav1.ConditionUnknown, Reason: v1alpha1.ReasonReportUnavailable, Message: message}
+}
+
+func isTrue(typ, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: typ, Status: metav1.ConditionTrue, Reason: reason, Message: message}
+}
+
+func isFalse(typ, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: typ, Status: metav1.ConditionFalse, Reason: reason, Message: message}
+}
+
+// maxListed limits a list in a message.
+const maxListed = 5
+
+func list(items []string, separator string) string {
+	if len(items) <= maxListed {
+		return strings.Join(items, separator)
+	}
+	return fmt.Sprintf("%s%sand %d more", strings.Join(items[:maxListed], separator), separator, len(items)-maxListed)
+}
+
+// count returns "1 volume" or "2 volumes".
+func count(n uint32, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cinder_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// report plays the reporter of an installed Cinder, because no pod runs here. All services are up.
+func (f *fixture) report(change ...func(*report.Report)) {
+	f.Helper()
+	part := report.Part{AgeSeconds: new(0.0), IntervalSeconds: 10}
+	r := &report.Report{
+		Version: report.Version, Work: report.Work{Part: part},
+		Services: report.Services{Part: part, Items: []report.Service{
+			{Binary: report.BinaryVolume, Host: "cinder@nfs-a", Up: true},
+			{Binary: report.BinaryBackup, Host: "cinder-backup", Up: true},
+			{Binary: report.BinaryScheduler, Host: "cinder-scheduler", Up: true},
+		}},
+		Pools: report.Pools{Part: part, Items: []report.Pool{{Host: "cinder@nfs-a", TotalGiB: new(100.0), FreeGiB: new(60.0)}}},
+	}
+	for _, c := range change {
+		c(r)
+	}
+	body, err := json.Marshal(r)
+	if err != nil {
+		f.Fatal(err)
+	}
+	suite.health.set(f.ns+report.Path, clusters.ServiceResponse{StatusCode: http.StatusOK, Body: body})
+}
+
+func staleRow(r *report.Report) {
+	r.Services.Items = append(r.Services.Items, report.Service{Binary: report.BinaryVolume, Host: "old@lvm"})
+}
+
+func tooOld(r *report.Report) { r.Services.AgeSeconds = new(1000.0) }
+
+func (f *fixture) awaitServices(want string) {
+	f.Helper()
+	f.eventually("status.services", func(context.Context) error {
+		got := ""
+		for _, s := range f.get().Status.Services {
+			if got += string(s.State) + " "; s.Capacity != nil {
+				got += fmt.Sprintf("(%s %d) ", s.Capacity.Size, *s.Capacity.FullPercent)
+			}
+		}
+		if got != want+" " {
+			return fmt.Errorf("got %s, want %s", got, want)
+		}
+		return nil
+	})
+}
+
+func TestReporter_ShowsTheStateOutsideReady(t *testing.T) {
+	t.Parallel()
+	f := onTarget(t)
+	registration := f.register("edge")
+	f.install()
+	f.awaitCondition(v1alpha1.ConditionServicesUp, metav1.ConditionUnknown, v1alpha1.ReasonReportUnavailable)
+	f.awaitServices("Running Running Running")
+
+	f.report()
+	f.awaitCondition(v1alpha1.ConditionServicesUp, metav1.ConditionTrue, v1alpha1.ReasonAllServicesUp)
+	f.awaitServices("Up Up (100Gi 40) Up")
+
+	// A paused Cinder is still reported.
+	f.update(func(cr *v1alpha1.Cinder) {
+		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationPaused, "true")
+	})
+	f.awaitCondition(v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonPaused)
+	f.report(func(r *report.Report) { r.Services.Items[0].Disabled, r.Pools.Items = true, nil })
+	f.awaitCondition(v1alpha1.ConditionServicesUp, metav1.ConditionFalse, v1alpha1.ReasonServiceDisabled)
+	f.awaitServices("Up Disabled Up")
+	f.awaitCondition(v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonPaused)
+
+	if err := f.hub.Delete(f.Context(), registration); err != nil {
+		t.Fatal(err)
+	}
+	f.awaitCondition(v1alpha1.ConditionVolumesHealthy, metav1.ConditionUnknown, v1alpha1.ReasonTargetClusterUnavailable)
+	f.awaitServices("Unknown Unknown Unknown")
+
+	f.register("edge")
+	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Annotations, v1alpha1.AnnotationPaused) })
+	f.awaitServices("Up Disabled Up")
+}
+
+func TestReporter_CanBeSwitchedOff(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.report()
+	f.install()
+	f.awaitServices("Up Up (100Gi 40) Up")
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: new(false)} })
+	f.awaitGone(&appsv1.Deployment{}, "cinder-reporter")
+	f.awaitGone(&corev1.Service{}, "cinder-reporter")
+	f.awaitGone(&corev1.ConfigMap{}, "cinder-reporter")
+	f.awaitServices("Running Running Running")
+	if c := meta.FindStatusCondition(f.get().Status.Conditions, v1alpha1.ConditionServicesUp); c != nil {
+		t.Errorf("the condition stays: %v", c)
+	}
+}
+
+func TestReporter_ItsFailureHoldsNeitherReadyNorAnUpgrade(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.create(f.children, &corev1.Service{
+		ObjectMeta: metav1.ObjectMeta{Name: "cinder-reporter", Namespace: f.ns}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
+	})
+	f.install()
+	if err := contains(f.awaitCondition(v1alpha1.ConditionServicesUp, metav1.ConditionUnknown, v1alpha1.ReasonReportUnavailable), "Service", "cinder-reporter"); err != nil {
+		t.Error(err)
+	}
+	f.awaitEvent(v1alpha1.EventReporterNotApplied)
+	f.bump()
+	f.toPhase(v1alpha1.UpgradePhaseContracting)
+	f.awaitEvent(v1alpha1.EventStaleServicesUnknown)
+}
+
+func TestUpgrade_WaitsForStaleServices(t *testing.T) {
+	t.Parallel()
+	for name, release := range map[string]func(*fixture){
+		"until they are gone": func(f *fixture) { f.report() },
+		"until the annotation is set, also without a report": func(f *fixture) {
+			f.report(tooOld)
+			f.eventually("the hold without a report", func(context.Context) error {
+				return contains(f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonStaleServices), "no report")
+			})
+			f.update(func(cr *v1alpha1.Cinder) {
+				metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationIgnoreStaleServices, "true")
+			})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := onHub(t)
+			f.report(staleRow)
+			f.install()
+			f.awaitCondition(v1alpha1.ConditionUpgradeable, metav1.ConditionFalse, v1alpha1.ReasonStaleServices)
+			f.bump()
+			message := f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonStaleServices)
+			if err := contains(message, "cinder-volume old@lvm", v1alpha1.AnnotationIgnoreStaleServices); err != nil {
+				t.Error(err)
+			}
+			if phase := f.get().Status.UpgradePhase; phase != "" {
+				t.Errorf("the upgrade is in phase %s", phase)
+			}
+			release(f)
+			f.awaitChild(&batchv1.Job{}, "cinder-db-expand")
+		})
+	}
+}
+
+func TestReporter_RemovesTheRowOfARemovedBackupService(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.report(func(r *report.Report) { r.Services.Items[1].Up = false })
+	f.secrets()
+	f.cinder()
+	f.backend("nfs-a")
+	f.endJob("cinder-db-sync", true)
+	f.awaitReady()
+	job := f.endJob("cinder-backup-cleanup", false)
+	if err := contains(fmt.Sprint(job.Spec.Template.Spec.Containers[0].Command), "service remove cinder-backup cinder-backup]"); err != nil {
+		t.Error(err)
+	}
+	f.awaitEvent(v1alpha1.EventBackupCleanupFailed)
+	f.awaitCondition(v1alpha1.ConditionUpgradeable, metav1.ConditionTrue, v1alpha1.ReasonNoStaleServices)
+
+	f.report(func(r *report.Report) { r.Services.Items = append(r.Services.Items[:1], r.Services.Items[2]) })
+	f.awaitGone(&batchv1.Job{}, "cinder-backup-cleanup")
+}
