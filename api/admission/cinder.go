@@ -110,6 +110,9 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	}
 	c.uwsgi(path.Child("api", "uwsgi"), spec)
 	c.job(path.Child("jobs"), spec.Jobs)
+	if spec.Reporter != nil {
+		c.resources(path.Child("reporter", "resources"), spec.Reporter.Resources)
+	}
 	c.keystone(path, spec)
 	if !spec.KeystoneEnabled() && (old == nil || old.Spec.KeystoneEnabled()) {
 		c.warn("%s: not set, so the API has no authentication: anyone who can connect to it can delete any volume", path.Child("keystoneEndpoint"))

@@ -129,18 +129,20 @@ func TestServicesWithAHostIdentityTakeNoSpreadConstraints(t *testing.T) {
 	wantErrors(t, errs, []string{"spec.volume" + message, "spec.backup" + message})
 }
 
-func TestJobs_FollowTheSameRules(t *testing.T) {
+func TestJobsAndReporter_FollowTheSameRules(t *testing.T) {
 	obj := newCinder()
 	obj.Spec.Jobs = &v1alpha1.JobSpec{
 		Resources:    &corev1.ResourceRequirements{Requests: quantities("cpu", "2"), Limits: quantities("cpu", "1")},
 		NodeSelector: map[string]string{"a b": "c"},
 		Tolerations:  []corev1.Toleration{{}},
 	}
+	obj.Spec.Reporter = &v1alpha1.ReporterSpec{Resources: obj.Spec.Jobs.Resources}
 	_, errs := ValidateCinder(obj, nil, CinderFacts{})
 	wantErrors(t, errs, []string{
 		"spec.jobs.resources.requests[cpu]: must be less than or equal to cpu limit of 1",
 		"spec.jobs.nodeSelector: name part must consist of",
 		"spec.jobs.tolerations[0].operator: operator must be Exists when",
+		"spec.reporter.resources.requests[cpu]: must be less than or equal to cpu limit of 1",
 	})
 }
 

@@ -21,6 +21,8 @@ type ReporterSpec struct {
 	// resources are the requests and limits of the container. Defaults to a request
 	// of 10m CPU, and 128Mi of memory as request and limit.
 	// +optional
+	// +kubebuilder:validation:XValidation:rule=`!has(self.limits) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.limits) || type(self.limits[k]) == int || self.limits[k].matches(r'[eE]\PL') || isQuantity(self.limits[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".limits"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.requests) || ['cpu', 'memory', 'ephemeral-storage'].all(k, !(k in self.requests) || type(self.requests[k]) == int || self.requests[k].matches(r'[eE]\PL') || isQuantity(self.requests[k]))`,message="cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi",fieldPath=".requests"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 }
 
@@ -91,6 +93,8 @@ type ServiceStatus struct {
 type CapacityStatus struct {
 	// size is the size of the storage.
 	// +optional
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=string
 	Size *resource.Quantity `json:"size,omitempty"`
 
 	// fullPercent is the higher of two shares: the used space of the size, and the

@@ -3683,6 +3683,19 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .limits
+                      message: cpu, memory and ephemeral-storage must be numbers with
+                        an optional unit, such as 500m, 512Mi or 2Gi
+                      rule: '!has(self.limits) || [''cpu'', ''memory'', ''ephemeral-storage''].all(k,
+                        !(k in self.limits) || type(self.limits[k]) == int || self.limits[k].matches(r''[eE]\PL'')
+                        || isQuantity(self.limits[k]))'
+                    - fieldPath: .requests
+                      message: cpu, memory and ephemeral-storage must be numbers with
+                        an optional unit, such as 500m, 512Mi or 2Gi
+                      rule: '!has(self.requests) || [''cpu'', ''memory'', ''ephemeral-storage''].all(k,
+                        !(k in self.requests) || type(self.requests[k]) == int ||
+                        self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
                 type: object
               scheduler:
                 description: scheduler configures the scheduler.
@@ -5666,12 +5679,8 @@ spec:
                           format: int32
                           type: integer
                         size:
-                          anyOf:
-                          - type: integer
-                          - type: string
                           description: size is the size of the storage.
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
-                          x-kubernetes-int-or-string: true
+                          type: string
                       type: object
                     state:
                       description: |-

@@ -17,7 +17,7 @@ const fieldManager = "cinder-operator-annotations"
 
 var keys = []string{
 	v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster,
-	v1alpha1.AnnotationAbandonChildren, v1alpha1.AnnotationDetachWithVolumes,
+	v1alpha1.AnnotationAbandonChildren, v1alpha1.AnnotationDetachWithVolumes, v1alpha1.AnnotationIgnoreStaleServices,
 }
 
 // toApply returns the annotations that the operator must apply, or nil if it need not write.

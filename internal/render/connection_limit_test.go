@@ -20,17 +20,17 @@ func TestMaxUserConnections_AddsRoomForBursts(t *testing.T) {
 		extra sections
 		want  int32
 	}{
-		"by default, three services fill their pools": {want: 48},
-		"no room":                          {burst: ptr.To[int32](0), want: 24},
-		"the room of the spec":             {burst: ptr.To[int32](7), want: 31},
+		"by default, three services fill their pools": {want: 49},
+		"no room":                          {burst: ptr.To[int32](0), want: 25},
+		"the room of the spec":             {burst: ptr.To[int32](7), want: 32},
 		"the largest room":                 {burst: ptr.To[int32](math.MaxInt32), want: math.MaxInt32},
-		"another option is no pool":        {extra: sections{"database": {"pool_timeout": "5"}}, want: 48},
-		"a user's pool counts at rest":     {burst: ptr.To[int32](0), extra: sections{"database": {"max_overflow": "50"}}, want: 183},
-		"the room adds to a user's pool":   {burst: ptr.To[int32](7), extra: sections{"database": {"max_overflow": "50"}}, want: 190},
-		"the overflow of oslo.db stays":    {extra: sections{"database": {"max_pool_size": "10"}}, want: 198},
-		"another spelling":                 {extra: sections{"Database": {"max_overflow": ` "20" `}}, want: 93},
-		"a second spelling lowers nothing": {extra: sections{"Database": {"max_overflow": "1"}, "database": {"max_pool_size": "5"}}, want: 183},
-		"a variable counts as the default": {extra: sections{"database": {"max_overflow": "$size"}}, want: 183},
+		"another option is no pool":        {extra: sections{"database": {"pool_timeout": "5"}}, want: 49},
+		"a user's pool counts at rest":     {burst: ptr.To[int32](0), extra: sections{"database": {"max_overflow": "50"}}, want: 184},
+		"the room adds to a user's pool":   {burst: ptr.To[int32](7), extra: sections{"database": {"max_overflow": "50"}}, want: 191},
+		"the overflow of oslo.db stays":    {extra: sections{"database": {"max_pool_size": "10"}}, want: 199},
+		"another spelling":                 {extra: sections{"Database": {"max_overflow": ` "20" `}}, want: 94},
+		"a second spelling lowers nothing": {extra: sections{"Database": {"max_overflow": "1"}, "database": {"max_pool_size": "5"}}, want: 184},
+		"a variable counts as the default": {extra: sections{"database": {"max_overflow": "$size"}}, want: 184},
 	} {
 		cr := &v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{ExtraConfig: c.extra, Database: v1alpha1.DatabaseSpec{BurstConnections: c.burst}}}
 		if got := render.MaxUserConnections(cr, 1); got != c.want {

@@ -89,6 +89,7 @@ func TestBrokerPorts(t *testing.T) {
 func TestConnectionLimit_CoversTheWholeTopology(t *testing.T) {
 	c := rendertest.Cinder()
 	c.Spec.Database.BurstConnections = ptr.To[int32](0)
+	c.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: ptr.To(false)}
 	// (3+1) x 2 x 1 x 2 + 2 x (1+2+1) + 2
 	if got := render.MaxUserConnections(c, 2); got != 26 {
 		t.Errorf("the default topology with two backends gets %d", got)
@@ -118,10 +119,10 @@ func TestConnectionLimit_CoversTheWholeTopology(t *testing.T) {
 
 func TestMaxUserConnections_FollowsThePoolThatTheUserSets(t *testing.T) {
 	for want, options := range map[int32]map[string]string{
-		108: {"max_overflow": "20", "max_pool_size": "10"},
-		183: {"max_overflow": "50"},
-		186: {"max_overflow": "-1", "max_pool_size": "6"},
-		33:  {"max_overflow": "0", "max_pool_size": "0"},
+		109: {"max_overflow": "20", "max_pool_size": "10"},
+		184: {"max_overflow": "50"},
+		187: {"max_overflow": "-1", "max_pool_size": "6"},
+		34:  {"max_overflow": "0", "max_pool_size": "0"},
 	} {
 		c := &v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{ExtraConfig: map[string]map[string]string{"database": options}}}
 		if got := render.MaxUserConnections(c, 1); got != want {

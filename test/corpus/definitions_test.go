@@ -59,10 +59,12 @@ func TestCRDs_HaveTheirNamesVersionsAndColumns(t *testing.T) {
 		},
 		v1alpha1.KindCinderBackend: {
 			{"Ready", ready("status"), false}, {"Type", ".spec.type", false}, {"Cinder", ".spec.cinderRef.name", false}, {"Age", ".metadata.creationTimestamp", false},
+			{"Service", ".status.service", false}, {"Size", ".status.capacity.size", false}, {"Full%", ".status.capacity.fullPercent", false},
 			{"Reason", ".status.reason", true}, {"Message", ready("message"), true},
 		},
 		v1alpha1.KindCinderBackupBackend: {
 			{"Ready", ready("status"), false}, {"Type", ".spec.type", false}, {"Cinder", ".spec.cinderRef.name", false}, {"Age", ".metadata.creationTimestamp", false},
+			{"Service", ".status.service", false},
 			{"Reason", ".status.reason", true}, {"Message", ready("message"), true},
 		},
 		v1alpha1.KindTargetCluster: {

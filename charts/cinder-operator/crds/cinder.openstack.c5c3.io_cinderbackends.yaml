@@ -332,12 +332,8 @@ spec:
                     format: int32
                     type: integer
                   size:
-                    anyOf:
-                    - type: integer
-                    - type: string
                     description: size is the size of the storage.
-                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
-                    x-kubernetes-int-or-string: true
+                    type: string
                 type: object
               conditions:
                 description: |-

@@ -53,7 +53,7 @@ func TestCredentialsComeFromSecretsInTheEnvironment(t *testing.T) {
 			}
 			for _, variable := range passwords {
 				want := ""
-				if c.Spec.KeystoneEndpoint != "" {
+				if c.Spec.KeystoneEndpoint != "" && name != "reporter" {
 					want = "cinder-service-user/password"
 				}
 				if got := from(variable); got != want {
@@ -75,6 +75,10 @@ func TestBusProcessesProbeTheBroker(t *testing.T) {
 		case component == render.ComponentAPI:
 			if probe == nil || probe.Exec == nil || probe.Exec.Command[0] != "/etc/cinder/scripts/keystone" || port != "" {
 				t.Errorf("%s: probe %v, port %q", name, probe, port)
+			}
+		case component == render.ComponentReporter:
+			if probe == nil || probe.HTTPGet == nil {
+				t.Errorf("%s: probe %v", name, probe)
 			}
 		case component == render.ComponentJob:
 			if probe != nil || (port == "5671") != strings.HasPrefix(name, "service-remove") {

@@ -51,6 +51,13 @@ spec:
     imageConversion:
       size: 200Gi
       storageClassName: local-ssd
+  reporter:
+    enabled: true
+    resources:
+      limits:
+        cpu: 500m
+      requests:
+        cpu: 20m
   jobs:
     podLabels:
       sidecar.example.org/inject: "false"

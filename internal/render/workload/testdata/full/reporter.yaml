@@ -1,0 +1,171 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: reporter
+    app.kubernetes.io/instance: cinder
+    app.kubernetes.io/managed-by: cinder-operator
+    app.kubernetes.io/name: cinder
+  name: cinder-reporter
+  namespace: openstack
+spec:
+  progressDeadlineSeconds: 630
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: reporter
+      app.kubernetes.io/instance: cinder
+      app.kubernetes.io/name: cinder
+  strategy:
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        cinder.c5c3.io/code-hash: code
+        cinder.c5c3.io/db-connection-hash: aaaa
+        cinder.c5c3.io/transport-url-hash: bbbb
+      labels:
+        app.kubernetes.io/component: reporter
+        app.kubernetes.io/instance: cinder
+        app.kubernetes.io/managed-by: cinder-operator
+        app.kubernetes.io/name: cinder
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - python3
+        - -m
+        - reporter
+        - --config-file
+        - /etc/cinder/cinder.conf.d/cinder.conf
+        - --config-dir
+        - /etc/cinder/secret.conf.d
+        env:
+        - name: OS_DATABASE__CONNECTION
+          valueFrom:
+            secretKeyRef:
+              key: connection
+              name: cinder-db-connection
+        - name: OS_DEFAULT__TRANSPORT_URL
+          valueFrom:
+            secretKeyRef:
+              key: transport_url
+              name: cinder-transport-url
+        - name: PYTHONPATH
+          value: /etc/cinder-reporter
+        - name: REPORT_PORT
+          value: "8776"
+        - name: REPORT_TOKEN_SHA256
+          value: 3c469e9d6c5875d37a43f353d4f88e61fcf812c66eee3457465a40b0da4153e0
+        image: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
+        imagePullPolicy: IfNotPresent
+        name: reporter
+        ports:
+        - containerPort: 8776
+          name: api
+          protocol: TCP
+        readinessProbe:
+          httpGet:
+            path: /healthz
+            port: api
+          timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 128Mi
+          requests:
+            cpu: 10m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+          runAsNonRoot: true
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - mountPath: /etc/cinder/cinder.conf.d
+          name: config
+          readOnly: true
+        - mountPath: /etc/cinder/secret.conf.d
+          name: secret-config
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
+        - mountPath: /var/lib/cinder
+          name: state
+        - mountPath: /tmp
+          name: tmp
+        - mountPath: /etc/cinder-db-tls
+          name: db-tls
+          readOnly: true
+        - mountPath: /etc/rabbitmq-ca
+          name: rabbitmq-ca
+          readOnly: true
+        - mountPath: /etc/cinder-reporter/reporter
+          name: reporter
+          readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 42424
+        runAsGroup: 42424
+        runAsNonRoot: true
+        runAsUser: 42424
+        seccompProfile:
+          type: RuntimeDefault
+        supplementalGroups:
+        - 64061
+      terminationGracePeriodSeconds: 30
+      volumes:
+      - configMap:
+          items:
+          - key: cinder.conf
+            path: cinder.conf
+          - key: logging.ini
+            path: logging.ini
+          - key: policy.yaml
+            path: policy.yaml
+          name: cinder-config-0123456789
+        name: config
+      - emptyDir: {}
+        name: secret-config
+      - configMap:
+          defaultMode: 365
+          name: cinder-scripts
+        name: scripts
+      - emptyDir: {}
+        name: state
+      - emptyDir: {}
+        name: tmp
+      - name: db-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: bundle.pem
+                path: ca.crt
+              name: db-ca
+          - secret:
+              items:
+              - key: tls.crt
+                path: tls.crt
+              - key: tls.key
+                path: tls.key
+              name: db-client
+      - name: rabbitmq-ca
+        secret:
+          defaultMode: 288
+          items:
+          - key: ca.crt
+            path: ca.crt
+          secretName: bus-ca
+      - configMap:
+          name: cinder-reporter
+        name: reporter
+status: {}
