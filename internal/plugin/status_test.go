@@ -37,6 +37,9 @@ func TestStatus(t *testing.T) {
 		}
 	}
 	lab.WaitReady(t, harness.ReadyTimeout, well)
+	for _, typ := range []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable} {
+		lab.WaitFor(t, harness.ReadyTimeout, well, harness.Want{Type: typ, Status: metav1.ConditionTrue})
+	}
 
 	for _, c := range []struct {
 		name string

@@ -52,6 +52,7 @@ func (c *checker) checkCinder(ctx context.Context, cinder *v1alpha1.Cinder) {
 		f.Next = fmt.Sprintf("kubectl cinder resume %s -n %s", cinder.Name, cinder.Namespace)
 		c.add(f)
 	}
+	c.checkState(cinder)
 	cause := inspect.CauseOf(cinder)
 	if cause == nil || cause.Reason == v1alpha1.ReasonTargetClusterUnavailable && c.away[inspect.ClusterName(cinder)] {
 		return

@@ -27,6 +27,9 @@ func NewCommand(env *cli.Env) *cobra.Command {
   - the hub can call the admission webhooks, if they are switched on
   - the target clusters are connected, with valid credentials and all permissions
   - every Cinder is ready, or its upgrade makes progress
+  - its services are up, and every backend takes volumes and is less than 85% full
+  - no volume is stuck or stranded, and no stale service would hold an upgrade
+  - volumes can move to the backends that spec.migrateTo names
   - no two Cinders share a database, a virtual host or an NFS export for volumes
   - deleted Cinders have left no objects on target clusters
 

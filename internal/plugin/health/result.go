@@ -55,7 +55,10 @@ type Finding struct {
 
 // checks are the values of Finding.Check. A problem of an earlier check can cause findings of the
 // later ones, so findings are sorted in this order.
-var checks = []string{"Operator", "CRDs", "Webhooks", "TargetCluster", "Credentials", "Sharing", "Cinder", "Orphans"}
+var checks = []string{
+	"Operator", "CRDs", "Webhooks", "TargetCluster", "Credentials", "Sharing", "Cinder",
+	"Services", "Report", "Capacity", "Volumes", "Upgrade", "Migration", "Orphans",
+}
 
 func (r *Result) add(f Finding) { r.Findings = append(r.Findings, f) }
 

@@ -30,11 +30,13 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		Use:   "status [NAME]",
 		Short: "List Cinders, or show one Cinder with its objects",
 		Long: `Without a name, status lists the Cinders of a namespace and the target clusters that
-are not ready. Cinders that are not ready come first.
+are not ready. Cinders that are not ready or have another problem come first. SERVICES
+has the states of the services, and FULLEST says how full the fullest backend is.
 
 With a name, it shows one Cinder and its objects on the hub and on the target cluster
 as a tree. The first lines say why the Cinder is not ready, and which command to run
-next. Healthy objects share one line.
+next. Healthy objects share one line. Each service has a line with its state, and with
+the capacity of its backend.
 
 --wait shows the progress until the Cinder is ready, and --watch until you press
 Ctrl-C. On a terminal, each change updates the tree. Otherwise each change prints

@@ -65,33 +65,39 @@ func fleet(ctx context.Context, env *cli.Env, hub *cli.Cluster, namespace string
 
 func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 	slices.SortStableFunc(cinders, func(a, b v1alpha1.Cinder) int {
-		if x, y := inspect.Ready(&a), inspect.Ready(&b); x != y {
-			if x {
-				return 1
-			}
-			return -1
-		}
-		return strings.Compare(a.Namespace+"/"+a.Name, b.Namespace+"/"+b.Name)
+		return cmp.Or(cmp.Compare(urgency(&b), urgency(&a)), strings.Compare(a.Namespace+"/"+a.Name, b.Namespace+"/"+b.Name))
 	})
-	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "READY", "CLUSTER", "RELEASE", "AGE", "NOT READY FOR", "REASON", "MESSAGE"}}
-	sick := false
+	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "READY", "CLUSTER", "RELEASE", "SERVICES", "FULLEST", "AGE"}}
+	sick := len(cinders) > 0 && urgency(&cinders[0]) > 0
+	if sick {
+		t.Header = append(t.Header, "NOT READY FOR", "REASON", "MESSAGE")
+	}
 	for i := range cinders {
 		c := &cinders[i]
-		cluster := cmp.Or(inspect.ClusterName(c), "<hub>")
+		ready, why := output.Cell{Text: "Yes", Style: output.Good}, []any{"-", "-", "-"}
 		if cause := inspect.CauseOf(c); cause != nil {
-			sick = true
-			t.Add(c.Namespace, c.Name, output.Cell{Text: "No", Style: output.Bad}, cluster, release(c), env.Age(c.CreationTimestamp), env.Age(cause.Since), cause.Reason, cut(cause.Message))
-		} else {
-			t.Add(c.Namespace, c.Name, output.Cell{Text: "Yes", Style: output.Good}, cluster, release(c), env.Age(c.CreationTimestamp), "-", "-", "-")
+			ready, why = output.Cell{Text: "No", Style: output.Bad}, []any{env.Age(cause.Since), cause.Reason, cut(cause.Message)}
+		} else if problem := firstProblem(c); problem != nil {
+			why = []any{"-", problem.Reason, cut(problem.Message)}
 		}
-	}
-	if !sick {
-		t.Header = t.Header[:6]
-		for i := range t.Rows {
-			t.Rows[i] = t.Rows[i][:6]
+		row := []any{c.Namespace, c.Name, ready, cmp.Or(inspect.ClusterName(c), "<hub>"), release(c), servicesCell(c), fullestCell(c), env.Age(c.CreationTimestamp)}
+		if sick {
+			row = append(row, why...)
 		}
+		t.Add(row...)
 	}
 	return t
+}
+
+// urgency is 2 for a Cinder that is not ready, 1 for a ready one with a problem, and 0 otherwise.
+func urgency(c *v1alpha1.Cinder) int {
+	switch {
+	case !inspect.Ready(c):
+		return 2
+	case firstProblem(c) != nil:
+		return 1
+	}
+	return 0
 }
 
 // release returns the installed release, and during an upgrade also the next one.

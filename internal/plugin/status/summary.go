@@ -18,15 +18,26 @@ type summaries struct {
 
 // summary is the output of -o json for one Cinder.
 type summary struct {
-	Namespace     string                `json:"namespace"`
-	Name          string                `json:"name"`
-	TargetCluster string                `json:"targetCluster,omitempty"`
-	Ready         bool                  `json:"ready"`
-	Paused        bool                  `json:"paused"`
-	Release       string                `json:"release,omitempty"`
-	TargetRelease string                `json:"targetRelease,omitempty"`
-	UpgradePhase  v1alpha1.UpgradePhase `json:"upgradePhase,omitempty"`
-	Cause         *causeSummary         `json:"cause,omitempty"`
+	Namespace     string                   `json:"namespace"`
+	Name          string                   `json:"name"`
+	TargetCluster string                   `json:"targetCluster,omitempty"`
+	Ready         bool                     `json:"ready"`
+	Paused        bool                     `json:"paused"`
+	Release       string                   `json:"release,omitempty"`
+	TargetRelease string                   `json:"targetRelease,omitempty"`
+	UpgradePhase  v1alpha1.UpgradePhase    `json:"upgradePhase,omitempty"`
+	Cause         *causeSummary            `json:"cause,omitempty"`
+	Services      []v1alpha1.ServiceStatus `json:"services,omitempty"`
+	Problems      []problemSummary         `json:"problems,omitempty"`
+}
+
+// problemSummary is a condition from the reporter that is not True.
+type problemSummary struct {
+	Type    string                 `json:"type"`
+	Status  metav1.ConditionStatus `json:"status"`
+	Reason  string                 `json:"reason"`
+	Message string                 `json:"message"`
+	Since   metav1.Time            `json:"since"`
 }
 
 // causeSummary is inspect.Cause with the names of the JSON fields.
@@ -39,10 +50,14 @@ type causeSummary struct {
 }
 
 func summarize(c *v1alpha1.Cinder) summary {
+	var problems []problemSummary
+	for _, p := range append(inspect.ReportConditions(c, metav1.ConditionFalse), inspect.ReportConditions(c, metav1.ConditionUnknown)...) {
+		problems = append(problems, problemSummary{p.Type, p.Status, p.Reason, p.Message, p.LastTransitionTime})
+	}
 	return summary{
 		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: inspect.PauseConfirmed(c),
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
-		Cause: (*causeSummary)(inspect.CauseOf(c)),
+		Cause: (*causeSummary)(inspect.CauseOf(c)), Services: c.Status.Services, Problems: problems,
 	}
 }
 

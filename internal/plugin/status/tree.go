@@ -32,9 +32,12 @@ func Text(env *cli.Env, s *inspect.Subject) string {
 // show prints the cause, the next command, the tree, and the objects that could not be read.
 func show(env *cli.Env, s *inspect.Subject, w io.Writer, paint output.Painter) {
 	name := s.Cinder.Namespace + "/" + s.Cinder.Name
-	if cause := inspect.CauseOf(s.Cinder); cause == nil {
+	switch cause, problem := inspect.CauseOf(s.Cinder), firstProblem(s.Cinder); {
+	case cause == nil && problem == nil:
 		fmt.Fprintln(w, paint.Paint(output.Good, fmt.Sprintf("Cinder %s is ready.", name)))
-	} else {
+	case cause == nil:
+		fmt.Fprintln(w, paint.Paint(output.Warn, fmt.Sprintf("Cinder %s is ready, but has a problem: %s", name, problem.Message)))
+	default:
 		fmt.Fprintln(w, paint.Paint(output.Bad, fmt.Sprintf("Cinder %s is not ready: %s", name, cause.Message)))
 		fmt.Fprintf(w, "Next: %s\n", paint.Paint(output.Bold, env.Command(cause.Next, cause.On)))
 	}
@@ -63,10 +66,13 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	t := &treeBuilder{env: env, s: s}
 	if cause := inspect.CauseOf(c); cause != nil {
 		t.cause = cause.Message
+	} else if problem := firstProblem(c); problem != nil {
+		t.cause = problem.Message
 	}
 	t.conditions(root)
 	t.warnings(root)
 	t.satellites(root)
+	t.services(root)
 	if c.Spec.TargetClusterRef == nil {
 		t.children(root.Add(output.Plain, "On the hub"))
 		return root
@@ -106,7 +112,30 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 		case c.Status == metav1.ConditionTrue:
 			good++
 		default:
-			parent.Add(output.StyleOf(c.Status), "%s is %s for %s (%s): %s", c.Type, c.Status, t.env.Age(c.LastTransitionTime), c.Reason, t.message(c.Message))
+			t.condition(parent, c.Type+" is", c)
+		}
+	}
+	good += len(inspect.ReportConditions(t.s.Cinder, metav1.ConditionTrue))
+	for _, c := range inspect.ReportConditions(t.s.Cinder, metav1.ConditionFalse) {
+		t.condition(parent, c.Type+" is", &c)
+	}
+	// One missing report makes several conditions Unknown.
+	for unknown := inspect.ReportConditions(t.s.Cinder, metav1.ConditionUnknown); len(unknown) > 0; {
+		first := unknown[0]
+		var types []string
+		unknown = slices.DeleteFunc(unknown, func(c metav1.Condition) bool {
+			if c.Message == first.Message {
+				types = append(types, c.Type)
+			}
+			return c.Message == first.Message
+		})
+		switch {
+		case first.Reason == v1alpha1.ReasonPending:
+			pending += len(types)
+		case len(types) == 1:
+			t.condition(parent, first.Type+" is", &first)
+		default:
+			t.condition(parent, strings.Join(types, ", ")+" are", &first)
 		}
 	}
 	if pending > 0 {
@@ -115,6 +144,10 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 	if good > 0 {
 		parent.Add(output.Good, "%s True", output.Count(good, "condition"))
 	}
+}
+
+func (t *treeBuilder) condition(parent *output.Node, subject string, c *metav1.Condition) {
+	parent.Add(output.StyleOf(c.Status), "%s %s for %s (%s): %s", subject, c.Status, t.env.Age(c.LastTransitionTime), c.Reason, t.message(c.Message))
 }
 
 // warnings adds one line for the problems that only events describe. A ready Cinder can have them.

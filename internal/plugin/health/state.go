@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/inspect"
+)
+
+// checkState reports the problems that a ready Cinder can have, too. It leaves out those that another
+// finding covers: that of the cluster, or that of a Cinder that is not ready.
+func (c *checker) checkState(cinder *v1alpha1.Cinder) {
+	if _, unavailable := inspect.ClusterCause(cinder); unavailable || c.away[inspect.ClusterName(cinder)] || cinder.DeletionTimestamp != nil {
+		return
+	}
+	name := cinder.Namespace + "/" + cinder.Name
+	status := fmt.Sprintf("kubectl cinder status %s -n %s", cinder.Name, cinder.Namespace)
+	add := func(level Level, check, next, format string, args ...any) {
+		c.add(Finding{Level: level, Check: check, Namespace: cinder.Namespace, Name: cinder.Name, Message: fmt.Sprintf(format, args...), Next: next})
+	}
+
+	reportedFull := false
+	for _, condition := range inspect.ReportConditions(cinder, metav1.ConditionFalse) {
+		if !followsFromReady(cinder, condition.Reason) {
+			add(levelOf(cinder, condition), conditionChecks[condition.Type], status, "Cinder %s has %s False for %s: %s",
+				name, condition.Type, c.env.Age(condition.LastTransitionTime), condition.Message)
+			reportedFull = reportedFull || condition.Reason == v1alpha1.ReasonBackendFull
+		}
+	}
+	// The conditions are Unknown for one reason, so one finding is enough.
+	unknown := inspect.ReportConditions(cinder, metav1.ConditionUnknown)
+	long := slices.IndexFunc(unknown, func(u metav1.Condition) bool { return c.now.Sub(u.LastTransitionTime.Time) >= patience })
+	if long >= 0 && inspect.Ready(cinder) {
+		u := unknown[long]
+		add(Warning, "Report", status, "Cinder %s has %s Unknown for %s: %s", name, u.Type, c.env.Age(u.LastTransitionTime), u.Message)
+	}
+	for _, s := range cinder.Status.Services {
+		if inspect.NearlyFull(s.Capacity) && !(reportedFull && s.State == v1alpha1.ServiceFull) {
+			add(Warning, "Capacity", "kubectl get cinderbackends -n "+cinder.Namespace,
+				"backend %s of Cinder %s is %s; add storage, or delete or move volumes", s.Backend, name, inspect.Capacity(s.Capacity))
+		}
+	}
+	for _, w := range cinder.Status.Warnings {
+		if w.Reason == v1alpha1.EventMigrationTargetUnusable {
+			add(Warning, "Migration", fmt.Sprintf("kubectl describe cinderbackend -n %s %s", cinder.Namespace, w.Subject),
+				"volumes of CinderBackend %s/%s cannot move to a backend that its spec.migrateTo names", cinder.Namespace, w.Subject)
+		}
+	}
+}
+
+// conditionChecks has the value of Finding.Check for each condition from the reporter.
+var conditionChecks = map[string]string{
+	v1alpha1.ConditionServicesUp: "Services", v1alpha1.ConditionVolumesHealthy: "Volumes", v1alpha1.ConditionUpgradeable: "Upgrade",
+}
+
+// followsFromReady reports whether a part of Ready already describes the problem with this reason.
+func followsFromReady(cinder *v1alpha1.Cinder, reason string) bool {
+	switch reason {
+	case v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonBackendUnknownToScheduler:
+		return slices.ContainsFunc([]string{v1alpha1.ConditionSchedulerReady, v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionBackupServiceReady},
+			func(typ string) bool { return meta.IsStatusConditionFalse(cinder.Status.Conditions, typ) })
+	case v1alpha1.ReasonStaleServices:
+		return cinder.Status.Reason == reason
+	}
+	return false
+}
+
+// levelOf returns the level of a condition that is False, which is also the severity of its alert.
+func levelOf(cinder *v1alpha1.Cinder, condition metav1.Condition) Level {
+	switch condition.Reason {
+	case v1alpha1.ReasonDatabaseReadOnly, v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonBackendUnknownToScheduler:
+		return Critical
+	case v1alpha1.ReasonServiceDisabled, v1alpha1.ReasonBackendFull:
+		takesVolumes := func(s v1alpha1.ServiceStatus) bool { return s.Type == v1alpha1.ServiceVolume && inspect.Works(s.State) }
+		if !slices.ContainsFunc(cinder.Status.Services, takesVolumes) {
+			return Critical
+		}
+	}
+	return Warning
+}

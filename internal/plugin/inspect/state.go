@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inspect
+
+import (
+	"fmt"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// ReportConditions returns those conditions from the reporter that have the given status, the most
+// urgent first. They are not part of Ready.
+func ReportConditions(c *v1alpha1.Cinder, status metav1.ConditionStatus) []metav1.Condition {
+	var found []metav1.Condition
+	for _, typ := range []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable} {
+		if condition := meta.FindStatusCondition(c.Status.Conditions, typ); condition != nil && condition.Status == status {
+			found = append(found, *condition)
+		}
+	}
+	return found
+}
+
+// Works reports whether nothing is known to be wrong with a service in this state.
+func Works(state v1alpha1.ServiceState) bool {
+	return state == v1alpha1.ServiceUp || state == v1alpha1.ServiceRunning
+}
+
+// nearlyFullPercent is also the threshold of the alert.
+const nearlyFullPercent = 85
+
+// NearlyFull reports whether a backend needs more space soon. It is false for an unknown capacity.
+func NearlyFull(capacity *v1alpha1.CapacityStatus) bool {
+	return capacity != nil && capacity.FullPercent != nil && *capacity.FullPercent >= nearlyFullPercent
+}
+
+// Capacity returns the known figures of a backend, such as "40% full, size 2Ti".
+func Capacity(capacity *v1alpha1.CapacityStatus) string {
+	var figures []string
+	if capacity != nil && capacity.FullPercent != nil {
+		figures = append(figures, fmt.Sprintf("%d%% full", *capacity.FullPercent))
+	}
+	if capacity != nil && capacity.Size != nil {
+		figures = append(figures, "size "+capacity.Size.String())
+	}
+	return strings.Join(figures, ", ")
+}
