@@ -119,6 +119,7 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 	lab.Hub.Create(t, operator)
 	t.Cleanup(func() { lab.Remove(t, operator) })
 	lab.WaitReady(t, harness.ReadyTimeout, c)
+	lab.WaitFor(t, harness.ReadyTimeout, c, harness.Want{Type: v1alpha1.ConditionServicesUp, Status: metav1.ConditionTrue})
 	edge.Create(t, &corev1.Event{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "quotes"}, Reason: "Quotes", Message: quoted()[:1000], Type: corev1.EventTypeWarning,
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Pod", Namespace: ns, Name: "cinder-quotes"},
@@ -156,10 +157,14 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 		"hub/cinder.yaml": "san_password: '***'", "hub/cinderbackends.yaml": "nas_password: '***'", "hub/operator-pods.yaml": "ANYTHING",
 		"hub/registration.yaml": "kubeconfig: '***'", "target/secrets.yaml": "userKey: '***'", "target/configmaps.yaml": "[DEFAULT]",
 		"target/events.yaml": "Quotes", "target/pods.yaml": "transport-url-hash: '***'", "status.txt": "is ready",
+		"target/deployments.yaml": "name: cinder-reporter", "target/services.yaml": "name: cinder-reporter",
 	} {
 		if !strings.Contains(files[name], want) {
 			t.Errorf("%s does not say %q:\n%.2000s", name, want, files[name])
 		}
+	}
+	if names := strings.Join(slices.Collect(maps.Keys(files)), " "); !strings.Contains(names, "target/logs/cinder-reporter-") {
+		t.Errorf("the log of the reporter is not among %s", names)
 	}
 	golden(t, "report/readme.txt", files["README.txt"])
 }

@@ -6,6 +6,7 @@ package health
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,7 +29,7 @@ func (c *checker) checkState(cinder *v1alpha1.Cinder) {
 
 	reportedFull := false
 	for _, condition := range inspect.ReportConditions(cinder, metav1.ConditionFalse) {
-		if !followsFromReady(cinder, condition.Reason) {
+		if !followsFromReady(cinder, condition, c.now) {
 			add(levelOf(cinder, condition), conditionChecks[condition.Type], status, "Cinder %s has %s False for %s: %s",
 				name, condition.Type, c.env.Age(condition.LastTransitionTime), condition.Message)
 			reportedFull = reportedFull || condition.Reason == v1alpha1.ReasonBackendFull
@@ -60,14 +61,21 @@ var conditionChecks = map[string]string{
 	v1alpha1.ConditionServicesUp: "Services", v1alpha1.ConditionVolumesHealthy: "Volumes", v1alpha1.ConditionUpgradeable: "Upgrade",
 }
 
-// followsFromReady reports whether a part of Ready already describes the problem with this reason.
-func followsFromReady(cinder *v1alpha1.Cinder, reason string) bool {
-	switch reason {
+// reportLag is how long a report may still show a service as down after its pod has become ready.
+const reportLag = time.Minute
+
+// followsFromReady reports whether a part of Ready describes the same problem, or has just seen it end.
+func followsFromReady(cinder *v1alpha1.Cinder, problem metav1.Condition, now time.Time) bool {
+	switch problem.Reason {
 	case v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonBackendUnknownToScheduler:
 		return slices.ContainsFunc([]string{v1alpha1.ConditionSchedulerReady, v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionBackupServiceReady},
-			func(typ string) bool { return meta.IsStatusConditionFalse(cinder.Status.Conditions, typ) })
+			func(typ string) bool {
+				part := meta.FindStatusCondition(cinder.Status.Conditions, typ)
+				return part != nil && (part.Status == metav1.ConditionFalse ||
+					!part.LastTransitionTime.Before(&problem.LastTransitionTime) && now.Sub(part.LastTransitionTime.Time) < reportLag)
+			})
 	case v1alpha1.ReasonStaleServices:
-		return cinder.Status.Reason == reason
+		return cinder.Status.Reason == problem.Reason
 	}
 	return false
 }

@@ -46,9 +46,15 @@ func TestCheckCinder_ReportsEachProblemOnce(t *testing.T) {
 		}
 	}
 	warning := func(reason string) change {
-		return func(s *v1alpha1.CinderStatus) { s.Warnings = append(s.Warnings, v1alpha1.WarningStatus{Reason: reason}) }
+		return func(s *v1alpha1.CinderStatus) {
+			s.Warnings = append(s.Warnings, v1alpha1.WarningStatus{Reason: reason})
+		}
 	}
 	noScheduler := notReady(v1alpha1.ConditionSchedulerReady, v1alpha1.ReasonWaitingForScheduler)
+	downForLong := set(v1alpha1.ConditionServicesUp, metav1.ConditionFalse, v1alpha1.ReasonServiceDown, time.Hour)
+	podReadyFor := func(age time.Duration) change {
+		return set(v1alpha1.ConditionSchedulerReady, metav1.ConditionTrue, v1alpha1.ReasonAllReady, age)
+	}
 	stale := unmet(v1alpha1.ConditionUpgradeable, v1alpha1.ReasonStaleServices)
 	const up, full = v1alpha1.ServiceUp, v1alpha1.ServiceFull
 
@@ -63,6 +69,9 @@ func TestCheckCinder_ReportsEachProblemOnce(t *testing.T) {
 		"full beside another reason":   {[]change{services(v1alpha1.ReasonServiceDown), backend(full, 100)}, "Critical Services, Warning Capacity"},
 		"down because it has no pod":   {[]change{services(v1alpha1.ReasonServiceDown), noScheduler}, "Warning Cinder"},
 		"down beside a failed purge":   {[]change{services(v1alpha1.ReasonServiceDown), notReady(v1alpha1.ConditionDBPurgeReady, v1alpha1.ReasonDBPurgeJobFailed)}, "Critical Services, Warning Cinder"},
+		"down until a moment ago":      {[]change{downForLong, podReadyFor(time.Second)}, ""},
+		"still down with a ready pod":  {[]change{downForLong, podReadyFor(reportLag)}, "Critical Services"},
+		"down soon after its start":    {[]change{services(v1alpha1.ReasonServiceDown), podReadyFor(time.Second)}, "Critical Services"},
 		"a read-only database":         {[]change{services(v1alpha1.ReasonDatabaseReadOnly), noScheduler}, "Critical Services, Warning Cinder"},
 		"stuck work":                   {[]change{unmet(v1alpha1.ConditionVolumesHealthy, v1alpha1.ReasonWorkStuck)}, "Warning Volumes"},
 		"stale services":               {[]change{stale}, "Warning Upgrade"},

@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 // upgradePatience is how long an upgrade may take before it counts as stuck. The alert uses the same time.
@@ -67,7 +68,11 @@ func (c *checker) podsCanRun(ctx context.Context, cinder *v1alpha1.Cinder) bool 
 }
 
 // fails reports whether a pod cannot run. A pod that has ended does not count: it can be older than the upgrade.
+// Nor does the reporter, for which no upgrade waits.
 func fails(pod *corev1.Pod, now time.Time) bool {
+	if pod.Labels[render.LabelComponent] == render.ComponentReporter {
+		return false
+	}
 	cause := podstatus.Explain([]corev1.Pod{*pod}, false, now, func(*corev1.Pod) []corev1.Event { return nil })
 	return pod.Status.Phase != corev1.PodFailed && slices.Contains([]podstatus.Kind{
 		podstatus.Unschedulable, podstatus.ImagePull, podstatus.CannotStart, podstatus.Crashed, podstatus.DatabaseUnreachable,

@@ -12,6 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 func TestUpgradeProgresses(t *testing.T) {
@@ -53,6 +54,9 @@ func TestFails(t *testing.T) {
 		}}}
 		if got := fails(pod, time.Now()); got != want {
 			t.Errorf("%s: got %t", reason, got)
+		}
+		if pod.Labels = render.Labels("cinder", render.ComponentReporter); fails(pod, time.Now()) {
+			t.Errorf("%s: the reporter counts as a part of the upgrade", reason)
 		}
 	}
 }
