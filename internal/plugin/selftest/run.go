@@ -115,7 +115,7 @@ func (r *run) until(missing string, reached func(corev1.ContainerState) bool) fu
 			err = r.s.On.List(ctx, pods, client.InNamespace(job.Namespace), client.MatchingLabels{batchv1.ControllerUidLabel: string(r.job.UID)})
 		}
 		if err != nil {
-			return inspect.Short(err), nil //nolint:nilerr // the wait goes on, and reports the error at its end
+			return inspect.Short(err), nil // the wait goes on, and reports the error at its end
 		}
 		r.pods = pods.Items
 		for i := range r.pods {
