@@ -18,7 +18,7 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// During a fault, a condition names its cause within a minute. Afterwards the Cinder heals by itself,
+// During a fault, a condition names its cause. Afterwards the Cinder heals by itself,
 // and no data is lost.
 func TestFaults(t *testing.T) {
 	f := newFleet(t)
@@ -40,6 +40,10 @@ func TestFaults(t *testing.T) {
 		f.run(t, "API server killed during "+name, with(f.killAPIServer, test))
 	}
 	interrupted("a backup", func(t *testing.T) { f.backUpAndRestore(t, "nfs-a") })
+	f.run(t, "state without a fault", f.showsThatItWorks)
+	f.run(t, "state with a read-only database", f.namesAReadOnlyDatabase)
+	f.run(t, "state with a scheduler that hangs", f.restartsASchedulerWithoutHeartbeat)
+	f.run(t, "state with faults within Cinder", f.namesFaultsWithinCinder)
 	f.switchToCephBackups(t)
 	f.waitCephBackups(t)
 	// These volumes and their backups must survive the faults that follow.
@@ -110,6 +114,11 @@ func (f *fixture) survives(t *testing.T, o outage) {
 	f.waitReady(t)
 	t.Logf("the Cinder is Ready %s after the outage", time.Since(ended).Round(time.Second))
 	f.expectNewVolumes(t)
+	f.expectSameProcesses(t, before)
+}
+
+func (f *fixture) expectSameProcesses(t *testing.T, before map[string]*corev1.Pod) {
+	t.Helper()
 	for name, pod := range f.pods(t) {
 		if old := before[name]; old == nil || pod.Status.ContainerStatuses[0].ContainerID != old.Status.ContainerStatuses[0].ContainerID {
 			t.Errorf("%s has restarted", name)

@@ -49,6 +49,8 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	f.api = blockStorage(t, lab.Hub, f.cinder)
 	f.createVolumeTypes(t, backend.Name)
 	f.backUpAndRestore(t, backend.Name)
+	f.expectSince(t, time.Now(), namedWithin, healthy...)
+	f.expectService(t, backend.Name, v1alpha1.ServiceUp)
 }
 
 // blockStorage returns a client of the Cinder API. It goes through the API server to the Service.

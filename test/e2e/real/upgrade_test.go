@@ -17,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -107,6 +108,9 @@ func (f *fixture) upgrades(t *testing.T) {
 			last = time.Now()
 		}
 		if phase == v1alpha1.UpgradePhaseRollingUpdate {
+			if first {
+				f.expectNoUpgradeWarning(t)
+			}
 			f.midway(t)
 		}
 		return f.lab.AreReady(ctx, f.cinder)
@@ -120,4 +124,13 @@ func (f *fixture) upgrades(t *testing.T) {
 	f.checksTheImage(t)
 	f.restoreAndDelete(t, before)
 	f.delete(t, created...) // all at once, which needs many database connections
+}
+
+// The test reads the log and not the exit code, because the check "Service UUIDs" fails while a volume is being created.
+func (f *fixture) expectNoUpgradeWarning(t *testing.T) {
+	t.Helper()
+	log := f.kubectl(t, "logs", "job/"+render.DBMigrateName(f.cinder.Name))
+	if !strings.Contains(log, "Result: Success") || strings.Contains(log, "Result: Warning") {
+		t.Errorf("want an upgrade check without a warning:\n%s", log)
+	}
 }

@@ -114,10 +114,10 @@ func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
 	}
 }
 
-// requestVolume asks for a volume of 1 GiB, and does not wait for it.
+// requestVolume asks for a volume, by default of 1 GiB, and does not wait for it.
 func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.CreateOpts) volume {
 	t.Helper()
-	opts.Size, opts.VolumeType = 1, backend
+	opts.Size, opts.VolumeType = cmp.Or(opts.Size, 1), backend
 	v, err := volumes.Create(t.Context(), f.api, opts, nil).Extract()
 	if err != nil {
 		t.Fatal(err)
