@@ -5,7 +5,7 @@
 One thread reads the database, one asks the scheduler, and the main thread serves HTTP. They share
 only the report, so none of them waits for another.
 
-    __main__   configuration and wiring
+    main       configuration and wiring
     readers    when each part is read
     queries    services and work, as SQL
     capacity   pools, as the scheduler's capacity filter sees them
@@ -14,6 +14,6 @@ only the report, so none of them waits for another.
     database   the connection to the database
     scheduler  the call to the scheduler
 
-Only __main__, database and scheduler need the libraries of Cinder's image. No module imports Cinder
+Only main, database and scheduler need the libraries of Cinder's image. No module imports Cinder
 itself, because its modules move between releases. The Go package internal/report parses the report.
 """

@@ -1,0 +1,86 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Configuration and wiring."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import os
+import sys
+import threading
+import time
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+from oslo_config import cfg
+
+from . import scheduler, server
+from .database import Database
+from .readers import DatabaseReader, PoolReader
+from .report import Report, describe
+
+LOG = logging.getLogger("reporter")
+
+
+def set_up_logging() -> None:
+    """Log the reporter's own lines, and why the broker is unreachable. Libraries may log URLs."""
+    logging.getLogger().addHandler(logging.NullHandler())
+    handler = logging.StreamHandler()
+    handler.setFormatter(logging.Formatter("%(asctime)s %(levelname)s %(message)s"))
+    for name, level in (
+        (LOG.name, logging.INFO),
+        ("oslo.messaging._drivers.impl_rabbit", logging.ERROR),
+    ):
+        logging.getLogger(name).addHandler(handler)
+        logging.getLogger(name).setLevel(level)
+
+
+def load_config(arguments: list[str]) -> Any:
+    """Read Cinder's configuration. The defaults are Cinder's own."""
+    os.environ.update(scheduler.ENVIRONMENT)
+    conf = cfg.CONF
+    conf.register_opt(cfg.IntOpt("service_down_time", default=60))
+    conf.register_opt(cfg.StrOpt("max_over_subscription_ratio", default="20.0"))
+    for name in ("connection", "connection_parameters"):
+        conf.register_opt(cfg.StrOpt(name, default="", secret=True), group="database")
+    conf(arguments, project="cinder")
+    return conf
+
+
+def repeat(step: Callable[[], None]) -> None:
+    """Run step for ever, with a pause after each run."""
+    while True:
+        step()
+        time.sleep(Report.INTERVAL)
+
+
+def main() -> int:
+    """Start the readers, and serve their report."""
+    set_up_logging()
+    report = Report()
+    try:
+        conf = load_config(sys.argv[1:])
+        database = Database(
+            conf.database.connection, conf.database.connection_parameters
+        )
+        down_time = timedelta(seconds=conf.service_down_time)
+        ratio = conf.max_over_subscription_ratio
+    except cfg.Error as error:
+        # The text of the error may quote a line of secret.conf.
+        LOG.error(
+            "cannot read Cinder's configuration (%s); see the log of the scheduler",
+            describe(error),
+        )
+        return 1
+    get_pools = scheduler.Scheduler(conf).get_pools
+    listener = server.listen(int(os.environ.get("REPORT_PORT", "8776")))
+    for step in (
+        DatabaseReader(report, database, down_time).step,
+        PoolReader(report, get_pools, ratio, scheduler.DEADLINE).step,
+    ):
+        threading.Thread(target=repeat, args=(step,), daemon=True).start()
+    token_sha256 = os.environ.get("REPORT_TOKEN_SHA256", "")
+    asyncio.run(server.Server(report.render, token_sha256).serve(listener))
+    return 0
