@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 func TestReporter_IsPlayedForItsPod(t *testing.T) {
@@ -50,6 +52,18 @@ spec:
 	})
 	if _, err := ask("wrong"); !apierrors.IsForbidden(err) {
 		t.Errorf("with a wrong token: %v", err)
+	}
+	// A restarted kwok gives a new pod the address of a running one.
+	pods := client.CoreV1().Pods("report")
+	reporters, err := pods.List(t.Context(), metav1.ListOptions{LabelSelector: "app.kubernetes.io/component=reporter"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	shared.apply(t, "edge-1", `{apiVersion: v1, kind: Pod, metadata: {name: newer, namespace: report},
+  spec: {schedulerName: none, containers: [{name: main, image: registry.example.org/none}]}}`)
+	patch := fmt.Appendf(nil, `{"status":{"podIP":%q}}`, reporters.Items[0].Status.PodIP)
+	if _, err := pods.Patch(t.Context(), "newer", types.MergePatchType, patch, metav1.PatchOptions{}, "status"); err != nil {
+		t.Fatal(err)
 	}
 	play := func(args ...string) string {
 		t.Helper()

@@ -29,8 +29,8 @@ spec:
       addresses:
       - {type: InternalIP, address: {{ NodeIP | Quote }}}
       - {type: Hostname, address: {{ .metadata.name | Quote }}}
-      allocatable: {cpu: "256", memory: 1Ti, pods: "500", ephemeral-storage: 1Ti}
-      capacity: {cpu: "256", memory: 1Ti, pods: "500", ephemeral-storage: 1Ti}
+      allocatable: {cpu: "256", memory: 1Ti, pods: "1000", ephemeral-storage: 1Ti}
+      capacity: {cpu: "256", memory: 1Ti, pods: "1000", ephemeral-storage: 1Ti}
       nodeInfo:
         architecture: amd64
         bootID: ""

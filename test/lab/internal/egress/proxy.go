@@ -12,6 +12,7 @@ import (
 	"log"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -106,17 +107,17 @@ func (p *Proxy) serve(conn net.Conn) error {
 	if to != "" {
 		return forward(ctx, conn, reader, to)
 	}
-	pod, err := podAt(ctx, p.client, ip)
+	pods, err := podsAt(ctx, p.client, ip)
 	if err != nil {
 		return refuse(conn, http.StatusBadGateway, err)
 	}
-	if pod == nil {
+	if len(pods) == 0 {
 		return refuse(conn, http.StatusBadGateway, fmt.Errorf("nothing in the cluster has the address %s:%s", ip, port))
 	}
 	if err := accept(conn); err != nil {
 		return err
 	}
-	return p.answer(ctx, conn, reader, pod)
+	return p.answer(ctx, conn, reader, pods)
 }
 
 func accept(conn net.Conn) error {
@@ -132,12 +133,17 @@ func refuse(conn net.Conn, status int, reason error) error {
 
 // answer plays the pod for one request. The connection is closed after it, so that the next request finds the rules
 // as they are then.
-func (p *Proxy) answer(ctx context.Context, conn net.Conn, reader *bufio.Reader, pod *corev1.Pod) error {
-	as := p.Rules.For(pod)
+func (p *Proxy) answer(ctx context.Context, conn net.Conn, reader *bufio.Reader, pods []corev1.Pod) error {
+	pod := &pods[0]
 	req, err := http.ReadRequest(reader)
 	if err != nil {
 		return ignoreEOF(fmt.Errorf("read request to Pod %s/%s: %w", pod.Namespace, pod.Name, err))
 	}
+	// Among pods with the same address, the token shows which reporter is meant.
+	if i := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return reporter.Authorized(&pod, req) }); i >= 0 {
+		pod = &pods[i]
+	}
+	as := p.Rules.For(pod)
 	if as == Silent {
 		// Until the other end gives up.
 		if err := conn.SetDeadline(time.Time{}); err != nil {

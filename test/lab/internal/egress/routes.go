@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 
@@ -74,24 +75,18 @@ func (r *Routes) find(ctx context.Context, client kubernetes.Interface, ip strin
 	return "", nil
 }
 
-// podAt finds the pod that has an address now: the newest that has not ended, since a restarted kwok hands addresses
-// out again. It is nil if there is none.
-func podAt(ctx context.Context, client kubernetes.Interface, ip string) (*corev1.Pod, error) {
-	pods, err := client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, metav1.ListOptions{
+// podsAt finds the pods that have an address and have not ended, the newest first. There can be several, since a
+// restarted kwok hands addresses out again.
+func podsAt(ctx context.Context, client kubernetes.Interface, ip string) ([]corev1.Pod, error) {
+	list, err := client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, metav1.ListOptions{
 		FieldSelector: fields.OneTermEqualSelector("status.podIP", ip).String(),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("list Pods at %s: %w", ip, err)
 	}
-	var newest *corev1.Pod
-	for i := range pods.Items {
-		pod := &pods.Items[i]
-		if pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
-			continue
-		}
-		if newest == nil || newest.CreationTimestamp.Before(&pod.CreationTimestamp) {
-			newest = pod
-		}
-	}
-	return newest, nil
+	pods := slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool {
+		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+	})
+	slices.SortStableFunc(pods, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
+	return pods, nil
 }

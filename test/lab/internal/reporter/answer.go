@@ -42,7 +42,7 @@ func Asked(pod *corev1.Pod, req *http.Request) bool {
 
 // Answer returns the status and the body with which a reporter's pod in a cluster answers.
 func Answer(ctx context.Context, client kubernetes.Interface, cluster string, pod *corev1.Pod, req *http.Request, play Play) (int, []byte, error) {
-	if !authorized(pod, req.Header.Get("X-Report-Token")) {
+	if !Authorized(pod, req) {
 		return http.StatusForbidden, nil, nil
 	}
 	if play.Body != nil {
@@ -58,8 +58,9 @@ func Answer(ctx context.Context, client kubernetes.Interface, cluster string, po
 	return http.StatusOK, body, err
 }
 
-func authorized(pod *corev1.Pod, token string) bool {
-	sum := sha256.Sum256([]byte(token))
+// Authorized reports whether a request has the token that a pod expects.
+func Authorized(pod *corev1.Pod, req *http.Request) bool {
+	sum := sha256.Sum256([]byte(req.Header.Get("X-Report-Token")))
 	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return slices.Contains(c.Env, corev1.EnvVar{Name: "REPORT_TOKEN_SHA256", Value: hex.EncodeToString(sum[:])})
 	})
