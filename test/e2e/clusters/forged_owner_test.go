@@ -35,6 +35,8 @@ func TestForgedOwners_StartNoPassAndDeleteNothing(t *testing.T) {
 	lab.Deploy(t, tenant)
 	lab.WaitReady(t, harness.ReadyTimeout, victim)
 	lab.WaitReady(t, harness.ReadyTimeout, tenant)
+	lab.WaitReported(t, victim)
+	lab.WaitReported(t, tenant)
 
 	hub := string(lab.Hub.UID(t))
 	forged := func(in, name, owner, ownerNamespace, hub string) *corev1.ConfigMap {

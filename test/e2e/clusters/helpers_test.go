@@ -56,11 +56,12 @@ func cinderPasses(t *testing.T, op *harness.Operator) float64 {
 	return op.Scrape(t).Sum("controller_runtime_reconcile_total", "controller", "cinder")
 }
 
-// deploy creates a Cinder with its backends on a hub and waits until it is Ready.
+// deploy creates a Cinder with its backends on a hub and waits until it is Ready and shows its report.
 func deploy(t *testing.T, hub *harness.Lab, cr *v1alpha1.Cinder) *v1alpha1.Cinder {
 	t.Helper()
 	hub.Deploy(t, cr)
 	hub.WaitReady(t, 2*harness.ReadyTimeout, cr)
+	hub.WaitReported(t, cr)
 	return cr
 }
 

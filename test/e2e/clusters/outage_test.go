@@ -32,15 +32,17 @@ func TestOutage_TheTargetStopsAndReturns(t *testing.T) {
 	reg := lab.Register(t, "edge-1", edge)
 	cinder := deploy(t, lab, harness.Cinder(ns, "cinder", "edge-1"))
 	before := children(t, edge, cinder)
-	seen := conditionsExcept(cinder, v1alpha1.ConditionSecretsReady, v1alpha1.ConditionReady)
+	changing := append([]string{v1alpha1.ConditionSecretsReady, v1alpha1.ConditionReady}, harness.ReportConditions...)
+	seen := conditionsExcept(cinder, changing...)
 
 	mark, logged := edge.Mark(t), len(op.Log(t))
 	start := interrupt(t, "edge-1", "start", "kill")
 	lab.WaitFor(t, 90*time.Second, cinder,
 		unavailable(`target cluster "edge-1" is unreachable since `),
 		harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse},
+		harness.Want{Type: v1alpha1.ConditionServicesUp, Status: metav1.ConditionUnknown, Reason: v1alpha1.ReasonTargetClusterUnavailable},
 	)
-	if now := conditionsExcept(cinder, v1alpha1.ConditionSecretsReady, v1alpha1.ConditionReady); now != seen {
+	if now := conditionsExcept(cinder, changing...); now != seen {
 		t.Errorf("the outage changed the last known state:\n%s\nwas\n%s", now, seen)
 	}
 	// The Cinder reports the first failed call. The TargetCluster may follow one probe later.
@@ -59,6 +61,7 @@ func TestOutage_TheTargetStopsAndReturns(t *testing.T) {
 
 	start()
 	lab.WaitReady(t, healTimeout, cinder)
+	lab.WaitReported(t, cinder)
 	outage := strings.Split(strings.TrimSpace(op.Log(t)[logged:]), "\n")
 	if len(outage) != 2 || !strings.Contains(outage[0], `"Not connected"`) || !strings.Contains(outage[1], `"Connected"`) {
 		t.Errorf("the log has %d lines about the outage, want one at its start and one at its end:\n%s", len(outage), strings.Join(outage, "\n"))

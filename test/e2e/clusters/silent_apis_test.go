@@ -43,8 +43,11 @@ func TestHealthCheck_SilentAPIsDelayNoOtherTenant(t *testing.T) {
 		if !silent.Load() || !strings.HasPrefix(r.URL.Path, "/api/v1/namespaces/"+crowded+"/services/") || !strings.Contains(r.URL.Path, "/proxy/") {
 			return false
 		}
-		waiting.Add(1)
-		defer waiting.Add(-1)
+		// The reporters are silent as well.
+		if strings.HasSuffix(r.URL.Path, "/healthcheck") {
+			waiting.Add(1)
+			defer waiting.Add(-1)
+		}
 		<-r.Context().Done()
 		return true
 	})

@@ -145,10 +145,11 @@ func TestSlowCluster_LeavesWorkersToOthers(t *testing.T) {
 	}
 }
 
-// isFromWorker reports whether a worker sends the request. Watches and probes have their own
-// goroutines. Probes read the namespace kube-system.
+// isFromWorker reports whether a worker sends the request. Watches, probes and reports have their own
+// goroutines. They read the namespace kube-system, or use the proxy of a Service.
 func isFromWorker(r *http.Request) bool {
-	return strings.Contains(r.URL.Path, "/namespaces/") && !strings.HasSuffix(r.URL.Path, "/kube-system") && !isWatch(r)
+	return strings.Contains(r.URL.Path, "/namespaces/") && !strings.HasSuffix(r.URL.Path, "/kube-system") &&
+		!strings.Contains(r.URL.Path, "/proxy/") && !isWatch(r)
 }
 
 // deployBehindProxy registers edge-1 under another name through a proxy. It returns the proxy and

@@ -101,7 +101,7 @@ func deleteCopy(t *testing.T, obj client.Object) {
 }
 
 // isInstalled returns an error unless the Cinder and the satellites are Ready, with the given
-// number of volume services and the given release.
+// number of volume services, the given release and a healthy report.
 func (l *lifecycle) isInstalled(ctx context.Context, volumes int, release string, satellites ...client.Object) error {
 	if err := lab.AreReady(ctx, append(satellites, l.cinder)...); err != nil {
 		return err
@@ -110,7 +110,7 @@ func (l *lifecycle) isInstalled(ctx context.Context, volumes int, release string
 	if len(s.VolumeServices) != volumes || s.InstalledRelease != release || s.UpgradePhase != "" {
 		return fmt.Errorf("volume services %v, release %q, phase %q; want %d at %s", s.VolumeServices, s.InstalledRelease, s.UpgradePhase, volumes, release)
 	}
-	return nil
+	return lab.IsReported(ctx, l.cinder)
 }
 
 // waitTrigger waits until the trigger fires. It also returns when the phase is complete and nothing

@@ -45,7 +45,8 @@ type fixture struct {
 	backup   *v1alpha1.CinderBackupBackend
 }
 
-// deploy starts the operator and waits until a Cinder in the namespace is Ready on edge-1.
+// deploy starts the operator and waits until a Cinder in the namespace is Ready on edge-1 and shows
+// its report.
 func deploy(t *testing.T, ns string) *fixture {
 	t.Helper()
 	f := &fixture{T: t, edge: lab.Targets[target], cinder: harness.Cinder(ns, "cinder", target)}
@@ -57,6 +58,7 @@ func deploy(t *testing.T, ns string) *fixture {
 	for _, obj := range []client.Object{f.backend, f.backup, f.cinder} {
 		lab.WaitReady(t, harness.ReadyTimeout, obj)
 	}
+	lab.WaitReported(t, f.cinder)
 	return f
 }
 
@@ -75,6 +77,7 @@ func (f *fixture) attach(name string) *v1alpha1.CinderBackend {
 	f.Cleanup(func() { lab.Remove(f, b) })
 	lab.WaitReady(f, harness.ReadyTimeout, b)
 	lab.WaitReady(f, harness.ReadyTimeout, f.cinder)
+	lab.WaitReported(f, f.cinder)
 	return b
 }
 

@@ -213,8 +213,8 @@ func (f *fleetSample) rotateKeys() {
 		{"ceph-client-cinder-backup", "/etc/ceph/ceph.client.cinder-backup.keyring", "cinder-backup", []string{"backup"}},
 	} {
 		before := f.podUIDs()
-		if len(before) != 7 {
-			f.Fatalf("there are pods of %v, want the API, the scheduler, four volume services and the backup service", before)
+		if len(before) != 8 {
+			f.Fatalf("there are pods of %v, want the API, the scheduler, the reporter, four volume services and the backup service", before)
 		}
 		key := f.cephKey(step.secret + ", rotated")
 		f.setSecret(step.secret, "userKey", key)

@@ -91,6 +91,11 @@ func updateFrom(t *testing.T, name string) {
 		running.Stop(t)
 		running = next
 		u.waitForReconciliation()
+		if step.binary == current {
+			for _, cinder := range u.cinders {
+				u.lab.WaitReported(t, cinder)
+			}
+		}
 		harness.Consistently(t, 3*time.Second, step.name, func(context.Context) error {
 			now := u.state()
 			for what, was := range before {

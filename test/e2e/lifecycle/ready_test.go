@@ -56,6 +56,7 @@ func TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget(t *testing.T) {
 		"Deployment/cinder", "Deployment/cinder-scheduler", "Deployment/cinder-volume-cinder-nfs", "Deployment/cinder-backup",
 		"Service/cinder", "PodDisruptionBudget/cinder", "CronJob/cinder-db-purge", "Job/cinder-db-sync",
 		"Secret/cinder-db-connection", "Secret/cinder-transport-url", "ConfigMap/cinder-scripts", "ConfigMap/cinder-release-state",
+		"Deployment/cinder-reporter", "Service/cinder-reporter", "ConfigMap/cinder-reporter",
 	} {
 		if !slices.Contains(have, want) {
 			t.Errorf("edge-1 lacks %s; it has %v", want, have)
@@ -111,7 +112,7 @@ func TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget(t *testing.T) {
 
 // steady reports whether the operator also sends the request while nothing changes. Such requests
 // probe the cluster, its identity, the kinds that it serves, the permissions of the account and the
-// health of a Cinder, or renew a watch.
+// health of a Cinder, fetch its report, or renew a watch.
 func steady(r harness.Request) bool {
 	identity := r.Verb == "get" && r.ObjectRef.Resource == "namespaces" && r.ObjectRef.Name == metav1.NamespaceSystem
 	return identity || r.Verb == "watch" || r.ObjectRef.Subresource == "proxy" || strings.HasPrefix(r.ObjectRef.Resource, "selfsubject") ||

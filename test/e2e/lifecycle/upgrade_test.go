@@ -124,7 +124,7 @@ func TestUpgrade_AnAbortKeepsTheInstalledRelease(t *testing.T) {
 		}
 	}
 	harness.Eventually(t, harness.ReadyTimeout, "no pod of the aborted release", func(ctx context.Context) error {
-		for _, component := range []string{"job", "scheduler", "volume-cinder-nfs", "backup", "api"} {
+		for _, component := range []string{"job", "scheduler", "volume-cinder-nfs", "backup", "api", "reporter"} {
 			pods, err := f.pods(ctx, component)
 			if err != nil {
 				return err

@@ -150,6 +150,11 @@ func (c checkout) testLab(t *testing.T, l *harness.Lab) {
 		c.run(t, "wait", "--timeout=5m", "--for=condition=Ready", "uiresource/"+resource)
 	}
 
+	l.WaitReported(t, first)
+	if first.Status.ServiceOf(v1alpha1.ServiceVolume, "volumes-edge-1").Capacity == nil {
+		t.Errorf("the sample shows no capacity: %+v", first.Status.Services)
+	}
+
 	main, edited := filepath.Join(c.dir, "cmd", "cinder-operator", "main.go"), time.Now()
 	write(t, main, read(t, main)+"\nfunc init() { println(\"the edited operator runs\") }\n")
 	logs("the edited operator runs")
