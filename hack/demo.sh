@@ -97,7 +97,10 @@ for target in "${TARGETS[@]}"; do
   wait_ready openstack "cinderbackupbackend/backups-${target}" 60
 done
 
+step "waiting for the reports (the lab plays the reporters, so sizes and fill levels are made up)"
 for target in "${TARGETS[@]}"; do
+  eventually 90 on hub wait --namespace openstack --for=jsonpath='{.status.service}'=Up --timeout=10s \
+    "cinderbackend/volumes-${target}" "cinderbackupbackend/backups-${target}" || die "no report says that the services on ${target} are up"
   eventually 60 on hub wait --namespace "${CLUSTERS_NAMESPACE}" --for=jsonpath='{.status.cinders}'=1 --timeout=10s \
     "targetcluster/${target}" || die "the registry does not count the Cinder of ${target}"
 done
@@ -125,9 +128,9 @@ for target in "${TARGETS[@]}"; do
   printf '\nconditions of %s on the hub:\n' "${cinder}"
   listed=$(conditions openstack "cinder/${cinder}")
   echo "${listed}"
-  # Ready, the fourteen it is made of, and ExtraConfigHealthy.
-  if [[ $(awk '$2 == "True"' <<<"${listed}" | wc -l) -ne 16 || $(wc -l <<<"${listed}") -ne 16 ]]; then
-    failures+=("not every one of the 16 conditions of ${cinder} is True")
+  # Ready, the fourteen it is made of, ExtraConfigHealthy, and three from the report.
+  if [[ $(awk '$2 == "True"' <<<"${listed}" | wc -l) -ne 19 || $(wc -l <<<"${listed}") -ne 19 ]]; then
+    failures+=("not every one of the 19 conditions of ${cinder} is True")
   fi
 
   for cluster in hub "${TARGETS[@]}"; do
@@ -137,7 +140,7 @@ for target in "${TARGETS[@]}"; do
       sed 's/^/  /' <<<"${found}"
       for child in "deployment.apps/${cinder}" "deployment.apps/${cinder}-scheduler" \
         "deployment.apps/${cinder}-volume-volumes-${target}" "deployment.apps/${cinder}-backup" \
-        "service/${cinder}" "cronjob.batch/${cinder}-db-purge"; do
+        "deployment.apps/${cinder}-reporter" "service/${cinder}" "cronjob.batch/${cinder}-db-purge"; do
         grep -qx "${child}" <<<"${found}" || failures+=("${child} is not on ${cluster}")
       done
     else
@@ -163,6 +166,7 @@ cat <<END
 The lab stays up until you press Ctrl-C. In another terminal:
   ${LAB} kubectl hub --dir ${LAB_DIR} -- get cinders -A
   ${LAB} kubectl edge-1 --dir ${LAB_DIR} -- get deployments -A
+  ${LAB} report edge-1 --dir ${LAB_DIR} full      # within 30 seconds, the hub shows a full backend
 END
 # The operator ending by itself ends the demonstration, as a failure.
 wait "${operator}" || true

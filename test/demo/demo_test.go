@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -25,6 +26,9 @@ func TestDemo_CindersBecomeReadyOnTheirTargets(t *testing.T) {
 		if !strings.Contains(string(out), "cinder/"+cinder+" is Ready") {
 			t.Errorf("the demo does not show that %s is Ready:\n%s", cinder, out)
 		}
+	}
+	if rows := regexp.MustCompile(`/volumes-edge-\d .* Up +\d+[GT]i +\d+ `).FindAll(out, -1); len(rows) != 2 {
+		t.Errorf("the demo shows the service, the size and the fill level of %d backends, want 2:\n%s", len(rows), out)
 	}
 }
 
