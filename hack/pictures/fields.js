@@ -28,15 +28,20 @@ function duration(s, decimals) {
   return s >= 0.001 ? `${trim(s * 1000, decimals)} ms` : `${trim(s * 1e6, decimals)} µs`;
 }
 
+function bytes(n, decimals) {
+  const power = n < 1 ? 0 : Math.min(5, Math.floor(Math.log2(n) / 10));
+  return `${trim(n / 1024 ** power, decimals)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'][power]}`;
+}
+
 // show is the text and the colour of a value.
 function show(value, o) {
   for (const { type, options: map } of o.mappings ?? []) {
     if (type === 'value' && map[value]) return map[value];
     if (type === 'special' && map.match === 'empty' && (value ?? '') === '') return map.result;
   }
-  if (value === undefined || value === null) return { text: '' };
+  if (value === undefined || value === null) return { text: o.noValue ?? '' };
   if (typeof value === 'string') return { text: value };
-  const units = { s: duration, reqps: (n, d) => `${trim(n, d)} req/s` };
+  const units = { s: duration, bytes, percentunit: (n, d) => `${trim(n * 100, d)}%`, reqps: (n, d) => `${trim(n, d)} req/s` };
   const step = (o.thresholds?.steps ?? []).filter((s) => s.value === null || value >= s.value).at(-1);
   return { text: Number.isNaN(value) ? 'NaN' : (units[o.unit] ?? trim)(value, o.decimals), color: step?.color };
 }
@@ -48,11 +53,15 @@ const legend = (target, labels) =>
 // table is the columns and rows that the transformations of a panel leave.
 function table(panel, answers) {
   const rows = new Map();
+  // Rows are merged by the labels that all answers have. A label that a row lacks is empty.
+  const labels = panel.targets.map((target) => answers(target).flatMap(({ metric }) => Object.keys(metric))).filter((l) => l.length);
+  const common = [...new Set(labels[0])].filter((name) => labels.every((l) => l.includes(name)));
+  const empty = Object.fromEntries(common.map((name) => [name, '']));
   for (const target of panel.targets) {
     const column = panel.targets.length > 1 ? `Value #${target.refId}` : 'Value';
     for (const { metric, value } of answers(target)) {
-      const key = JSON.stringify(Object.entries(metric).sort());
-      rows.set(key, { ...rows.get(key), ...metric, [column]: Number(value[1]) });
+      const key = JSON.stringify(common.map((name) => metric[name]));
+      rows.set(key, { ...empty, ...rows.get(key), ...metric, [column]: Number(value[1]) });
     }
   }
   let names = {}, order = {};
@@ -62,7 +71,7 @@ function table(panel, answers) {
   }
   const columns = Object.keys(order).sort((a, b) => order[a] - order[b]);
   const by = (panel.options.sortBy ?? []).map(({ displayName, desc }) => [columns.find((c) => names[c] === displayName), desc ? -1 : 1]);
-  const compare = (a, b) => (a === b ? 0 : a === undefined ? 1 : b === undefined ? -1 : a < b ? -1 : 1);
+  const compare = (a, b) => (a === b ? 0 : a === undefined ? -1 : b === undefined ? 1 : a < b ? -1 : 1);
   const sorted = [...rows.values()].sort((a, b) => by.reduce((r, [c, sign]) => r || sign * compare(a[c], b[c]), 0));
   return { columns: columns.map((field) => ({ field, name: names[field], options: options(panel, names[field]) })), rows: sorted };
 }

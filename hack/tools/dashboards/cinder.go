@@ -20,11 +20,18 @@ const (
 	chosen = `namespace=~"$namespace", cinder=~"$cinder"`
 	// chosenThere are those of them on the clusters that the reader picked.
 	chosenThere = `target_cluster=~"$cluster", ` + chosen
+
+	unmetMetric = "cinder_operator_cinder_unmet_condition_timestamp_seconds"
+	// unmetSince has the time since when each condition is unmet. A missing report makes three conditions Unknown. They are left out
+	// for a Cinder that is not Ready, where that is a consequence.
+	unmetSince = `(` + unmetMetric + `{` + chosenThere + `, type!="Ready"}
+unless (` + unmetMetric + `{type=~"ServicesUp|VolumesHealthy|Upgradeable", reason=~"ReportUnavailable|TargetClusterUnavailable|Pending"}
+  and on (namespace, cinder) ` + unmetMetric + `{type="Ready"}))`
 )
 
 func cinder() *dashboard.DashboardBuilder {
 	condition := "cinder_operator_cinder_condition"
-	return page("cinder-operator", "Cinder", "Conditions and Jobs of Cinders, and the load of the operator.").
+	d := page("cinder-operator", "Cinder", "Conditions, storage and Jobs of Cinders, and the load of the operator.").
 		WithVariable(region("label_values(" + condition + ", target_cluster)")).
 		WithVariable(choice("namespace", "Namespace", "label_values("+condition+`{target_cluster=~"$cluster"}, namespace)`)).
 		WithVariable(choice("cinder", "Cinder", "label_values("+condition+`{target_cluster=~"$cluster", namespace=~"$namespace"}, cinder)`)).
@@ -34,10 +41,11 @@ func cinder() *dashboard.DashboardBuilder {
 		WithPanel(states("Unmet conditions over time", "Each line is a condition of a Cinder, coloured while it was not met for more than 20 seconds. A Cinder that was well all the time has no line.",
 			series(`min by (namespace, cinder, type) (`+condition+`{`+chosenThere+`, type!="Ready"}) < 1
 and on (namespace, cinder, type)
-time() - max by (namespace, cinder, type) (cinder_operator_cinder_unmet_condition_timestamp_seconds) > 20`, "{{namespace}}/{{cinder}} {{type}}"),
+time() - max by (namespace, cinder, type) `+unmetSince+` > 20`, "{{namespace}}/{{cinder}} {{type}}"),
 			means("0", "not met", vermilion), means("-1", "unknown", grey)).Height(9).Span(14)).
-		WithPanel(deletions()).
-		WithRow(dashboard.NewRowBuilder("Jobs")).
+		WithPanel(deletions())
+	storage(chosenThere).addToCinder(d)
+	return d.WithRow(dashboard.NewRowBuilder("Jobs")).
 		WithPanel(jobs("Schema migrations", "db_sync", "Jobs that brought the database to the schema of a release: one after the installation, three in an upgrade.")).
 		WithPanel(jobs("Database purges", "db_purge", "Jobs that removed deleted rows for good. While they fail, the database grows.")).
 		WithPanel(jobs("Backend removals", "service_remove", "Jobs that took a detached backend out of Cinder's list of services.")).
@@ -70,7 +78,7 @@ func ready() *stat.PanelBuilder {
 // unmet lists what a Cinder is waiting for.
 func unmet() *table.PanelBuilder {
 	return list("Unmet conditions", "Conditions that are not met now, the oldest first: later ones often follow from it. kubectl describe cinder has the message of each.",
-		[]*prometheus.DataqueryBuilder{rows("time() - max by (target_cluster, namespace, cinder, type, reason) (cinder_operator_cinder_unmet_condition_timestamp_seconds{" + chosenThere + `, type!="Ready"})`)},
+		[]*prometheus.DataqueryBuilder{rows("time() - max by (target_cluster, namespace, cinder, type, reason) " + unmetSince)},
 		regionColumn,
 		column{"namespace", "Namespace", nil},
 		column{"cinder", "Cinder", nil},

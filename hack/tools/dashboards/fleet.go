@@ -21,24 +21,49 @@ const (
 	orZero = ` or 0 * max(cinder_operator_build_info)`
 )
 
+// inRegions are the Cinders of the regions that the reader picked.
+const inRegions storage = `target_cluster=~"$cluster"`
+
 // problems are all things that are wrong, with the seconds since when. A Cinder whose cluster is lost is not among them: the
-// cluster is.
-const problems = `time() - max by (target_cluster, namespace, cinder, reason) (
+// cluster is. A service that is down, or a missing report, is listed only for a Cinder that is Ready: otherwise it is a consequence.
+func problems() string {
+	unmet := func(matchers string) string {
+		return "cinder_operator_cinder_unmet_condition_timestamp_seconds{" + string(inRegions.where(matchers)) + "}"
+	}
+	const (
+		causes       = "DatabaseReadOnly|ServiceDisabled|BackendFull|VolumesStranded|WorkStuck"
+		consequences = "ServiceDown|SchedulerNotAnswering|BackendUnknownToScheduler|ReportUnavailable"
+	)
+	withoutBackend := "on (namespace, cinder) (" + inRegions.withoutBackend() + ")"
+	return `time() - max by (target_cluster, namespace, cinder, reason) (
   ` + lostClusters + `
   or (
-    cinder_operator_cinder_unmet_condition_timestamp_seconds{type="Ready", target_cluster=~"$cluster"}
+    ` + unmet(`type="Ready"`) + `
     or
     label_replace(cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", target_cluster=~"$cluster"}, "reason", "Detaching $1", "name", "(.*)")
+    or
+    ` + set(unmet(`type="ServicesUp"`)+" and "+withoutBackend, "reason", "NoBackendAvailable", "reason", "ServiceDisabled|BackendFull") + `
+    or on (namespace, cinder, type)
+    ` + unmet(`type=~"ServicesUp|VolumesHealthy", reason=~"`+causes+`"`) + `
+    or
+    ` + unmet(`type=~"ServicesUp|VolumesHealthy", reason=~"`+consequences+`"`) + ` unless on (namespace, cinder) ` + unmet(`type="Ready"`) + `
   ) unless on (target_cluster) ` + lostClusters + `
 )`
+}
 
 // remedies say which runbook serves, by a label of the problem. A later line wins.
 var remedies = []struct{ runbook, label, value string }{
 	{"CinderNotReady", "", ""},
-	{"CinderUpgradeStuck", "reason", "(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError"},
+	{"CinderUpgradeStuck", "reason", "(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|StaleServices"},
 	{"CinderDBPurgeFailing", "reason", "DBPurgeJobFailed"},
 	{"CinderDeletionStuck", "reason", "Deleting"},
 	{"CinderBackendDetachStuck", "reason", "Detaching .*"},
+	{"CinderServiceDown", "reason", "DatabaseReadOnly|ServiceDown|SchedulerNotAnswering|BackendUnknownToScheduler"},
+	{"CinderNoBackendAvailable", "reason", "NoBackendAvailable|ServiceDisabled"},
+	{"CinderPoolNearlyFull", "reason", "BackendFull"},
+	{"CinderWorkStuck", "reason", "WorkStuck"},
+	{"CinderVolumesStranded", "reason", "VolumesStranded"},
+	{"CinderReportStale", "reason", "ReportUnavailable"},
 	{"CinderTargetClusterNotRegistered", "reason", "TargetClusterUnavailable"},
 	{"CinderTargetClusterDown", "cinder", ""},
 }
@@ -48,7 +73,9 @@ func withRunbook(problems string) string {
 	for _, r := range remedies {
 		problems = set(problems, "runbook", r.runbook, r.label, r.value)
 	}
-	return set(set(problems, "severity", "warning", "", ""), "severity", "critical", "runbook", "CinderNotReady|CinderTargetCluster.*")
+	problems = set(set(problems, "severity", "warning", "", ""), "severity", "critical", "runbook", "CinderNotReady|CinderServiceDown|CinderTargetCluster.*")
+	// One disabled backend has the same runbook, but no alert.
+	return set(problems, "severity", "critical", "reason", "NoBackendAvailable")
 }
 
 // set gives a label a value where another label matches.
@@ -57,11 +84,11 @@ func set(expression, label, value, where, matches string) string {
 }
 
 func fleet() *dashboard.DashboardBuilder {
-	return page("cinder-fleet", "Cinder fleet", "Problems of the fleet by region, with reason, duration and runbook.").
+	d := page("cinder-fleet", "Cinder fleet", "Problems and storage of the fleet by region, with reason, duration and runbook.").
 		WithVariable(region("label_values(cinder_operator_target_cluster_up, cluster)")).
 		Link(goTo("Cinder", "cinder-operator")).
 		WithPanel(count("Regions with problems", "Regions with a problem that is older than 5 minutes. Younger ones often end by themselves.", vermilion,
-			"count(count by (target_cluster) (("+problems+") > 300))"+orZero).Span(8).
+			"count(count by (target_cluster) (("+problems()+") > 300))"+orZero).Span(8).
 			// The one number to look at is filled with its colour.
 			ColorMode(common.BigValueColorModeBackgroundSolid).Thresholds(scale(blue, step(1, vermilion)))).
 		WithPanel(count("Clusters not connected", "Target clusters that the operator cannot use. The Cinder services there go on, but nothing repairs or updates them.", vermilion,
@@ -71,10 +98,13 @@ func fleet() *dashboard.DashboardBuilder {
 		WithPanel(count("Pending deletions", "Cinders and CinderBackends that are deleted but still held. A backend waits until its volumes are gone.", orange,
 			`count(max by (kind, namespace, name) (cinder_operator_deletion_timestamp_seconds{target_cluster=~"$cluster"}))`+orZero).Span(4)).
 		WithPanel(count("Orphaned objects", "Objects on target clusters whose Cinder is gone from the hub. They may still serve volumes.", orange,
-			`sum(max by (cluster) (cinder_operator_orphaned_children{cluster=~"$cluster"}))`+orZero).Span(4)).
-		WithPanel(worst()).
-		WithPanel(regions()).
-		WithRow(dashboard.NewRowBuilder("Connections")).
+			`sum(max by (cluster) (cinder_operator_orphaned_children{cluster=~"$cluster"}))`+orZero).Span(4))
+	for _, number := range inRegions.numbers() {
+		d.WithPanel(number)
+	}
+	d.WithPanel(worst()).WithPanel(regions().Span(19)).WithPanel(inRegions.releasesByRegion().Height(7).Span(5))
+	inRegions.addToFleet(d)
+	return d.WithRow(dashboard.NewRowBuilder("Connections")).
 		WithPanel(states("Connection by region", "A region that is lost again and again has a bad network, or an API server that is overloaded.",
 			series(`max by (cluster) (cinder_operator_target_cluster_up{cluster=~"$cluster"})`, "{{cluster}}"),
 			means("1", "connected", blue), means("0", "lost", vermilion))).
@@ -109,6 +139,10 @@ var (
 		property("mappings", []dashboard.ValueMapping{isEmpty("hub")}),
 		link("Cinders of this region", "/d/cinder-operator?var-datasource=${datasource}&var-cluster=${__value.raw}"),
 	}}
+	namespaceColumn = column{"namespace", "Namespace", nil}
+	// cinderColumn needs namespaceColumn in the same table.
+	cinderColumn = column{"cinder", "Cinder", []dashboard.DynamicConfigValue{link("Details of this Cinder",
+		"/d/cinder-operator?var-datasource=${datasource}&var-namespace=${__data.fields.Namespace}&var-cinder=${__value.raw}")}}
 	// since shows for how long something is wrong.
 	since = []dashboard.DynamicConfigValue{
 		width(120), property("unit", "s"), property("decimals", 0), filled(), thresholds(grey, step(300, orange), step(900, vermilion)),
@@ -118,17 +152,16 @@ var (
 // worst lists what is wrong, in the order in which somebody should look at it.
 func worst() *table.PanelBuilder {
 	return list("Current problems", "Everything that is wrong now, the worst first. Click a Cinder for its conditions, and the runbook for what to do. The time is grey for the first 5 minutes: much ends by itself.",
-		[]*prometheus.DataqueryBuilder{rows(withRunbook(problems))},
+		[]*prometheus.DataqueryBuilder{rows(withRunbook(problems()))},
 		column{"severity", "Severity", []dashboard.DynamicConfigValue{width(100), filled(),
 			property("mappings", []dashboard.ValueMapping{means("critical", "critical", vermilion), means("warning", "warning", orange)})}},
 		regionColumn,
-		column{"namespace", "Namespace", nil},
-		column{"cinder", "Cinder", []dashboard.DynamicConfigValue{link("Conditions of this Cinder",
-			"/d/cinder-operator?var-datasource=${datasource}&var-namespace=${__data.fields.Namespace}&var-cinder=${__value.raw}")}},
+		namespaceColumn,
+		cinderColumn,
 		column{"reason", "Reason", nil},
 		column{"Value", "Duration", since},
 		column{"runbook", "Runbook", []dashboard.DynamicConfigValue{link("Open the runbook", "${runbooks}/${__value.raw}.md")}},
-	).Height(9).NoValue("No problems").
+	).Height(10).NoValue("No problems").
 		SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Severity", false), sorted("Duration", true)})
 }
 
@@ -155,6 +188,6 @@ func regions() *table.PanelBuilder {
 		column{"Value #D", "Orphaned objects", []dashboard.DynamicConfigValue{filled(), thresholds("transparent", step(1, orange))}},
 		column{"Value #E", "Reconnects (24 hours)", []dashboard.DynamicConfigValue{filled(), thresholds("transparent", step(5, orange))}},
 		column{"Value #F", "API server latency (p90)", []dashboard.DynamicConfigValue{property("unit", "s"), filled(), thresholds("transparent", step(1, orange))}},
-	).Height(7).
+	).Height(7).MinWidth(100).
 		SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Connection", false), sorted("Cinders not Ready", true)})
 }
