@@ -27,11 +27,19 @@ import (
 )
 
 func TestEveryPanelOfTheDashboardsHasData(t *testing.T) {
-	prometheus, start := startTroubledFleet(t)
+	prometheus, start, storage := startTroubledFleet(t)
 	pictures := os.Getenv("DASHBOARD_DATA")
 	if pictures != "" {
-		waitOldProblem(t, prometheus)
+		waitOldProblem(t, prometheus, storage)
 	}
+	harness.Eventually(t, 2*time.Minute, "a pool whose free space has shrunk", func(context.Context) error {
+		storage.update(t)
+		// The change is older than the step of the queries.
+		if len(prometheus.Ask(t, `resets(cinder_operator_backend_free_bytes[10m] offset 4s) > 0`)) == 0 {
+			return errors.New("there is none")
+		}
+		return nil
+	})
 	// One panel shows only conditions that have not been met for at least 20 s.
 	harness.Eventually(t, time.Minute, "a condition that has not been met for 25 s", func(context.Context) error {
 		if len(prometheus.Ask(t, `time() - max by (namespace, cinder, type) (cinder_operator_cinder_unmet_condition_timestamp_seconds{type!="Ready"}) > 25`)) == 0 {
@@ -74,11 +82,11 @@ func TestEveryPanelOfTheDashboardsHasData(t *testing.T) {
 }
 
 // startTroubledFleet starts a fleet with data for all panels, and a Prometheus server for it:
-//   - Frankfurt has a healthy Cinder, and one whose Service already exists.
+//   - Frankfurt has a ready Cinder with troubled storage, and one whose Service already exists.
 //   - Oslo loses its connection twice.
 //   - Milan never responds.
 //   - The Cinder on the hub is in an upgrade.
-func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since time.Time) {
+func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since time.Time, storage *troubledStorage) {
 	t.Helper()
 	const ns = "openstack"
 	frankfurt, oslo := lab.Targets["edge-1"], lab.Targets["edge-2"]
@@ -98,7 +106,13 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 	lab.Deploy(t, lost)
 	lab.Deploy(t, conflicting)
 	held, _ := lab.Deploy(t, upgraded)
+	storage = &troubledStorage{cluster: frankfurt, cinder: healthy, start: time.Now()}
+	storage.update(t)
+	t.Cleanup(func() { frankfurt.Report(t, ns) })
 	lab.Deploy(t, healthy)
+	for _, name := range []string{"fast", "old"} {
+		createTemporary(t, lab.Hub, harness.Backend(healthy, name))
+	}
 	backend := harness.Backend(healthy, "ssd")
 	lab.Hub.Create(t, backend)
 	lab.WaitReady(t, harness.ReadyTimeout, backend)
@@ -120,6 +134,7 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 		command string
 		up      float64
 	}{{"kill", 0}, {"start", 1}, {"kill", 0}} {
+		storage.update(t)
 		lab.Run(t, want.command, oslo.Name)
 		harness.Eventually(t, time.Minute, fmt.Sprintf("the metric of Oslo is %v after %s", want.up, want.command), func(context.Context) error {
 			if up := prometheus.Ask(t, `cinder_operator_target_cluster_up{cluster="oslo"}`); len(up) != 1 || float64(up[0].Value) != want.up {
@@ -128,14 +143,55 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 			return nil
 		})
 	}
-	return prometheus, since
+	return prometheus, since, storage
+}
+
+// troubledStorage is the report that the lab sends for a Cinder. Unlike the lab's own, it has pools that grow.
+type troubledStorage struct {
+	cluster        *harness.Cluster
+	cinder         *v1alpha1.Cinder
+	start, updated time.Time
+}
+
+// troubledReport has two pools that grow, a disabled backend, stuck and stranded volumes, and failures.
+const troubledReport = `{"version": 1,
+"services": {"ageSeconds": 3, "intervalSeconds": 10, "items": [
+  {"binary": "cinder-scheduler", "host": "volumes-scheduler", "up": true},
+  {"binary": "cinder-backup", "host": "volumes-backup", "up": true},
+  {"binary": "cinder-volume", "host": "volumes@volumes-nfs", "up": true},
+  {"binary": "cinder-volume", "host": "volumes@fast", "up": true},
+  {"binary": "cinder-volume", "host": "volumes@old", "up": true, "disabled": true}]},
+"pools": {"ageSeconds": 3, "intervalSeconds": 10, "items": [
+  {"host": "volumes@volumes-nfs", "totalGiB": 204800, "freeGiB": %f, "provisionedGiB": 1200000, "provisionLimitGiB": 4096000},
+  {"host": "volumes@fast", "totalGiB": 20480, "freeGiB": 12000, "provisionedGiB": %f, "provisionLimitGiB": 409600}]},
+"work": {"ageSeconds": 12, "intervalSeconds": 30,
+  "hosts": [{"host": "volumes@volumes-nfs", "volumes": 8412}, {"host": "volumes@fast", "volumes": 2960},
+    {"host": "volumes@old", "volumes": 57}, {"host": "volumes@removed", "volumes": 3}],
+  "states": [{"kind": "volume", "state": "creating", "count": %d, "stuck": 5}, {"kind": "volume", "state": "error", "count": 12}],
+  "failures": {"noValidBackend": %d, "other": 1}}}`
+
+// update gives the lab the figures of this moment, at most every 5 seconds.
+func (s *troubledStorage) update(t *testing.T) {
+	t.Helper()
+	if time.Since(s.updated) < 5*time.Second {
+		return
+	}
+	s.updated = time.Now()
+	seconds := s.updated.Sub(s.start).Seconds()
+	file := filepath.Join(t.TempDir(), "report.json")
+	body := fmt.Appendf(nil, troubledReport, 18000-seconds/25, 290000+seconds/16, 6+int(seconds)%7, 2+int(seconds)/60)
+	if err := os.WriteFile(file, body, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.cluster.Report(t, s.cinder.Namespace, "--pods", "app.kubernetes.io/instance="+s.cinder.Name, "--body", file)
 }
 
 // waitOldProblem waits until a problem is more than 5 minutes old. The dashboards count only such
 // problems.
-func waitOldProblem(t *testing.T, prometheus *harness.Prometheus) {
+func waitOldProblem(t *testing.T, prometheus *harness.Prometheus, storage *troubledStorage) {
 	t.Helper()
 	harness.Eventually(t, 7*time.Minute, "a problem that is older than 5 minutes", func(context.Context) error {
+		storage.update(t)
 		if len(prometheus.Ask(t, `time() - cinder_operator_target_cluster_unmet_condition_timestamp_seconds{cluster="oslo"} > 310`)) == 0 {
 			return errors.New("there is none")
 		}
