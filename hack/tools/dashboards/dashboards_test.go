@@ -80,7 +80,11 @@ func (c *checker) labels(e parser.Expr) []string {
 		}
 		return have
 	case *parser.AggregateExpr:
-		c.want(c.labels(e.Expr), e.Grouping...)
+		have := c.labels(e.Expr)
+		c.want(have, e.Grouping...)
+		if e.Op == parser.TOPK {
+			return have
+		}
 		return e.Grouping
 	case *parser.Call:
 		if e.Func.Name != "label_replace" {
@@ -192,6 +196,7 @@ func TestAWrongMetricOrLabelIsFound(t *testing.T) {
 	for expression, right := range map[string]bool{
 		`up{cluster="a"}`:                     true,
 		`sum by (cluster) (up) > 1`:           true,
+		`topk(1, up)`:                         true,
 		`up{`:                                 false,
 		`down`:                                false,
 		`up{region="a"}`:                      false,
