@@ -58,6 +58,8 @@ func TestEachAlertFires(t *testing.T) {
 	harness.Consistently(t, 4*time.Second, "no alert fires for a healthy fleet", noAlert)
 
 	op.Stop(t)
+	edge.Report(t, ns, "down=backup", "full", "stuck", "stranded")
+	t.Cleanup(func() { edge.Report(t, ns) })
 	prometheus.WaitAlert(t, time.Minute, "CinderOperatorDown")
 	removeFieldFromCRD(t)
 	op = lab.StartOperator(t, harness.QuickProbes()...)
@@ -101,6 +103,10 @@ func TestEachAlertFires(t *testing.T) {
 		{"CinderNotReady", "namespace", ns, "cinder", "unready"},
 		{"CinderUpgradeStuck", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderDBPurgeFailing", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
+		{"CinderServiceDown", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
+		{"CinderNoBackendAvailable", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
+		{"CinderWorkStuck", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
+		{"CinderVolumesStranded", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderBackendDetachStuck", "namespace", ns, "name", "backend"},
 		{"CinderDeletionStuck", "namespace", ns, "cinder", "held"},
 		{"CinderOperatorNoLeader", "namespace", harness.SystemNamespace},
