@@ -152,7 +152,7 @@ const StateError = "error"
 var inFlight = map[string]bool{
 	"creating": true, "downloading": true, "uploading": true, "deleting": true, "extending": true, "retyping": true,
 	"backing-up": true, "restoring-backup": true, "restoring": true, "migrating": true,
-	"attaching": false, "detaching": false, "reserved": false, StateError: false,
+	"attaching": false, "detaching": false, StateError: false,
 }
 
 // InFlight returns the number of objects on which a service works. Stuck work does not count.

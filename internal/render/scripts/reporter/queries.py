@@ -19,7 +19,8 @@ from .report import Data, fit
 MAX_ROWS = 4000
 
 # These states end within seconds. So does creating, until the scheduler has chosen a host.
-SHORT_STATES = ("attaching", "detaching", "extending", "reserved")
+# reserved is not among them: the volumes of a shelved server stay in it for any time.
+SHORT_STATES = ("attaching", "detaching", "extending")
 SHORT_LIMIT = timedelta(hours=1)
 # These states can copy or erase a whole volume, and write no progress meanwhile.
 LONG_STATES = (

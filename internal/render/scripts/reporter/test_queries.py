@@ -69,6 +69,7 @@ class Queries(unittest.TestCase):
             ("volume", "retyping", 60, migrating, ("retyping", 0)),
             ("volume", "available", DAYS, {"migration_status": "success"}, None),
             ("volume", "awaiting-transfer", DAYS, on, None),
+            ("volume", "reserved", DAYS, on, None),
             ("volume", "deleting", DAYS, {"deleted": 1}, None),
             ("snapshot", "creating", HOURS, {}, ("creating", 0)),
             ("backup", "creating", HOURS, {}, ("creating", 1)),
