@@ -36,5 +36,5 @@ func TestHostDatabase_TooFewConnectionsAreReported(t *testing.T) {
 	}
 	f.endJob("cinder-db-sync", true)
 	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionTrue, v1alpha1.ReasonDatabaseSynced)
-	f.awaitOneEvent("TooFewDatabaseConnections", corev1.EventTypeWarning, "allows 20 connections", "may open 38", "raise max_user_connections")
+	f.awaitOneEvent("TooFewDatabaseConnections", corev1.EventTypeWarning, "allows 20 connections", "may open 39", "raise max_user_connections")
 }

@@ -48,7 +48,7 @@ func TestManagedDatabase_IsProvisionedOnceItsServerIsReady(t *testing.T) {
 		for gvk, want := range map[string]fields{
 			"Database": {"name": "cinder"},
 			"User": {
-				"name": "cinder", "host": "%", "maxUserConnections": int64(48),
+				"name": "cinder", "host": "%", "maxUserConnections": int64(49),
 				"passwordHashSecretKeyRef": fields{"name": "cinder-db-connection", "key": "password-hash.mariadb"},
 			},
 			"Grant": {
@@ -92,24 +92,24 @@ func TestManagedDatabase_IsProvisionedOnceItsServerIsReady(t *testing.T) {
 			f.awaitField(projection.MariaDBUser, cinderName, want, "spec", "maxUserConnections")
 		}
 		second := f.backend("nfs-b")
-		limit(58)
+		limit(59)
 		f.awaitReady()
 		if err := suite.hub.Delete(f.Context(), second); err != nil {
 			f.Fatal(err)
 		}
 		f.awaitGone(&appsv1.Deployment{}, "cinder-volume-nfs-b")
 		f.release(&appsv1.Deployment{}, "cinder-volume-nfs-b")
-		limit(48)
+		limit(49)
 		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.BurstConnections = ptr.To[int32](0) })
-		limit(24)
+		limit(25)
 		f.update(func(cr *v1alpha1.Cinder) {
 			cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
 		})
-		limit(32)
+		limit(33)
 		f.update(func(cr *v1alpha1.Cinder) {
 			cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](3)}}
 		})
-		limit(36)
+		limit(37)
 		f.awaitReady()
 
 		// An outage and its end appear in the condition.

@@ -156,7 +156,7 @@ func TestMariaDB_TooFewConnectionsAreReported(t *testing.T) {
 	managedDatabase(second)
 	second.Name, second.Spec.Database.Database, second.Spec.Database.BurstConnections = "second", "second", ptr.To[int32](100)
 	f.create(f.hub, second)
-	says("MariaDB "+f.ns+"/mariadb", "allows 151 connections", "its 2 Cinders may open 170", "max_connections")
+	says("MariaDB "+f.ns+"/mariadb", "allows 151 connections", "its 2 Cinders may open 172", "max_connections")
 	f.awaitReady()
 
 	f.create(f.children, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "tuning", Namespace: f.ns}, Data: map[string]string{"my.cnf": "[mariadb]\nmax_connections=30"}})
@@ -165,8 +165,8 @@ func TestMariaDB_TooFewConnectionsAreReported(t *testing.T) {
 	if err := f.hub.Delete(t.Context(), second); err != nil {
 		t.Fatal(err)
 	}
-	says("this Cinder may open 48")
-	f.patchObject(mariaDBKind, "mariadb", `{"spec":{"myCnf":"[mariadb]\nmax_connections=48"}}`)
+	says("this Cinder may open 49")
+	f.patchObject(mariaDBKind, "mariadb", `{"spec":{"myCnf":"[mariadb]\nmax_connections=49"}}`)
 	saysNothing()
 	f.awaitEvent("TooFewDatabaseConnections")
 	if events := f.events("TooFewDatabaseConnections"); len(events) != 1 || events[0].Series != nil || events[0].Type != corev1.EventTypeWarning {

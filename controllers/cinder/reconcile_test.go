@@ -288,7 +288,9 @@ func TestUnchangedCinder_CausesNoWrites(t *testing.T) {
 	t.Parallel()
 	f := onTarget(t)
 	f.register("edge")
+	f.report()
 	f.install()
+	f.awaitServices("Up Up (100Gi 40) Up")
 	versions := func() map[string]string {
 		children, err := f.ownedIn(t.Context(), f.children)
 		if err != nil {

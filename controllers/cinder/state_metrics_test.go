@@ -106,6 +106,7 @@ func TestStateMetrics_ReportReasonAndTimeUntilTheObjectIsGone(t *testing.T) {
 func TestStateMetrics_AreAbsentForAReadyCinder(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
+	f.report()
 	f.install()
 	f.eventually("no series", func(context.Context) error {
 		if left := f.state(); len(left) > 0 {

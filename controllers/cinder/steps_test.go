@@ -32,6 +32,7 @@ func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 		{"Backends", "BackendsReady"}, {"BackupBackend", "BackupBackendReady"}, {"Config", "SecretsReady"},
 		{"Database", "DatabaseReady"}, {"Scheduler", "SchedulerReady"}, {"VolumeServices", "VolumeServicesReady"},
 		{"BackupService", "BackupServiceReady"}, {"Deployment", "DeploymentReady"}, {"DBPurge", "DBPurgeReady"},
+		{"Reporter", "ServicesUp"},
 	}
 	parallel := []row{
 		{"HTTPRoute", "HTTPRouteReady"}, {"HealthCheck", "CinderAPIReady"}, {"HPA", "HPAReady"},
@@ -45,7 +46,7 @@ func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 	}
 	var conditions []string
 	for _, s := range append(sequential, parallel...) {
-		if !slices.Contains(conditions, s.condition) {
+		if s.name != "Reporter" && !slices.Contains(conditions, s.condition) {
 			conditions = append(conditions, s.condition)
 		}
 	}
