@@ -138,8 +138,7 @@ func (f *fixture) namesAReadOnlyDatabase(t *testing.T) {
 		defer f.sql(t, "SET GLOBAL read_only = 0")
 		f.expectSince(t, began, unreadyWithin, readOnly)
 		for _, condition := range []string{v1alpha1.ConditionSchedulerReady, v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionBackupServiceReady} {
-			f.expectSince(t, began, unreadyWithin, isFalse(condition, ""))
-			f.expectSince(t, began, namedWithin, isFalse(condition, "cannot write its heartbeat to database cinder"))
+			f.expectSince(t, began, unreadyWithin, isFalse(condition, "cannot write its heartbeat to database cinder"))
 		}
 		f.plugin(t, "health", false, "read-only")
 		f.lab.HoldsFor(t, 3*time.Minute-time.Since(began), f.cinder, readOnly, isFalse(v1alpha1.ConditionReady, ""))
@@ -160,8 +159,7 @@ func (f *fixture) expectRepaired(t *testing.T, since time.Time) {
 func (f *fixture) restartsASchedulerWithoutHeartbeat(t *testing.T) {
 	before, pod := f.pods(t), f.podsOf(t, render.ComponentScheduler)[0]
 	began := time.Now()
-	// The kernel keeps 15 characters of the name.
-	f.exec(t, pod.Name, "sh", "-c", `kill -STOP $(grep -lx cinder-schedule /proc/[0-9]*/comm | cut -d / -f 3)`)
+	f.exec(t, pod.Name, "sh", "-c", `kill -STOP $(grep -lxz '/.*/cinder-scheduler' /proc/[0-9]*/cmdline | cut -d / -f 3)`)
 	f.expectSince(t, began, unreadyWithin, isFalse(v1alpha1.ConditionSchedulerReady, "heartbeat: "),
 		isFalseFor(v1alpha1.ConditionServicesUp, v1alpha1.ReasonServiceDown, "the scheduler"))
 	f.plugin(t, "health", false, "heartbeat")
