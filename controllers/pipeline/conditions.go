@@ -77,7 +77,7 @@ func AddMissing(conds *[]metav1.Condition, generation int64, types ...string) {
 func Aggregate(conds *[]metav1.Condition, generation int64, ready string, required []string, allReady, notAllReady string) string {
 	cause := firstUnmetCondition(*conds, generation, required)
 	if cause == nil {
-		SetTrue(conds, generation, ready, allReady, "every condition is True")
+		SetTrue(conds, generation, ready, allReady, "every condition that counts for Ready is True")
 		return ""
 	}
 	SetFalse(conds, generation, ready, notAllReady, cause.Message)

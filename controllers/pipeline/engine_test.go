@@ -272,7 +272,7 @@ func TestGroup_ReportsAPanicAsAnErrorOfItsMember(t *testing.T) {
 }
 
 func TestReady_NeedsEveryRequiredConditionAndNamesTheFirstCause(t *testing.T) {
-	const all = "every condition is True"
+	const all = "every condition that counts for Ready is True"
 	for name, tc := range map[string]struct {
 		have            map[string]metav1.ConditionStatus
 		status          metav1.ConditionStatus
