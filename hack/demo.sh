@@ -117,7 +117,7 @@ if [[ $(awk '{ print $2 }' <<<"${uids}" | sort -u | wc -l) -ne $((${#TARGETS[@]}
   failures+=("the clusters are not distinct")
 fi
 
-for command in "targetclusters -A" "cinders -n openstack" "cinderbackends,cinderbackupbackends -n openstack"; do
+for command in "targetclusters -A" "cinders -n openstack" "cinderbackends -n openstack" "cinderbackupbackends -n openstack"; do
   printf '\n$ kubectl get %s\n' "${command}"
   # shellcheck disable=SC2086 # the words of one kubectl command
   on hub get ${command}

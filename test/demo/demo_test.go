@@ -27,7 +27,7 @@ func TestDemo_CindersBecomeReadyOnTheirTargets(t *testing.T) {
 			t.Errorf("the demo does not show that %s is Ready:\n%s", cinder, out)
 		}
 	}
-	if rows := regexp.MustCompile(`/volumes-edge-\d .* Up +\d+[GT]i +\d+ `).FindAll(out, -1); len(rows) != 2 {
+	if rows := regexp.MustCompile(`(?m)^volumes-edge-\d .* Up +\d+[GT]i +\d+$`).FindAll(out, -1); len(rows) != 2 {
 		t.Errorf("the demo shows the service, the size and the fill level of %d backends, want 2:\n%s", len(rows), out)
 	}
 }

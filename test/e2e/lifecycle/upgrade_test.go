@@ -89,6 +89,9 @@ func TestUpgrade_SurvivesARestartInEveryPhase(t *testing.T) {
 			t.Errorf("%s did not restart after the upgrade: its annotation is %q", w.name, got)
 		}
 	}
+	if got := f.imageOf("cinder-reporter"); got != newImage {
+		t.Errorf("the reporter has image %s after the upgrade", got)
+	}
 	for _, reason := range []string{"UpgradeInitiated", "ExpandComplete", "MigrateComplete", "UpgradeCheckWarnings", "DeploymentRolloutComplete", "UpgradeComplete"} {
 		f.expectEvents(reason, 1)
 	}
