@@ -159,7 +159,8 @@ func (f *fixture) expectRepaired(t *testing.T, since time.Time) {
 func (f *fixture) restartsASchedulerWithoutHeartbeat(t *testing.T) {
 	before, pod := f.pods(t), f.podsOf(t, render.ComponentScheduler)[0]
 	began := time.Now()
-	f.exec(t, pod.Name, "sh", "-c", `kill -STOP $(grep -lxz '/.*/cinder-scheduler' /proc/[0-9]*/cmdline | cut -d / -f 3)`)
+	// The brackets keep grep from finding itself.
+	f.exec(t, pod.Name, "sh", "-c", `kill -STOP $(grep -lxz '/.*/cinder-schedule[r]' /proc/[0-9]*/cmdline | cut -d / -f 3)`)
 	f.expectSince(t, began, unreadyWithin, isFalse(v1alpha1.ConditionSchedulerReady, "heartbeat: "),
 		isFalseFor(v1alpha1.ConditionServicesUp, v1alpha1.ReasonServiceDown, "the scheduler"))
 	f.plugin(t, "health", false, "heartbeat")
