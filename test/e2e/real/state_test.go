@@ -203,7 +203,7 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 
 	began := time.Now()
 	quota("4G")
-	f.disable(t, "nfs-a")
+	f.changeService(t, "disable-log-reason", "nfs-a")
 	change(stuck, "status = 'creating', updated_at = UTC_TIMESTAMP() - INTERVAL 2 DAY")
 	change(stranded, "status = 'deleting', host = '"+foreignHost+"#rbd1'")
 	f.sql(t, "INSERT INTO cinder.services (uuid, host, `binary`, topic, report_count, disabled, deleted, updated_at, rpc_current_version, object_current_version) "+
@@ -214,7 +214,8 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 		isFalseFor(v1alpha1.ConditionUpgradeable, v1alpha1.ReasonStaleServices, foreignHost),
 		isFalseFor(v1alpha1.ConditionVolumesHealthy, v1alpha1.ReasonVolumesStranded, "1 volume on "+foreignHost),
 		isFalse(v1alpha1.ConditionVolumesHealthy, "1 volume in creating"),
-		isFalse(v1alpha1.ConditionServicesUp, "rbd-a has reached its limit"))
+		isFalse(v1alpha1.ConditionServicesUp, "rbd-a has reached its limit"),
+		isFalse(v1alpha1.ConditionServicesUp, "cinder freeze-host cinder@nfs-a && cinder thaw-host cinder@nfs-a"))
 	f.expectService(t, "nfs-a", v1alpha1.ServiceDisabled)
 	f.expectService(t, "nfs-b", v1alpha1.ServiceUp)
 	f.expectService(t, "rbd-a", v1alpha1.ServiceFull)
@@ -224,10 +225,12 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 
 	began = time.Now()
 	f.delete(t, large.resource)
-	f.sql(t, "UPDATE cinder.services SET disabled = 0, disabled_reason = NULL WHERE host = 'cinder@nfs-a'")
-	// These are the commands that the conditions name.
+	// These are the steps that the conditions and the runbooks name.
+	f.changeService(t, "freeze", "nfs-a")
+	f.changeService(t, "thaw", "nfs-a")
 	manage := []string{"cinder-manage", "--config-file", render.SharedConf}
 	f.exec(t, "deployment/cinder-scheduler", append(manage, "volume", "update_host", "--currenthost", foreignHost+"#rbd1", "--newhost", "cinder@nfs-b#nfs-b")...)
+	f.exec(t, "deployment/cinder-scheduler", append(manage, "volume", "update_service")...)
 	f.exec(t, "deployment/cinder-scheduler", append(manage, "service", "remove", "cinder-volume", foreignHost)...)
 	for _, v := range []volume{stuck, stranded} {
 		if err := volumes.ResetStatus(t.Context(), f.api, v.id, volumes.ResetStatusOpts{Status: "available"}).Err; err != nil {
@@ -254,11 +257,15 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 	}
 }
 
-// disable disables a volume service. In Debian's Cinder 28, only this call of the API does so, and none enables it.
-func (f *fixture) disable(t *testing.T, backend string) {
+// changeService calls an action of the API for a volume service. In Debian's Cinder, the actions enable and
+// disable change nothing.
+func (f *fixture) changeService(t *testing.T, action, backend string) {
 	t.Helper()
-	body := map[string]string{"binary": "cinder-volume", "host": "cinder@" + backend, "disabled_reason": "disks are replaced"}
-	if _, err := f.api.Put(t.Context(), f.api.ServiceURL("os-services", "disable-log-reason"), body, nil, &gophercloud.RequestOpts{OkCodes: []int{http.StatusOK}}); err != nil { //nolint:bodyclose // Put closes it
+	body := map[string]string{"host": "cinder@" + backend}
+	if action == "disable-log-reason" {
+		body["binary"], body["disabled_reason"] = "cinder-volume", "disks are replaced"
+	}
+	if _, err := f.api.Put(t.Context(), f.api.ServiceURL("os-services", action), body, nil, &gophercloud.RequestOpts{OkCodes: []int{http.StatusOK}}); err != nil { //nolint:bodyclose // Put closes it
 		t.Fatal(err)
 	}
 }

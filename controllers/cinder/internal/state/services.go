@@ -104,6 +104,10 @@ func (v view) finding(s service) finding {
 		return say(v1alpha1.ReasonServiceDown, "sends no heartbeat: read the log of its pod")
 	case state == v1alpha1.ServiceFrozen:
 		return say(v1alpha1.ReasonServiceDisabled, "is frozen in Cinder: to end that, run: cinder thaw-host %s", s.host)
+	case state == v1alpha1.ServiceDisabled && s.typ == v1alpha1.ServiceVolume:
+		// In Debian's Cinder, the call that enables a service changes nothing.
+		return say(v1alpha1.ReasonServiceDisabled,
+			`is disabled in Cinder: see the reason with "openstack volume service list --long"; to enable it, run: cinder freeze-host %[1]s && cinder thaw-host %[1]s`, s.host)
 	case state == v1alpha1.ServiceDisabled:
 		return say(v1alpha1.ReasonServiceDisabled, `is disabled in Cinder: see the reason with "openstack volume service list --long", then enable the service %s`, s.host)
 	case state == v1alpha1.ServiceFull && overSubscribed(pool):
