@@ -19,6 +19,8 @@ const (
 	// recentCrash is how long after its restart a container counts as crashing. It is longer than
 	// the longest back-off between two starts.
 	recentCrash = 10 * time.Minute
+	// statusLag is how long after a restart the kubelet may still mark the pod as unready for the crash.
+	statusLag = 10 * time.Second
 )
 
 // TerminatingPod describes the pod that has been terminating for the longest time. Both
@@ -97,8 +99,9 @@ func containerReason(pod *corev1.Pod, c corev1.ContainerStatus, now time.Time) C
 	ended := c.State.Terminated
 	if ended == nil {
 		ended = c.LastTerminationState.Terminated
-		if c.State.Running != nil && ended != nil && now.Sub(ended.FinishedAt.Time) > recentCrash {
-			// An old restart does not explain why the pod is not ready now.
+		if c.State.Running != nil && ended != nil &&
+			(now.Sub(ended.FinishedAt.Time) > recentCrash || unreadySince(pod).After(c.State.Running.StartedAt.Add(statusLag))) {
+			// A restart does not explain why the pod is not ready now if it is old, or if the pod was ready after it.
 			return Cause{}
 		}
 	}

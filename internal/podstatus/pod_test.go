@@ -256,3 +256,20 @@ func TestExplain_ClassifiesTheCause(t *testing.T) {
 		}
 	}
 }
+
+func TestPodReason_IgnoresACrashFromWhichThePodRecovered(t *testing.T) {
+	t.Parallel()
+	started := noon.Add(-2 * time.Minute)
+	for unreadyAfter, want := range map[time.Duration]Kind{-time.Second: Crashed, time.Second: Crashed, time.Minute: ""} {
+		pod := &corev1.Pod{Status: corev1.PodStatus{
+			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.NewTime(started.Add(unreadyAfter))}},
+			ContainerStatuses: []corev1.ContainerStatus{{
+				State:                corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(started)}},
+				LastTerminationState: ended(137, "Error", "no heartbeat", 2*time.Minute),
+			}},
+		}}
+		if got := podReason(pod, noon); got.Kind != want {
+			t.Errorf("unready %s after the restart: the cause is %+v, want the kind %q", unreadyAfter, got, want)
+		}
+	}
+}
