@@ -26,7 +26,9 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/restarts"
 )
 
 // restart is a row of the table of restarts: a change and the processes that it restarts.
@@ -181,8 +183,9 @@ func TestRestarts(t *testing.T) {
 		t.Parallel()
 		s := withStorage(t)
 		for _, line := range cinderRestarts {
-			before := s.templates()
+			before, specs := s.templates(), s.specs()
 			s.changeAndWait(line.cinder)
+			s.wantPrediction(line, specs, "volume-nfs-a", "volume-rbd-a")
 			s.wantRestarts(line, before, "volume-nfs-a", "volume-rbd-a")
 		}
 	})
@@ -190,7 +193,7 @@ func TestRestarts(t *testing.T) {
 		t.Parallel()
 		s := withStorage(t)
 		for i, line := range otherRestarts {
-			before := s.templates()
+			before, specs := s.templates(), s.specs()
 			line.change(s)
 			if line.restarts == "" {
 				s.passes()
@@ -214,6 +217,9 @@ func TestRestarts(t *testing.T) {
 				own = []string{"volume-nfs-a", "volume-nfs-new", "volume-rbd-a"}
 			}
 			s.wantRestarts(line, before, own...)
+			if !strings.HasPrefix(line.field, "Secret") {
+				s.wantPrediction(line, specs, own...)
+			}
 		}
 	})
 }
@@ -302,6 +308,30 @@ func (s *storage) templates() map[string]string {
 		out[d.Name] = string(text)
 	}
 	return out
+}
+
+func (s *storage) specs() admission.Specs {
+	s.Helper()
+	var backends v1alpha1.CinderBackendList
+	var targets v1alpha1.CinderBackupBackendList
+	for _, list := range []client.ObjectList{&backends, &targets} {
+		if err := s.hub.List(s.Context(), list, client.InNamespace(s.ns)); err != nil {
+			s.Fatal(err)
+		}
+	}
+	return admission.Specs{Cinder: s.get(), Backends: backends.Items, BackupBackends: targets.Items}
+}
+
+// wantPrediction checks what a dry run of the change would have said.
+func (s *storage) wantPrediction(line restart, before admission.Specs, volumes ...string) {
+	s.Helper()
+	var want []string
+	for _, letter := range line.restarts {
+		want = append(want, map[rune][]string{'a': {"api"}, 's': {"scheduler"}, 'v': volumes, 'b': {"backup"}}[letter]...)
+	}
+	if got, err := restarts.Between(before, s.specs()); err != nil || !slices.Equal(got, want) {
+		s.Errorf("a dry run of %s warns of %q (%v), want %q", line.field, got, err, want)
+	}
 }
 
 func (s *storage) wantRestarts(line restart, before map[string]string, volumes ...string) {

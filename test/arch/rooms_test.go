@@ -76,6 +76,7 @@ var rooms = []room{
 	{folder: "internal/storage", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster), helper: true},
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/storage"}, mayNot: join(clients, multicluster)},
 
+	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
@@ -104,7 +105,7 @@ var rooms = []room{
 	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/redact", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
-		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
+		"clusters", "projection", "internal/render", "internal/render/restarts", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
 		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations",
 	})},
 

@@ -32,18 +32,18 @@ func TestWebhook_FailedLookupIsAnErrorNotAViolation(t *testing.T) {
 	cached := newBackend(namespace, "nfs-a")
 	cached.Spec.ImageVolumeCache = &v1alpha1.ImageVolumeCacheSpec{Enabled: true}
 	backup := newBackupBackend(namespace, "backup")
-	_, err := validator[*v1alpha1.Cinder]{"Cinder", checkNamespace, cinder(Options{Reader: failing{}})}.ValidateCreate(t.Context(), prioritized)
+	_, err := validator[*v1alpha1.Cinder]{"Cinder", Options{CheckNamespace: checkNamespace}, cinder(Options{Reader: failing{}})}.ValidateCreate(t.Context(), prioritized)
 	if !apierrors.IsServiceUnavailable(err) {
 		t.Errorf("a priority class: %v, want an answer that has the caller ask again", err)
 	}
-	backups := validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", checkNamespace, cinderBackupBackend(failing{})}
+	backups := validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", Options{CheckNamespace: checkNamespace}, cinderBackupBackend(failing{})}
 	_, created := backups.ValidateCreate(t.Context(), backup)
 	_, updated := backups.ValidateUpdate(t.Context(), backup.DeepCopy(), backup)
 	if !apierrors.IsServiceUnavailable(created) || !apierrors.IsServiceUnavailable(updated) {
 		t.Errorf("the siblings of a backup target: %v and %v, want an answer that has the caller ask again", created, updated)
 	}
 	// The Cinder is read only for a warning, so a failed read does not refuse the request.
-	if warnings, err := (validator[*v1alpha1.CinderBackend]{"CinderBackend", checkNamespace, cinderBackend(failing{})}).ValidateCreate(t.Context(), cached); err != nil || len(warnings) > 0 {
+	if warnings, err := (validator[*v1alpha1.CinderBackend]{"CinderBackend", Options{CheckNamespace: checkNamespace}, cinderBackend(failing{})}).ValidateCreate(t.Context(), cached); err != nil || len(warnings) > 0 {
 		t.Errorf("the Cinder of a backend: %v, %q", err, warnings)
 	}
 }

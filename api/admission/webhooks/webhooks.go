@@ -41,6 +41,9 @@ type Options struct {
 	CheckNamespace func(namespace string) error
 	// WithoutHubWorkloads rejects new Cinders without a target cluster.
 	WithoutHubWorkloads bool
+	// Restarts returns the names of the services that a change restarts, for the warning of a dry run.
+	// Without it, there is no such warning.
+	Restarts func(before, after admission.Specs) ([]string, error)
 }
 
 // SetupWithManager registers the webhooks of the three kinds with the manager's webhook server.
@@ -65,17 +68,17 @@ func SetupWithManager(mgr manager.Manager, opts Options) error {
 		mgr.GetWebhookServer().Register(path, &crwebhook.Webhook{Handler: handler})
 	}
 	if err := builder.WebhookManagedBy(mgr, &v1alpha1.Cinder{}).
-		WithValidator(validator[*v1alpha1.Cinder]{"Cinder", opts.CheckNamespace, cinder(opts)}).
+		WithValidator(validator[*v1alpha1.Cinder]{"Cinder", opts, cinder(opts)}).
 		Complete(); err != nil {
 		return fmt.Errorf("set up the webhooks of Cinder: %w", err)
 	}
 	if err := builder.WebhookManagedBy(mgr, &v1alpha1.CinderBackend{}).
-		WithValidator(validator[*v1alpha1.CinderBackend]{"CinderBackend", opts.CheckNamespace, cinderBackend(opts.Reader)}).
+		WithValidator(validator[*v1alpha1.CinderBackend]{"CinderBackend", opts, cinderBackend(opts.Reader)}).
 		Complete(); err != nil {
 		return fmt.Errorf("set up the webhooks of CinderBackend: %w", err)
 	}
 	if err := builder.WebhookManagedBy(mgr, &v1alpha1.CinderBackupBackend{}).
-		WithValidator(validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", opts.CheckNamespace, cinderBackupBackend(opts.Reader)}).
+		WithValidator(validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", opts, cinderBackupBackend(opts.Reader)}).
 		Complete(); err != nil {
 		return fmt.Errorf("set up the webhooks of CinderBackupBackend: %w", err)
 	}
@@ -84,15 +87,15 @@ func SetupWithManager(mgr manager.Manager, opts Options) error {
 
 // validator validates one kind, and returns all errors of a request at once.
 type validator[T client.Object] struct {
-	kind           string
-	checkNamespace func(namespace string) error
+	kind string
+	opts Options
 	// On create, old is the zero value of T.
 	validate func(ctx context.Context, obj, old T) ([]string, field.ErrorList, error)
 }
 
 // ValidateCreate implements admission.Validator.
 func (v validator[T]) ValidateCreate(ctx context.Context, obj T) (crwebhook.Warnings, error) {
-	if err := v.checkNamespace(obj.GetNamespace()); err != nil {
+	if err := v.opts.CheckNamespace(obj.GetNamespace()); err != nil {
 		// Do not run the other rules: their messages could reveal which objects exist in the
 		// namespace.
 		return nil, apierrors.NewInvalid(v1alpha1.GroupVersion.WithKind(v.kind).GroupKind(), obj.GetName(), field.ErrorList{
@@ -125,6 +128,9 @@ func (v validator[T]) answer(ctx context.Context, obj, old T) (crwebhook.Warning
 		return nil, apierrors.NewServiceUnavailable(err.Error())
 	case len(errs) > 0:
 		return warnings, apierrors.NewInvalid(v1alpha1.GroupVersion.WithKind(v.kind).GroupKind(), obj.GetName(), errs)
+	}
+	if restarts := v.opts.restartWarning(ctx, obj); restarts != "" {
+		warnings = append(warnings, restarts)
 	}
 	return warnings, nil
 }
