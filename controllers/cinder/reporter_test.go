@@ -6,6 +6,7 @@ package cinder_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"testing"
@@ -140,6 +141,11 @@ func TestUpgrade_WaitsForStaleServices(t *testing.T) {
 			f.eventually("the hold without a report", func(context.Context) error {
 				return contains(f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonStaleServices), "no report")
 			})
+			f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: new(false)} })
+			f.awaitGone(&appsv1.Deployment{}, "cinder-reporter")
+			if f.passes(); f.get().Status.UpgradePhase != "" {
+				f.Error("the upgrade starts without the reporter")
+			}
 			f.update(func(cr *v1alpha1.Cinder) {
 				metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationIgnoreStaleServices, "true")
 			})
@@ -156,13 +162,41 @@ func TestUpgrade_WaitsForStaleServices(t *testing.T) {
 			if err := contains(message, "cinder-volume old@lvm", v1alpha1.AnnotationIgnoreStaleServices); err != nil {
 				t.Error(err)
 			}
-			if phase := f.get().Status.UpgradePhase; phase != "" {
-				t.Errorf("the upgrade is in phase %s", phase)
+			// The Cinder is still served, on the installed release.
+			var before, after appsv1.Deployment
+			f.awaitChild(&before, cinderName)
+			(&storage{fixture: f}).setKey("db", "password", "rotated")
+			f.eventually("the new password in the pods", func(context.Context) error {
+				if f.awaitChild(&after, cinderName); after.Generation == before.Generation {
+					return errors.New("the Deployment is unchanged")
+				}
+				return nil
+			})
+			if phase, image := f.get().Status.UpgradePhase, f.imageOf(cinderName); phase != "" || image != oldImage {
+				t.Errorf("the upgrade is in phase %q, and the API runs %s", phase, image)
 			}
 			release(f)
 			f.awaitChild(&batchv1.Job{}, "cinder-db-expand")
 		})
 	}
+}
+
+func TestReporter_KnowsTheBackendsBeforeTheirStepHasRun(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.report()
+	f.install()
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.2" })
+	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonImageReleaseMismatch)
+	// A rebuilt hub has no status, and here each pass ends before the step VolumeServices.
+	f.eventually("an empty status", func(ctx context.Context) error {
+		cr := f.get()
+		cr.Status = v1alpha1.CinderStatus{}
+		return f.hub.Status().Update(ctx, cr)
+	})
+	f.report(func(r *report.Report) { r.Services.Items[0].Up = false })
+	f.awaitCondition(v1alpha1.ConditionServicesUp, metav1.ConditionFalse, v1alpha1.ReasonServiceDown)
+	f.awaitCondition(v1alpha1.ConditionUpgradeable, metav1.ConditionTrue, v1alpha1.ReasonNoStaleServices)
 }
 
 func TestReporter_RemovesTheRowOfARemovedBackupService(t *testing.T) {

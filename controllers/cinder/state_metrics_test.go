@@ -31,7 +31,7 @@ func (f *fixture) state() []string {
 	var out []string
 	for _, family := range families {
 		name, isState := strings.CutSuffix(strings.TrimPrefix(family.GetName(), "cinder_operator_"), "_timestamp_seconds")
-		if !isState {
+		if !isState || name == "report" {
 			continue
 		}
 		for _, m := range family.GetMetric() {

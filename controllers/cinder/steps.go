@@ -109,7 +109,9 @@ func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass
 // runSteps runs the pipeline inside the record of the release.
 func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass) (res ctrl.Result, err error) {
 	database.Retain(ctx, p)
-	recordErr := database.WithReleaseRecord(ctx, p, func() { res, err = r.steps.Run(ctx, p) })
+	recordErr := database.WithReleaseRecord(ctx, p, func() {
+		database.WithUpgradeHold(ctx, p, func() { res, err = r.steps.Run(ctx, p) })
+	})
 	if recordErr == nil {
 		return res, err
 	}

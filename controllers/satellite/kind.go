@@ -4,6 +4,7 @@
 package satellite
 
 import (
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -85,7 +86,10 @@ func satelliteOf(o any) satellite {
 		ignoredOptions: conf.LeftOutOfBackup(b),
 		conditions:     &b.Status.Conditions, observedGeneration: &b.Status.ObservedGeneration, reason: &b.Status.Reason,
 		copyService: func(parent *v1alpha1.CinderStatus) {
-			b.Status.Service = parent.ServiceOf(v1alpha1.ServiceBackup, "").State
+			// A Cinder can have several backup targets, and uses at most one.
+			if b.Status.Service = ""; meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionConfigProjected) {
+				b.Status.Service = parent.ServiceOf(v1alpha1.ServiceBackup, "").State
+			}
 		},
 	}
 }

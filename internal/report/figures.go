@@ -4,6 +4,7 @@
 package report
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"math"
@@ -12,8 +13,9 @@ import (
 
 // Backend returns the sum of the pools of a host. A figure is unknown if it is unknown for one pool. The
 // backend is full or down if all its pools are. found is false if the host has no pool.
-func (p Pools) Backend(host string) (sum Pool, found bool) {
-	for _, pool := range p.Items {
+func (r *Report) Backend(host string) (sum Pool, found bool) {
+	host = cmp.Or(r.Services.Row(BinaryVolume, host).Cluster, host)
+	for _, pool := range r.Pools.Items {
 		switch {
 		case pool.Host != host:
 		case !found:

@@ -82,6 +82,9 @@ func (s *Services) clean(now time.Time) {
 	})
 	for i := range s.Items {
 		cleanHost(&s.Items[i].Host)
+		if s.Items[i].Cluster != "" {
+			cleanHost(&s.Items[i].Cluster)
+		}
 	}
 	slices.SortStableFunc(s.Items, func(a, b Service) int { return cmp.Or(cmp.Compare(a.Binary, b.Binary), cmp.Compare(a.Host, b.Host)) })
 }

@@ -85,8 +85,10 @@ const (
 
 // Service is one row. Several rows can have the same binary and host.
 type Service struct {
-	Binary   string `json:"binary"`
-	Host     string `json:"host"`
+	Binary string `json:"binary"`
+	Host   string `json:"host"`
+	// Cluster is the name of an active/active cluster. The pools then have this name as their host.
+	Cluster  string `json:"cluster"`
 	Up       bool   `json:"up"`
 	Disabled bool   `json:"disabled"`
 	Frozen   bool   `json:"frozen"`

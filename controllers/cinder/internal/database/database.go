@@ -57,7 +57,7 @@ func (r *Reconciler) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	case actionHold:
 		return holdUpgrade(p, d), nil
 	case actionStart:
-		return startUnlessStale(p), nil
+		return startUnlessHeld(p), nil
 	case actionContinue:
 		return runUpgrade(ctx, p)
 	case actionAbort:

@@ -4,41 +4,103 @@
 package database
 
 import (
+	"context"
 	"fmt"
+	"slices"
+	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
-// startUnlessStale starts an upgrade, unless the condition Upgradeable of the last pass holds it.
-func startUnlessStale(p *pass.Pass) ctrl.Result {
-	cr := p.Cinder
-	reason, message := upgradeable(cr)
-	hold := func(why string) ctrl.Result {
-		return holdUpgrade(p, upgradeDecision{actionHold, v1alpha1.ReasonStaleServices, fmt.Sprintf(
-			"the upgrade to %s waits, because %s; to upgrade all the same, set the annotation %s=true",
-			cr.Spec.OpenStackRelease, why, v1alpha1.AnnotationIgnoreStaleServices)})
+// WithUpgradeHold runs the steps. While stale services hold an upgrade, the steps see the installed
+// release and its image in the spec. Such a wait can last for days, and without the later steps a
+// rotated password would not reach the pods.
+func WithUpgradeHold(ctx context.Context, p *pass.Pass, steps func()) {
+	cr, typ := p.Cinder, v1alpha1.ConditionDatabaseReady
+	warning := pass.Warning{Reason: v1alpha1.ReasonStaleServices, Identity: "held"}
+	why, pending := whyHeld(cr)
+	if why != "" {
+		warning.Note = fmt.Sprintf("the upgrade to %s waits, because %s; to upgrade all the same, set the annotation %s=true",
+			cr.Spec.OpenStackRelease, why, v1alpha1.AnnotationIgnoreStaleServices)
 	}
+	p.Warn(warning)
+	if p.Facts.UpgradeHeld = why != "" || pending; !p.Facts.UpgradeHeld {
+		steps()
+		return
+	}
+	release, image := cr.Spec.OpenStackRelease, cr.Spec.Image
+	if installed, known := installedImage(ctx, p); known {
+		cr.Spec.OpenStackRelease, cr.Spec.Image = cr.Status.InstalledRelease, installed
+	}
+	steps()
+	cr.Spec.OpenStackRelease, cr.Spec.Image = release, image
 	switch {
-	case reason == v1alpha1.ReasonNoStaleServices || cr.Annotations[v1alpha1.AnnotationIgnoreStaleServices] == "true":
-		return startUpgrade(p)
-	case !cr.Spec.ReporterEnabled():
-		message = "spec.reporter.enabled is false"
-	case reason == v1alpha1.ReasonStaleServices:
-		return hold(message)
-	case reason != v1alpha1.ReasonReportUnavailable:
-		// The first fetch of a report ends within seconds.
-		return upgradeWait(p)
-	case p.HadReason(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonStaleServices):
-		// A failure of the reporter must not start an upgrade that waits.
-		return hold("no report shows that the stale services are gone")
+	case !p.Reported(typ) || !meta.IsStatusConditionTrue(*p.Conditions(), typ):
+		// The pass has another problem.
+	case pending:
+		p.SetUnknown(typ, v1alpha1.ReasonPending, "the upgrade waits for the first report, which shows stale services")
+	default:
+		p.SetFalse(typ, v1alpha1.ReasonStaleServices, "%s", warning.Note)
 	}
-	p.QueueEvent(corev1.EventTypeWarning, v1alpha1.EventStaleServicesUnknown, fmt.Sprintf(
-		`the upgrade begins without a check for stale services (%s); look for services that are down with "openstack volume service list"`, message))
+}
+
+// whyHeld says why an upgrade that could start must wait, by the status of the last pass. pending says
+// that the first fetch of a report has not ended, which takes seconds.
+func whyHeld(cr *v1alpha1.Cinder) (why string, pending bool) {
+	reason, message := upgradeable(cr)
+	waits := slices.ContainsFunc(cr.Status.Warnings, func(w v1alpha1.WarningStatus) bool { return w.Reason == v1alpha1.ReasonStaleServices })
+	switch {
+	case decideUpgrade(upgradeStateOf(cr)).action != actionStart,
+		reason == v1alpha1.ReasonNoStaleServices, cr.Annotations[v1alpha1.AnnotationIgnoreStaleServices] == "true":
+		return "", false
+	case reason == v1alpha1.ReasonStaleServices:
+		return message, false
+	case waits:
+		// No failure of the reporter may start an upgrade that waits.
+		return "no report shows that the stale services are gone", false
+	}
+	return "", cr.Spec.ReporterEnabled() && reason != v1alpha1.ReasonReportUnavailable
+}
+
+// installedImage returns the image that has migrated the schema, unless the services run another one.
+func installedImage(ctx context.Context, p *pass.Pass) (_ v1alpha1.ImageSpec, known bool) {
+	schema, scheduler := p.Cinder.Status.Schema, &appsv1.Deployment{}
+	if schema == nil || schema.Image == "" {
+		return v1alpha1.ImageSpec{}, false
+	}
+	err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler)
+	known = apierrors.IsNotFound(err) || slices.ContainsFunc(scheduler.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image == schema.Image })
+	image := v1alpha1.ImageSpec{PullPolicy: p.Cinder.Spec.Image.PullPolicy}
+	if image.Repository, image.Digest, _ = strings.Cut(schema.Image, "@"); image.Digest == "" {
+		colon := max(strings.LastIndex(schema.Image, ":"), 0)
+		image.Repository, image.Tag = schema.Image[:colon], schema.Image[colon+1:]
+	}
+	return image, known && image.Reference() == schema.Image
+}
+
+// startUnlessHeld starts an upgrade. A held one gets here only if the installed image is unknown.
+func startUnlessHeld(p *pass.Pass) ctrl.Result {
+	cr := p.Cinder
+	if p.Facts.UpgradeHeld {
+		// WithUpgradeHold replaces this by the hold.
+		p.SetTrue(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseSynced, schemaReleaseMessage(cr.Status.InstalledRelease))
+		return upgradeWait(p)
+	}
+	if reason, message := upgradeable(cr); reason != v1alpha1.ReasonNoStaleServices && cr.Annotations[v1alpha1.AnnotationIgnoreStaleServices] != "true" {
+		if !cr.Spec.ReporterEnabled() {
+			message = "spec.reporter.enabled is false"
+		}
+		p.QueueEvent(corev1.EventTypeWarning, v1alpha1.EventStaleServicesUnknown, fmt.Sprintf(
+			`the upgrade begins without a check for stale services (%s); look for services that are down with "openstack volume service list"`, message))
+	}
 	return startUpgrade(p)
 }
 

@@ -38,6 +38,8 @@ type Facts struct {
 
 	// ReleaseStateChanged says that this pass has recorded another release, phase or schema.
 	ReleaseStateChanged bool
+	// UpgradeHeld says that the upgrade of the spec must not start.
+	UpgradeHeld bool
 	// RolledOut has the names of the Deployments whose rollout is complete.
 	RolledOut map[string]bool
 	// ReporterError says why the objects of the reporter could not be applied.

@@ -20,7 +20,7 @@ const (
 // capacity returns the rounded capacity of a backend, or nil. A figure of was stays while the exact one
 // is near it, so a value on the edge of two rounded ones causes no writes.
 func (v view) capacity(s service, was *v1alpha1.CapacityStatus) *v1alpha1.CapacityStatus {
-	pool, _ := v.report.Pools.Backend(s.host)
+	pool, _ := v.report.Backend(s.host)
 	if s.typ != v1alpha1.ServiceVolume || !v.report.Pools.Fresh(v.now) || pool.TotalGiB == nil || *pool.TotalGiB == 0 {
 		return nil
 	}

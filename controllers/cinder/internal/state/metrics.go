@@ -61,7 +61,9 @@ func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	if release := c.Status.InstalledRelease; release != "" {
 		send(infoMetric, 1, release)
 	}
+	v := view{cinder: c.Name, now: now, report: last}
 	for _, s := range c.Status.Services {
+		v.services = append(v.services, newService(c.Name, s.Type, s.Backend))
 		send(serviceMetric, 1, strings.ToLower(string(s.Type)), s.Backend, string(s.State))
 	}
 	if last == nil {
@@ -72,18 +74,17 @@ func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 			send(readMetric, float64(part.ReadAt.Unix()), name)
 		}
 	}
-	v := view{cinder: c.Name, now: now, services: servicesOf(c, nil), report: last}
 	if last.Services.Fresh(now) {
 		send(staleMetric, float64(len(v.staleRows())))
 	}
-	if last.Pools.Fresh(now) {
-		for _, s := range c.Status.VolumeServices {
-			pool, _ := last.Pools.Backend(s.Host)
+	for _, s := range v.services {
+		if s.typ == v1alpha1.ServiceVolume && last.Pools.Fresh(now) {
+			pool, _ := last.Backend(s.host)
 			for desc, gib := range map[*prometheus.Desc]*float64{
 				capacityMetric: pool.TotalGiB, freeMetric: pool.FreeGiB, provisionedMetric: pool.ProvisionedGiB, limitMetric: pool.ProvisionLimitGiB,
 			} {
 				if gib != nil {
-					send(desc, *gib*gibibyte, s.Backend)
+					send(desc, *gib*gibibyte, s.backend)
 				}
 			}
 		}

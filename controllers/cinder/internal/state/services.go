@@ -18,7 +18,7 @@ import (
 // state returns the state of a service.
 func (v view) state(s service) v1alpha1.ServiceState {
 	row, pools := v.report.Services.Row(types[s.typ].binary, s.host), v.report.Pools
-	pool, listed := pools.Backend(s.host)
+	pool, listed := v.report.Backend(s.host)
 	switch {
 	case !s.ready:
 		return v1alpha1.ServiceNotReady
@@ -94,7 +94,7 @@ func (v view) finding(s service) finding {
 	say := func(reason, format string, args ...any) finding {
 		return finding{reason, s.String() + " " + fmt.Sprintf(format, args...)}
 	}
-	pool, _ := v.report.Pools.Backend(s.host)
+	pool, _ := v.report.Backend(s.host)
 	switch state := v.state(s); {
 	case state == v1alpha1.ServiceNotReady:
 		return say(v1alpha1.ReasonServiceDown, "has no ready pod: %s says why", types[s.typ].condition)
@@ -109,7 +109,7 @@ func (v view) finding(s service) finding {
 		return say(v1alpha1.ReasonServiceDisabled,
 			`is disabled in Cinder: see the reason with "openstack volume service list --long"; to enable it, run: cinder freeze-host %[1]s && cinder thaw-host %[1]s`, s.host)
 	case state == v1alpha1.ServiceDisabled:
-		return say(v1alpha1.ReasonServiceDisabled, `is disabled in Cinder: see the reason with "openstack volume service list --long", then enable the service %s`, s.host)
+		return say(v1alpha1.ReasonServiceDisabled, `is disabled in Cinder: see the reason with "openstack volume service list --long", then enable it as the runbook CinderNoBackendAvailable says`)
 	case state == v1alpha1.ServiceFull && overSubscribed(pool):
 		return say(v1alpha1.ReasonBackendFull, "has reached its limit of provisioned space: delete volumes, add storage, or raise max_over_subscription_ratio")
 	case state == v1alpha1.ServiceFull:
@@ -146,12 +146,17 @@ func (v view) upgradeable() metav1.Condition {
 	}
 	var names []string
 	for _, row := range v.staleRows() {
-		names = append(names, row.Binary+" "+row.Host)
+		name := row.Binary + " " + row.Host
+		if v.owns(row.Binary, row.Host) {
+			name = "a second row of " + name
+		}
+		names = append(names, name)
 	}
 	if len(names) == 0 {
-		return isTrue(typ, v1alpha1.ReasonNoStaleServices, "the database has no stale service")
+		return isTrue(typ, v1alpha1.ReasonNoStaleServices, "no stale service holds an upgrade")
 	}
+	// The command that removes a service is not safe for every row, so the message does not have it.
 	return isFalse(typ, v1alpha1.ReasonStaleServices, fmt.Sprintf(
-		"the database has stale services, which keep the old RPC version after an upgrade: %s; start them again, or run in a pod of Deployment %s: cinder-manage --config-file %s service remove BINARY HOST",
-		list(names, ", "), render.SchedulerName(v.cinder), render.SharedConf))
+		`the database has stale services, which can keep the old RPC version after an upgrade: %s; start them again, or remove them as "Stale services" in the upgrade guide says`,
+		list(names, ", ")))
 }

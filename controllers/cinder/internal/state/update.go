@@ -60,7 +60,17 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 	for i := range all {
 		deployments[all[i].Name] = &all[i]
 	}
-	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, deployments)}
+	backends := cr.Status.VolumeServices
+	if c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionVolumeServicesReady); len(backends) == 0 && (c == nil || c.Status == metav1.ConditionUnknown) {
+		// On a rebuilt hub, the status has no backends until a pass reaches their step.
+		if !p.Reported(v1alpha1.ConditionBackendsReady) || p.Facts.BackendsUnknown {
+			return nil
+		}
+		for _, b := range p.Facts.VolumeBackends {
+			backends = append(backends, v1alpha1.VolumeServiceStatus{Backend: b.Name})
+		}
+	}
+	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, deployments)}
 	pending, err := r.addReport(ctx, p, &v, deployments[render.ReporterName(cr.Name)])
 	if err != nil {
 		return err
@@ -124,21 +134,20 @@ func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, repor
 }
 
 // servicesOf returns the services that the Cinder should run.
-func servicesOf(cr *v1alpha1.Cinder, deployments map[string]*appsv1.Deployment) []service {
-	services := []service{{
-		typ: v1alpha1.ServiceScheduler, host: render.SchedulerHost(cr.Name), ready: hasReadyPod(deployments[render.SchedulerName(cr.Name)]),
-	}}
-	for _, s := range cr.Status.VolumeServices {
-		services = append(services, service{
-			typ: v1alpha1.ServiceVolume, backend: s.Backend, host: s.Host, detaching: s.Detaching != "",
-			ready: hasReadyPod(deployments[render.VolumeName(cr.Name, s.Backend)]),
-		})
+func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, deployments map[string]*appsv1.Deployment) []service {
+	var services []service
+	add := func(typ v1alpha1.ServiceType, backend, deployment string, detaching bool) {
+		s := newService(cr.Name, typ, backend)
+		s.ready, s.detaching = hasReadyPod(deployments[deployment]), detaching
+		services = append(services, s)
 	}
-	if c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady); c != nil &&
-		c.Reason != v1alpha1.ReasonBackupNotConfigured && (c.Status != metav1.ConditionUnknown || deployments[render.BackupName(cr.Name)] != nil) {
-		services = append(services, service{
-			typ: v1alpha1.ServiceBackup, host: render.BackupHost(cr.Name), ready: hasReadyPod(deployments[render.BackupName(cr.Name)]),
-		})
+	add(v1alpha1.ServiceScheduler, "", render.SchedulerName(cr.Name), false)
+	for _, b := range backends {
+		add(v1alpha1.ServiceVolume, b.Backend, render.VolumeName(cr.Name, b.Backend), b.Detaching != "")
+	}
+	backup, c := render.BackupName(cr.Name), meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady)
+	if known := c != nil && c.Status != metav1.ConditionUnknown; known && c.Reason != v1alpha1.ReasonBackupNotConfigured || !known && deployments[backup] != nil {
+		add(v1alpha1.ServiceBackup, "", backup, false)
 	}
 	return services
 }

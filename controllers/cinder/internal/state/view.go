@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/report"
 )
 
@@ -34,6 +35,17 @@ type service struct {
 	backend, host string
 	// ready says that it has a ready pod. detaching says that its backend is being deleted.
 	ready, detaching bool
+}
+
+func newService(cinder string, typ v1alpha1.ServiceType, backend string) service {
+	s := service{typ: typ, backend: backend, host: render.SchedulerHost(cinder)}
+	switch typ {
+	case v1alpha1.ServiceVolume:
+		s.host = render.VolumeHost(cinder, backend)
+	case v1alpha1.ServiceBackup:
+		s.host = render.BackupHost(cinder)
+	}
+	return s
 }
 
 // types has the binary of each type of service, and the condition of its Deployment.

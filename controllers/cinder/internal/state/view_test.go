@@ -73,6 +73,7 @@ func TestView_Conditions(t *testing.T) {
 		"one of two pools is full": {func(v *view) {
 			v.report.Pools.Items = append(v.report.Pools.Items, report.Pool{Host: "c@a", Full: true})
 		}, up, "Up True"},
+		"the pool of a cluster":  {func(v *view) { v.pool().Host, v.row(0).Cluster = "all@a", "all@a" }, up, "Up True"},
 		"no pool":                {func(v *view) { v.pool().Host = "x" }, up, "UnknownToScheduler False BackendUnknownToScheduler"},
 		"the worst comes first":  {func(v *view) { v.pool().Full, v.row(3).Up = true, false }, up, "Full False ServiceDown the backup service"},
 		"a read-only database":   {func(v *view) { v.report.Services.ReadOnly, v.services[0].ready = true, false }, up, "NotReady False DatabaseReadOnly"},
@@ -131,9 +132,11 @@ func TestView_Capacity_StaysWhileTheFiguresWobble(t *testing.T) {
 func TestCollect_HasFewSeriesAndNoneForTheUnknown(t *testing.T) {
 	v := healthy()
 	c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "c"}, Status: v1alpha1.CinderStatus{
-		InstalledRelease: "2026.1", Services: make([]v1alpha1.ServiceStatus, 4),
-		VolumeServices: []v1alpha1.VolumeServiceStatus{{Backend: "a", Host: "c@a"}, {Backend: "b", Host: "c@b"}},
+		InstalledRelease: "2026.1",
 	}}
+	for _, s := range v.services {
+		c.Status.Services = append(c.Status.Services, v1alpha1.ServiceStatus{Type: s.typ, Backend: s.backend})
+	}
 	v.report.Pools.Items = append(v.report.Pools.Items, report.Pool{Host: "foreign@x", TotalGiB: new(1.0)})
 	// The release, the services and the times of the reads remain of an old report.
 	for age, want := range map[time.Duration]int{0: 29, time.Hour: 8} {

@@ -42,7 +42,7 @@ func (v view) volumesHealthy() metav1.Condition {
 	if len(stranded) > 0 {
 		reason = v1alpha1.ReasonVolumesStranded
 		messages = append(messages, fmt.Sprintf(
-			`no service can delete or attach %s: attach the backend again, or give the volumes to another backend of the same storage with "cinder-manage volume update_host"`,
+			"no service can delete or attach %s: attach the backend again, or give the volumes to another backend of the same storage, as the runbook CinderVolumesStranded says",
 			list(stranded, ", ")))
 	}
 	if len(stuck) > 0 {

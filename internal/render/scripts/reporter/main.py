@@ -42,6 +42,7 @@ def load_config(arguments: list[str]) -> Any:
     os.environ.update(scheduler.ENVIRONMENT)
     conf = cfg.CONF
     conf.register_opt(cfg.IntOpt("service_down_time", default=60))
+    conf.register_opt(cfg.IntOpt("report_interval", default=10))
     conf.register_opt(cfg.StrOpt("max_over_subscription_ratio", default="20.0"))
     for name in ("connection", "connection_parameters"):
         conf.register_opt(cfg.StrOpt(name, default="", secret=True), group="database")
@@ -66,6 +67,9 @@ def main() -> int:
             conf.database.connection, conf.database.connection_parameters
         )
         down_time = timedelta(seconds=conf.service_down_time)
+        if conf.service_down_time <= conf.report_interval:
+            # Cinder corrects such a limit in the same way.
+            down_time = timedelta(seconds=int(2.5 * conf.report_interval))
         ratio = conf.max_over_subscription_ratio
     except cfg.Error as error:
         # The text of the error may quote a line of secret.conf.

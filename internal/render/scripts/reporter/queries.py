@@ -51,10 +51,12 @@ class Query(Protocol):
 
 # The newest heartbeat comes first, so that only the oldest rows can miss the report.
 SERVICES = f"""
-SELECT `binary`, host, updated_at >= :alive, disabled, frozen FROM services
+SELECT `binary`, host, cluster_name, updated_at >= :alive, disabled, frozen FROM services
 WHERE deleted = 0 AND host <> ''
   AND `binary` IN ('cinder-scheduler', 'cinder-volume', 'cinder-backup')
 ORDER BY updated_at DESC, id LIMIT {MAX_ROWS}"""
+
+HEARTBEATS = "SELECT COUNT(*) FROM services WHERE deleted = 0 AND updated_at >= :since"
 
 # The inner query reads only the index on (deleted, host).
 HOSTS = f"""
@@ -111,13 +113,20 @@ def services(query: Query, now: datetime, down_time: timedelta) -> list[Data]:
         {
             "binary": _word(binary),
             "host": host.partition("#")[0],
+            **({"cluster": cluster} if cluster else {}),
             "up": bool(up),
             "disabled": bool(disabled),
             "frozen": bool(frozen),
         }
-        for binary, host, up, disabled, frozen in rows
+        for binary, host, cluster, up, disabled, frozen in rows
     )
     return fit("services", items)
+
+
+def heartbeats_since(query: Query, since: datetime) -> bool:
+    """Return whether any service has written a heartbeat since then."""
+    [[count]] = query(HEARTBEATS, {"since": _time(since)})
+    return bool(count)
 
 
 def work(query: Query, now: datetime) -> Data:

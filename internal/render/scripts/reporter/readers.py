@@ -70,7 +70,10 @@ class DatabaseReader:
         """Read what is due."""
         report, database = self._report, self._database
         try:
-            read_only = database.read_only()
+            # A proxy may send this question to a replica, while Cinder writes to the primary.
+            read_only = database.read_only() and not queries.heartbeats_since(
+                database.query, utc_now() - self._down_time / 3
+            )
             items = queries.services(database.query, utc_now(), self._down_time)
         except Exception as error:  # noqa: BLE001 - the report shows every failure
             failure = as_read_error(error, "database")

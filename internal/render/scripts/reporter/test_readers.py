@@ -72,6 +72,16 @@ class Readers(unittest.TestCase):
         self.reader.step()
         self.assertEqual(self.db.closed, 1)
 
+    def test_a_replica_is_no_fault_while_heartbeats_arrive(self):
+        self.db.refuses_writes = True
+        self.db.add("services", binary="cinder-volume", host="c@a", age=60)
+        self.reader.step()
+        self.assertTrue(self.part("services")["readOnly"])
+        self.db.add("services", binary="cinder-volume", host="c@b", cluster_name="x@b")
+        self.reader.step()
+        self.assertFalse(self.part("services")["readOnly"])
+        self.assertEqual(self.part("services")["items"][0]["cluster"], "x@b")
+
     def test_a_call_that_hangs_blames_the_broker_and_is_not_repeated(self):
         connected, calls = threading.Event(), []
         self.addCleanup(connected.set)

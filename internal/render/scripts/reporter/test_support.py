@@ -42,7 +42,7 @@ class Database:
         self._db = sqlite3.connect(":memory:")
         self._db.create_function("SUBSTRING_INDEX", 3, lambda s, c, _: s.split(c)[0])
         for table, columns in {
-            "services": "id INTEGER PRIMARY KEY, binary, host, disabled, frozen",
+            "services": "id INTEGER PRIMARY KEY, binary, host, cluster_name, disabled, frozen",
             "volumes": "host, status, migration_status",
             "snapshots": "status",
             "backups": "host, status",
@@ -78,7 +78,8 @@ def sample(name):
     if name == "unread":
         return report.render()
     db.refuses_writes = True
-    db.add("services", binary="cinder-volume", host="cinder@a", disabled=1, frozen=1)
+    row = {"binary": "cinder-volume", "host": "cinder@a", "disabled": 1, "frozen": 1}
+    db.add("services", age=60, **row)
     db.add("volumes", host="cinder@a#a", status="creating", age=2 * 86400)
     db.add("messages", detail_id="003")
     full = {**RBD, "allocated_capacity_gb": 2000, "backend_state": "down"}
