@@ -51,6 +51,9 @@ func (f *fixture) expectRelease(t *testing.T, release string) {
 	if installed := f.status(t).InstalledRelease; installed != release {
 		t.Errorf("the installed release is %s, want %s", installed, release)
 	}
+	// Ready does not wait for the reporter. A stale service would hold the next upgrade.
+	f.kubectl(t, "rollout", "status", "deployment/"+render.ReporterName(f.cinder.Name))
+	f.expectSince(t, time.Now(), namedWithin, healthy...)
 	for name, pod := range f.pods(t) {
 		if image := pod.Spec.Containers[0].Image; !strings.HasSuffix(image, ":"+release) {
 			t.Errorf("%s runs %s, want the release %s", name, image, release)
