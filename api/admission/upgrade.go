@@ -4,6 +4,8 @@
 package admission
 
 import (
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -35,6 +37,10 @@ func (c *check) upgrade(obj, old *v1alpha1.Cinder) {
 			c.warn("spec.openStackRelease: the operator does not start this downgrade: %s", message)
 		case v1alpha1.ReasonUpgradePathInvalid, v1alpha1.ReasonVersionParseError:
 			c.warn("spec.openStackRelease: the operator does not start this upgrade: %s", message)
+		default:
+			if meta.IsStatusConditionFalse(status.Conditions, v1alpha1.ConditionUpgradeable) && obj.Annotations[v1alpha1.AnnotationIgnoreStaleServices] != "true" {
+				c.warn("spec.openStackRelease: this upgrade waits until the stale services are gone; the condition Upgradeable names them")
+			}
 		}
 	}
 }

@@ -6,6 +6,8 @@ package admission
 import (
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -13,6 +15,7 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 	type S = v1alpha1.CinderStatus
 	installed := S{InstalledRelease: "2026.2"}
 	running := S{InstalledRelease: "2026.2", TargetRelease: "2027.1", UpgradePhase: v1alpha1.UpgradePhaseMigrating}
+	stale := S{InstalledRelease: "2026.2", Conditions: []metav1.Condition{{Type: v1alpha1.ConditionUpgradeable, Status: metav1.ConditionFalse}}}
 	const (
 		skip      = "does not start this upgrade: release 2026.2 is installed and 2027.2 skips a release: upgrade to 2027.1 first"
 		downgrade = "does not start this downgrade: release 2026.2 is installed"
@@ -28,6 +31,7 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 		"a correction before the installation":   {before: "2027.2", after: "2026.1", tag: "stable"},
 		"the next release":                       {installed, "2026.2", "2027.1", "2027.1", nil},
 		"the next release with the former image": {installed, "2026.2", "2027.1", "2026.2-p1", []string{tag + "2027.1"}},
+		"stale services":                         {stale, "2026.2", "2027.1", "2027.1", []string{"this upgrade waits"}},
 		"a skipped release":                      {installed, "2026.2", "2027.2", "2027.2", []string{skip}},
 		"a skipped release in two steps":         {installed, "2027.1", "2027.2", "2027.2", []string{skip}},
 		"a skipped release that stays":           {installed, "2027.2", "2027.2", "2027.2", []string{skip}},

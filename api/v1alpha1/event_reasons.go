@@ -23,6 +23,7 @@ const (
 	EventMigrateComplete               = "MigrateComplete"
 	EventUpgradeCheckCompleted         = "UpgradeCheckCompleted"
 	EventUpgradeCheckWarnings          = "UpgradeCheckWarnings"
+	EventStaleServices                 = "StaleServices"
 	EventStaleServicesUnknown          = "StaleServicesUnknown"
 	EventDeploymentRolloutComplete     = "DeploymentRolloutComplete"
 	EventUpgradeComplete               = "UpgradeComplete"

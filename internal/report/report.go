@@ -12,7 +12,7 @@ const (
 	// Path is the HTTP path of the report.
 	Path = "/report"
 	// TokenHeader is the HTTP header with the token of the hub.
-	TokenHeader = "X-Report-Token" //nolint:gosec // the name of a header
+	TokenHeader = "X-Report-Token"
 	// Version is the only format that Parse accepts.
 	Version = 1
 	// MaxBytes is the size limit of a report.

@@ -23,6 +23,12 @@ import (
 // Between returns the services that exist before and after a change, and restart: api, scheduler,
 // volume-<backend> and backup, in this order. The error says why the new specs cannot be rendered.
 func Between(before, after admission.Specs) ([]string, error) {
+	status := before.Cinder.Status
+	if refused(after.Cinder, status) {
+		return nil, nil
+	}
+	starts := !held(after.Cinder, status)
+	before.Cinder, after.Cinder = served(before.Cinder, status, false), served(after.Cinder, status, starts)
 	is, err := processes(after)
 	if err != nil {
 		return nil, err

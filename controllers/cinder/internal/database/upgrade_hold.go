@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -25,7 +24,7 @@ import (
 // rotated password would not reach the pods.
 func WithUpgradeHold(ctx context.Context, p *pass.Pass, steps func()) {
 	cr, typ := p.Cinder, v1alpha1.ConditionDatabaseReady
-	warning := pass.Warning{Reason: v1alpha1.ReasonStaleServices, Identity: "held"}
+	warning := pass.Warning{Reason: v1alpha1.EventStaleServices, Identity: "held"}
 	why, pending := whyHeld(cr)
 	if why != "" {
 		warning.Note = fmt.Sprintf("the upgrade to %s waits, because %s; to upgrade all the same, set the annotation %s=true",
@@ -56,7 +55,7 @@ func WithUpgradeHold(ctx context.Context, p *pass.Pass, steps func()) {
 // that the first fetch of a report has not ended, which takes seconds.
 func whyHeld(cr *v1alpha1.Cinder) (why string, pending bool) {
 	reason, message := upgradeable(cr)
-	waits := slices.ContainsFunc(cr.Status.Warnings, func(w v1alpha1.WarningStatus) bool { return w.Reason == v1alpha1.ReasonStaleServices })
+	waits := slices.ContainsFunc(cr.Status.Warnings, func(w v1alpha1.WarningStatus) bool { return w.Reason == v1alpha1.EventStaleServices })
 	switch {
 	case decideUpgrade(upgradeStateOf(cr)).action != actionStart,
 		reason == v1alpha1.ReasonNoStaleServices, cr.Annotations[v1alpha1.AnnotationIgnoreStaleServices] == "true":
@@ -71,19 +70,12 @@ func whyHeld(cr *v1alpha1.Cinder) (why string, pending bool) {
 }
 
 // installedImage returns the image that has migrated the schema, unless the services run another one.
-func installedImage(ctx context.Context, p *pass.Pass) (_ v1alpha1.ImageSpec, known bool) {
-	schema, scheduler := p.Cinder.Status.Schema, &appsv1.Deployment{}
-	if schema == nil || schema.Image == "" {
-		return v1alpha1.ImageSpec{}, false
-	}
+func installedImage(ctx context.Context, p *pass.Pass) (v1alpha1.ImageSpec, bool) {
+	image, known := render.InstalledImage(p.Cinder)
+	scheduler := &appsv1.Deployment{}
 	err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler)
-	known = apierrors.IsNotFound(err) || slices.ContainsFunc(scheduler.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image == schema.Image })
-	image := v1alpha1.ImageSpec{PullPolicy: p.Cinder.Spec.Image.PullPolicy}
-	if image.Repository, image.Digest, _ = strings.Cut(schema.Image, "@"); image.Digest == "" {
-		colon := max(strings.LastIndex(schema.Image, ":"), 0)
-		image.Repository, image.Tag = schema.Image[:colon], schema.Image[colon+1:]
-	}
-	return image, known && image.Reference() == schema.Image
+	runs := slices.ContainsFunc(scheduler.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image == image.Reference() })
+	return image, known && (runs || apierrors.IsNotFound(err))
 }
 
 // startUnlessHeld starts an upgrade. A held one gets here only if the installed image is unknown.

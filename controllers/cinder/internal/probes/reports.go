@@ -94,7 +94,7 @@ func (r *Reports) fetch(ctx context.Context, a api) (Fetched, error) {
 	resp, err := r.get(ctx, a)
 	switch {
 	case err != nil && ctx.Err() != nil:
-		return Fetched{Problem: "the reporter does not answer in time"}, nil //nolint:nilerr // the result has the error
+		return Fetched{Problem: "the reporter does not answer in time"}, nil
 	case err != nil:
 		return Fetched{Problem: "the reporter cannot be reached: " + withoutPorts(err)}, nil
 	case resp.FromProxy:
@@ -107,7 +107,7 @@ func (r *Reports) fetch(ctx context.Context, a api) (Fetched, error) {
 	}
 	parsed, err := report.Parse(resp.Body, time.Now())
 	if err != nil {
-		return Fetched{Problem: err.Error()}, nil //nolint:nilerr // the result has the error
+		return Fetched{Problem: err.Error()}, nil
 	}
 	return Fetched{Report: parsed}, nil
 }

@@ -33,7 +33,7 @@ type Reconciler struct {
 // tokenText is the text whose keyed digest is the token of the hub. So the token needs no Secret of its
 // own, and survives the hub. The line break keeps it apart from the digests of credentials, which are
 // public.
-const tokenText = "token of the report\n" //nolint:gosec // the key makes the secret
+const tokenText = "token of the report\n"
 
 // cleanupRetry is the time after which an ended Job runs again, if the row is still there.
 const cleanupRetry = 10 * time.Minute

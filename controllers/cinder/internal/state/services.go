@@ -28,7 +28,7 @@ func (v view) state(s service) v1alpha1.ServiceState {
 		return v1alpha1.ServiceDown
 	case row.Frozen: // Cinder also disables a frozen backend
 		return v1alpha1.ServiceFrozen
-	case row.Disabled:
+	case row.Disabled && s.typ != v1alpha1.ServiceScheduler: // a disabled scheduler works as before
 		return v1alpha1.ServiceDisabled
 	case s.typ != v1alpha1.ServiceVolume:
 		return v1alpha1.ServiceUp
@@ -107,7 +107,7 @@ func (v view) finding(s service) finding {
 	case state == v1alpha1.ServiceDisabled && s.typ == v1alpha1.ServiceVolume:
 		// In Debian's Cinder, the call that enables a service changes nothing.
 		return say(v1alpha1.ReasonServiceDisabled,
-			`is disabled in Cinder: see the reason with "openstack volume service list --long"; to enable it, run: cinder freeze-host %[1]s && cinder thaw-host %[1]s`, s.host)
+			`is disabled in Cinder: see the reason with "openstack volume service list --long"; freezing and thawing enables it: cinder freeze-host %[1]s && cinder thaw-host %[1]s`, s.host)
 	case state == v1alpha1.ServiceDisabled:
 		return say(v1alpha1.ReasonServiceDisabled, `is disabled in Cinder: see the reason with "openstack volume service list --long", then enable it as the runbook CinderNoBackendAvailable says`)
 	case state == v1alpha1.ServiceFull && overSubscribed(pool):

@@ -65,6 +65,7 @@ func TestView_Conditions(t *testing.T) {
 		"the storage is down":   {func(v *view) { v.pool().Down = true }, up, "Down False ServiceDown CinderBackend a cannot reach"},
 		"disabled":              {func(v *view) { v.row(0).Disabled = true }, up, "Disabled False ServiceDisabled"},
 		"disabled for a detach": {func(v *view) { v.row(0).Disabled, v.services[0].detaching = true, true }, up, "Disabled True"},
+		"a disabled scheduler":  {func(v *view) { v.row(2).Disabled = true }, up, "Up True"},
 		"frozen":                {func(v *view) { v.row(0).Frozen, v.row(0).Disabled = true, true }, up, "Frozen False ServiceDisabled"},
 		"full":                  {func(v *view) { v.pool().Full = true }, up, "Full False BackendFull CinderBackend a has no room"},
 		"over-subscribed": {

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package restarts
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// refused reports whether the operator rolls out no part of a spec because of its release or image.
+func refused(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
+	wanted := c.Spec.OpenStackRelease
+	switch {
+	case c.Spec.Image.ReleaseMismatch(wanted) != "":
+		return true
+	case wanted == status.InstalledRelease:
+		return false
+	case status.UpgradePhase != "":
+		return wanted != status.TargetRelease
+	}
+	reason, _ := v1alpha1.CheckUpgradePath(status.InstalledRelease, wanted)
+	return reason != ""
+}
+
+// held reports whether stale services would hold an upgrade.
+func held(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
+	waits := slices.ContainsFunc(status.Warnings, func(w v1alpha1.WarningStatus) bool { return w.Reason == v1alpha1.EventStaleServices })
+	return (waits || meta.IsStatusConditionFalse(status.Conditions, v1alpha1.ConditionUpgradeable)) &&
+		c.Annotations[v1alpha1.AnnotationIgnoreStaleServices] != "true"
+}
+
+// served returns a Cinder with the release and the image of its pods. Unless starts is true, an upgrade
+// that has not begun does not count.
+func served(c *v1alpha1.Cinder, status v1alpha1.CinderStatus, starts bool) *v1alpha1.Cinder {
+	c = c.DeepCopy()
+	c.Status = status
+	waits := c.Spec.OpenStackRelease != status.InstalledRelease && !starts || refused(c, status)
+	if image, known := render.InstalledImage(c); known && waits && status.UpgradePhase == "" {
+		c.Spec.OpenStackRelease, c.Spec.Image = status.InstalledRelease, image
+	}
+	return c
+}
