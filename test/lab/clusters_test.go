@@ -49,7 +49,7 @@ func TestEachClusterIsAControlPlaneOfItsOwn(t *testing.T) {
 		t.Errorf("the version is %s %v", out, err)
 	}
 	nodes, err := shared.kubectl("hub", "get", "nodes", "-o", "jsonpath={range .items[*]}{.metadata.name} {.status.capacity.pods} {.spec.taints}{\"\\n\"}{end}")
-	if want := "fake-0 500 \nfake-1 500 \n"; err != nil || nodes != want {
+	if want := "fake-0 1k \nfake-1 1k \n"; err != nil || nodes != want {
 		t.Errorf("the nodes are %q, want %q (%v)", nodes, want, err)
 	}
 }
