@@ -95,5 +95,8 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	add("ConfigMap", render.ScriptsName(cr.Name), true)
 	add("ConfigMap", render.ReleaseStateName(cr.Name), cr.Status.InstalledRelease != "")
 	add("the revisions of ConfigMap", render.ConfigBase(cr.Name), true)
+	for _, kind := range []string{"Deployment", "Service", "ConfigMap"} {
+		add(kind, render.ReporterName(cr.Name), spec.ReporterEnabled())
+	}
 	return names
 }
