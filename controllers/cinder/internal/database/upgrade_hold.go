@@ -45,7 +45,7 @@ func WithUpgradeHold(ctx context.Context, p *pass.Pass, steps func()) {
 	case !p.Reported(typ) || !meta.IsStatusConditionTrue(*p.Conditions(), typ):
 		// The pass has another problem.
 	case pending:
-		p.SetUnknown(typ, v1alpha1.ReasonPending, "the upgrade waits for the first report, which shows stale services")
+		p.SetUnknown(typ, v1alpha1.ReasonPending, "the upgrade waits until the first report shows whether there are stale services")
 	default:
 		p.SetFalse(typ, v1alpha1.ReasonStaleServices, "%s", warning.Note)
 	}

@@ -39,7 +39,8 @@ type Intervals struct {
 // Pass is the state of one reconcile of one Cinder.
 type Pass struct {
 	*Env
-	// Cinder is the working copy. Steps set fields of its status, never of its spec.
+	// Cinder is the working copy. Steps set fields of its status, never of its spec. While an upgrade
+	// is held, the spec has the installed release and image; see database.WithUpgradeHold.
 	Cinder *v1alpha1.Cinder
 	// Target is the cluster of the children, and Scope applies and deletes them there.
 	Target clusters.Target

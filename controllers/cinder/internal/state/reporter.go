@@ -11,6 +11,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,8 +32,8 @@ type Reconciler struct {
 }
 
 // tokenText is the text whose keyed digest is the token of the hub. So the token needs no Secret of its
-// own, and survives the hub. The line break keeps it apart from the digests of credentials, which are
-// public.
+// own, and survives the hub. Annotations show the digests of credentials, so no credential may equal
+// this text.
 const tokenText = "token of the report\n"
 
 // cleanupRetry is the time after which an ended Job runs again, if the row is still there.
@@ -100,7 +101,7 @@ func (r *Reconciler) removeBackupRow(ctx context.Context, p *pass.Pass) error {
 		if client.IgnoreNotFound(err) != nil {
 			return err
 		}
-		wanted = err != nil && row.Host != "" && !row.Up
+		wanted = apierrors.IsNotFound(err) && row.Host != "" && !row.Up
 	}
 	warning := pass.Warning{Reason: v1alpha1.EventBackupCleanupFailed}
 	if !wanted {

@@ -87,7 +87,7 @@ func (v view) servicesUp() metav1.Condition {
 	case !pools.Fresh(v.now) || slices.ContainsFunc(v.services, func(s service) bool { return v.state(s) == v1alpha1.ServiceRunning }):
 		return v.unknown(typ, pools.Part)
 	}
-	return isTrue(typ, v1alpha1.ReasonAllServicesUp, "all services send heartbeats, and every backend takes new volumes")
+	return isTrue(typ, v1alpha1.ReasonAllServicesUp, "all services are up, except for those of backends that are being deleted")
 }
 
 func (v view) finding(s service) finding {
