@@ -190,6 +190,11 @@ type CinderSpec struct {
 	// +kubebuilder:validation:MaxProperties=16
 	SecretConfig map[string]SecretOptions `json:"secretConfig,omitempty"`
 
+	// maintenance lets a change that restarts pods or migrates the schema wait for a
+	// window, or for the end of running work. By default a change acts at once.
+	// +optional
+	Maintenance *MaintenanceSpec `json:"maintenance,omitempty"`
+
 	// deletionProtection makes the API server refuse the deletion of this Cinder,
 	// of its backends and backup targets, and of its namespace on the hub. Set it to
 	// false before you delete one of them. The condition DeletionProtected says
@@ -209,7 +214,7 @@ type CinderSpec struct {
 type CinderStatus struct {
 	// conditions describe the state of each part. Ready is True when all other
 	// conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
-	// VolumesHealthy and Upgradeable.
+	// VolumesHealthy, Upgradeable and UpToDate.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -242,6 +247,20 @@ type CinderStatus struct {
 	// observedGeneration is the generation of the spec that this status describes.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// appliedRevision is a digest of the specs with which the services run: those of
+	// the Cinder and of its backends.
+	// +optional
+	AppliedRevision string `json:"appliedRevision,omitempty"`
+
+	// change is the newest change of the specs that restarts pods or migrates the
+	// schema.
+	// +optional
+	Change *ChangeStatus `json:"change,omitempty"`
+
+	// operatorUpdate is the newest restart that an update of the operator needs.
+	// +optional
+	OperatorUpdate *ChangeStatus `json:"operatorUpdate,omitempty"`
 
 	// endpoint is the URL of the API.
 	// +optional

@@ -184,6 +184,17 @@ const (
 	ReasonStaleServices   = "StaleServices"
 )
 
+// Reasons of UpToDate. It can also have the reasons Paused and TargetClusterUnavailable.
+const (
+	ReasonUpToDate         = "UpToDate"
+	ReasonChangeInProgress = "ChangeInProgress"
+	ReasonWaitingForWindow = "WaitingForWindow"
+	ReasonWaitingForWave   = "WaitingForWave"
+	ReasonWaitingForIdle   = "WaitingForIdle"
+	ReasonInvalidWindow    = "InvalidWindow"
+	ReasonUpgradeHeld      = "UpgradeHeld"
+)
+
 // Reasons of ConfigProjected.
 const (
 	ReasonConfigProjected      = "ConfigProjected"

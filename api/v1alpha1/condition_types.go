@@ -26,6 +26,10 @@ const (
 	// ConditionExtraConfigHealthy is outside the aggregate: it tells of options that the user owns, and an API that
 	// serves fine must not lose its readiness over them.
 	ConditionExtraConfigHealthy = "ExtraConfigHealthy"
+
+	// ConditionUpToDate is True when no change waits or is in progress. It is outside the aggregate: a Cinder works
+	// while a change waits.
+	ConditionUpToDate = "UpToDate"
 )
 
 // Condition types of a Cinder that come from its reporter. They are outside the aggregate: they describe what happens

@@ -28,6 +28,7 @@ const (
 	KindCinder              = "Cinder"
 	KindCinderBackend       = "CinderBackend"
 	KindCinderBackupBackend = "CinderBackupBackend"
+	KindCinderRollout       = "CinderRollout"
 	KindTargetCluster       = "TargetCluster"
 )
 
@@ -36,6 +37,7 @@ func addKnownTypes(scheme *runtime.Scheme) error {
 		&Cinder{}, &CinderList{},
 		&CinderBackend{}, &CinderBackendList{},
 		&CinderBackupBackend{}, &CinderBackupBackendList{},
+		&CinderRollout{}, &CinderRolloutList{},
 		&TargetCluster{}, &TargetClusterList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)

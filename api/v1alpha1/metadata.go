@@ -41,6 +41,21 @@ const (
 
 	// AnnotationIgnoreStaleServices, with the value "true" on a Cinder, lets an upgrade start although Upgradeable is False.
 	AnnotationIgnoreStaleServices = "cinder.openstack.c5c3.io/ignore-stale-services"
+
+	// AnnotationApplyNow, on a Cinder, has the IDs of waiting changes that begin at once, separated by commas.
+	AnnotationApplyNow = "cinder.openstack.c5c3.io/apply-now"
+)
+
+// Annotations with which an administrator controls a CinderRollout.
+const (
+	// AnnotationSuspended, with the value "true", keeps the rollout from releasing changes.
+	AnnotationSuspended = "cinder.openstack.c5c3.io/suspended"
+
+	// AnnotationApprove approves the changes that status.approvalID stands for, if it has that value.
+	AnnotationApprove = "cinder.openstack.c5c3.io/approve"
+
+	// AnnotationResume lets a stopped rollout go on, if it has the value of status.stopID.
+	AnnotationResume = "cinder.openstack.c5c3.io/resume"
 )
 
 // Paused tells whether somebody paused the Cinder by annotation.

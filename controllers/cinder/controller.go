@@ -32,6 +32,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/controllers/orphans"
 	"c5c3.io/cinder-operator/controllers/pipeline"
+	"c5c3.io/cinder-operator/controllers/rollout"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -89,6 +90,11 @@ type Options struct {
 	WithoutTargetClusters bool
 	// OperatorNamespace is the namespace of the operator's pods, if it runs on the hub.
 	OperatorNamespace string
+	// Rollouts says which changes are released. Nil releases all.
+	Rollouts rollout.Gate
+	// Version identifies this build. If another build has created the pods of a Cinder, their restart
+	// is an update of the operator, and can wait. With an empty version, they restart at once.
+	Version string
 	// Intervals are the requeue intervals. A zero field means the default.
 	Intervals Intervals
 }

@@ -87,7 +87,7 @@ var rooms = []room{
 	{folder: "controllers/pipeline", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/annotations", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 	{folder: "controllers/cinder", may: join(belowSteps, []string{
-		"controllers/orphans", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes", steps + "state",
+		"controllers/orphans", "controllers/rollout", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes", steps + "state",
 	})},
 	{folder: steps + "deprecated", may: []string{"api/v1alpha1"}},
 	{folder: steps + "pass", may: belowSteps},
@@ -97,6 +97,7 @@ var rooms = []room{
 	{folder: steps + "state", may: join(belowSteps, []string{"internal/report", steps + "jobs", steps + "probes"})},
 	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
+	{folder: "controllers/rollout", may: []string{"api/v1alpha1", "controllers/pipeline"}, helper: true},
 	{folder: "controllers/orphans", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "internal/storage", "controllers/pipeline"})},
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
@@ -106,7 +107,7 @@ var rooms = []room{
 
 	{folder: "cmd", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/render/restarts", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
-		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations",
+		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations", "controllers/rollout",
 	})},
 
 	// Embeds the generated manifests for whoever installs them.

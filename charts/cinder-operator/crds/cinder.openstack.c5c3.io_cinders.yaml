@@ -3108,6 +3108,58 @@ spec:
                     - message: perLoggerLevels must not contain an empty logger name
                       rule: self.all(k, size(k) > 0)
                 type: object
+              maintenance:
+                description: |-
+                  maintenance lets a change that restarts pods or migrates the schema wait for a
+                  window, or for the end of running work. By default a change acts at once.
+                properties:
+                  waitForIdle:
+                    description: |-
+                      waitForIdle is the longest time that such a change waits for running work, such
+                      as a backup. It needs the reporter: without a report, the change waits for the
+                      whole time. By default a change does not wait for running work.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a duration in hours, minutes and seconds, such
+                        as 4h, 90m or 1h30m
+                      rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                  windows:
+                    description: |-
+                      windows are the times at which such a change may begin. A change that has begun
+                      runs to its end. Without windows, it may begin at any time. At most 8.
+                    items:
+                      description: MaintenanceWindow is a time that repeats.
+                      properties:
+                        duration:
+                          description: duration is how long the window stays open,
+                            such as 4h. At least 1m.
+                          maxLength: 20
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a duration in hours, minutes and seconds,
+                              such as 4h, 90m or 1h30m
+                            rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                        schedule:
+                          description: |-
+                            schedule says when the window opens, as a cron expression with five fields, such
+                            as "0 2 * * 6" for 02:00 on Saturdays.
+                          maxLength: 128
+                          type: string
+                        timeZone:
+                          description: |-
+                            timeZone is the time zone of the schedule, such as Europe/Berlin. Defaults to
+                            UTC.
+                          maxLength: 64
+                          type: string
+                      required:
+                      - duration
+                      - schedule
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               messaging:
                 description: messaging configures the connection to the message bus.
                 properties:
@@ -5517,6 +5569,11 @@ spec:
               observedGeneration: -1
             description: status is the observed state of the Cinder.
             properties:
+              appliedRevision:
+                description: |-
+                  appliedRevision is a digest of the specs with which the services run: those of
+                  the Cinder and of its backends.
+                type: string
               causes:
                 description: |-
                   causes classify conditions that are not True, where a program needs more than
@@ -5541,11 +5598,56 @@ spec:
                 x-kubernetes-list-map-keys:
                 - condition
                 x-kubernetes-list-type: map
+              change:
+                description: |-
+                  change is the newest change of the specs that restarts pods or migrates the
+                  schema.
+                properties:
+                  changed:
+                    description: |-
+                      changed names what differs from the specs that were applied before: fields of the
+                      Cinder, such as spec.image, and its backends, such as CinderBackend/nfs-a.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  id:
+                    description: |-
+                      id identifies the change. A change that is edited while it waits gets a new ID.
+                      To apply a waiting change at once, set the annotation
+                      cinder.openstack.c5c3.io/apply-now to this value.
+                    type: string
+                  restarts:
+                    description: |-
+                      restarts names the services that the change restarts: api, scheduler,
+                      volume-<backend> and backup.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  since:
+                    description: since is the time at which the operator saw the change
+                      first.
+                    format: date-time
+                    type: string
+                  state:
+                    description: |-
+                      state is InProgress or Applied, or says what the change waits for:
+                      WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
+                      Paused or TargetClusterUnavailable.
+                    type: string
+                  until:
+                    description: |-
+                      until is the end of the wait, if it is known: the time at which the next window
+                      opens, or at which the wait for running work ends.
+                    format: date-time
+                    type: string
+                type: object
               conditions:
                 description: |-
                   conditions describe the state of each part. Ready is True when all other
                   conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
-                  VolumesHealthy and Upgradeable.
+                  VolumesHealthy, Upgradeable and UpToDate.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -5626,6 +5728,50 @@ spec:
                   this status describes.
                 format: int64
                 type: integer
+              operatorUpdate:
+                description: operatorUpdate is the newest restart that an update of
+                  the operator needs.
+                properties:
+                  changed:
+                    description: |-
+                      changed names what differs from the specs that were applied before: fields of the
+                      Cinder, such as spec.image, and its backends, such as CinderBackend/nfs-a.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  id:
+                    description: |-
+                      id identifies the change. A change that is edited while it waits gets a new ID.
+                      To apply a waiting change at once, set the annotation
+                      cinder.openstack.c5c3.io/apply-now to this value.
+                    type: string
+                  restarts:
+                    description: |-
+                      restarts names the services that the change restarts: api, scheduler,
+                      volume-<backend> and backup.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  since:
+                    description: since is the time at which the operator saw the change
+                      first.
+                    format: date-time
+                    type: string
+                  state:
+                    description: |-
+                      state is InProgress or Applied, or says what the change waits for:
+                      WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
+                      Paused or TargetClusterUnavailable.
+                    type: string
+                  until:
+                    description: |-
+                      until is the end of the wait, if it is known: the time at which the next window
+                      opens, or at which the wait for running work ends.
+                    format: date-time
+                    type: string
+                type: object
               paused:
                 description: |-
                   paused is true while the operator changes nothing because of the annotation

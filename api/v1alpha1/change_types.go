@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Duration is a length of time in hours, minutes and seconds, such as 4h, 90m or
+// 1h30m.
+//
+// +kubebuilder:validation:MaxLength=20
+// +kubebuilder:validation:XValidation:rule=`self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')`,message="must be a duration in hours, minutes and seconds, such as 4h, 90m or 1h30m"
+type Duration string
+
+// Or returns the duration, or the default if it is not set.
+func (d Duration) Or(def time.Duration) time.Duration {
+	value, err := time.ParseDuration(string(d))
+	if err != nil {
+		return def
+	}
+	return value
+}
+
+// MaintenanceSpec says when a change may restart pods or migrate the schema.
+// Until then the Cinder runs with the specs that were applied last.
+type MaintenanceSpec struct {
+	// windows are the times at which such a change may begin. A change that has begun
+	// runs to its end. Without windows, it may begin at any time. At most 8.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	Windows []MaintenanceWindow `json:"windows,omitempty"`
+
+	// waitForIdle is the longest time that such a change waits for running work, such
+	// as a backup. It needs the reporter: without a report, the change waits for the
+	// whole time. By default a change does not wait for running work.
+	// +optional
+	WaitForIdle Duration `json:"waitForIdle,omitempty"`
+}
+
+// MaintenanceWindow is a time that repeats.
+type MaintenanceWindow struct {
+	// schedule says when the window opens, as a cron expression with five fields, such
+	// as "0 2 * * 6" for 02:00 on Saturdays.
+	// +required
+	// +kubebuilder:validation:MaxLength=128
+	Schedule string `json:"schedule"`
+
+	// duration is how long the window stays open, such as 4h. At least 1m.
+	// +required
+	Duration Duration `json:"duration"`
+
+	// timeZone is the time zone of the schedule, such as Europe/Berlin. Defaults to
+	// UTC.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	TimeZone string `json:"timeZone,omitempty"`
+}
+
+// ChangeState says what a change waits for, or how far it is. While a change is not applied, its state is
+// also the reason of the condition UpToDate.
+type ChangeState string
+
+// The states of a change. It passes the window first, then its wave, and then the wait for running work.
+const (
+	// ChangeUpgradeHeld means that the release or the image cannot be installed. DatabaseReady says why.
+	ChangeUpgradeHeld ChangeState = ReasonUpgradeHeld
+	// ChangeInvalidWindow means that a maintenance window has an invalid schedule or time zone.
+	ChangeInvalidWindow ChangeState = ReasonInvalidWindow
+	// ChangeWaitingForWindow means that no maintenance window is open.
+	ChangeWaitingForWindow ChangeState = ReasonWaitingForWindow
+	// ChangeWaitingForWave means that a CinderRollout has not released the change.
+	ChangeWaitingForWave ChangeState = ReasonWaitingForWave
+	// ChangeWaitingForIdle means that Cinder has running work, or that no report says so.
+	ChangeWaitingForIdle ChangeState = ReasonWaitingForIdle
+	// ChangePaused means that the Cinder is paused.
+	ChangePaused ChangeState = ReasonPaused
+	// ChangeTargetClusterUnavailable means that the operator cannot reach the cluster.
+	ChangeTargetClusterUnavailable ChangeState = ReasonTargetClusterUnavailable
+	// ChangeInProgress means that the change has begun, and that a migration or a rollout has not ended.
+	ChangeInProgress ChangeState = ReasonChangeInProgress
+	// ChangeApplied means that all services have been available with the change.
+	ChangeApplied ChangeState = "Applied"
+)
+
+// ChangeStatus is a change that restarts pods or migrates the schema.
+type ChangeStatus struct {
+	// id identifies the change. A change that is edited while it waits gets a new ID.
+	// To apply a waiting change at once, set the annotation
+	// cinder.openstack.c5c3.io/apply-now to this value.
+	// +optional
+	ID string `json:"id,omitempty"`
+
+	// state is InProgress or Applied, or says what the change waits for:
+	// WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
+	// Paused or TargetClusterUnavailable.
+	// +optional
+	State ChangeState `json:"state,omitempty"`
+
+	// since is the time at which the operator saw the change first.
+	// +optional
+	Since metav1.Time `json:"since,omitzero"`
+
+	// until is the end of the wait, if it is known: the time at which the next window
+	// opens, or at which the wait for running work ends.
+	// +optional
+	Until *metav1.Time `json:"until,omitempty"`
+
+	// changed names what differs from the specs that were applied before: fields of the
+	// Cinder, such as spec.image, and its backends, such as CinderBackend/nfs-a.
+	// +optional
+	// +listType=atomic
+	Changed []string `json:"changed,omitempty"`
+
+	// restarts names the services that the change restarts: api, scheduler,
+	// volume-<backend> and backup.
+	// +optional
+	// +listType=atomic
+	Restarts []string `json:"restarts,omitempty"`
+}
+
+// Waits reports whether there is a change that has not begun.
+func (c *ChangeStatus) Waits() bool {
+	return c != nil && c.State != ChangeInProgress && c.State != ChangeApplied
+}
