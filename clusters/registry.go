@@ -180,7 +180,7 @@ func (r *Registry) status(name string) *remote.Status {
 	return st
 }
 
-// Describe writes the owner and the status of tc, from memory. It returns false if the cluster is
+// Describe writes owner, labels and status of tc, from memory. It returns false if the cluster is
 // not registered, and ErrNotKnownYet if its state is not known yet.
 func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err error) {
 	st, cause := r.lookup(tc.Name)

@@ -6,6 +6,7 @@ package targetcluster_test
 import (
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"testing"
 	"time"
@@ -75,7 +76,7 @@ func suite(m *testing.M) int {
 }
 
 // startOperator runs the controller with a registry of clusters until the end of the test.
-func startOperator(t *testing.T) {
+func startOperator(t *testing.T) *clusters.Registry {
 	t.Helper()
 	selector := labels.SelectorFromSet(labels.Set{"owner": "cinder"})
 	local, err := manager.New(environment.Config, manager.Options{Scheme: scheme, NewCache: hubcache.New, Metrics: metricsserver.Options{BindAddress: "0"}})
@@ -112,6 +113,7 @@ func startOperator(t *testing.T) {
 			t.Errorf("the manager ended with %v", err)
 		}
 	})
+	return registry
 }
 
 // await reads the TargetCluster until check returns true.
@@ -136,7 +138,7 @@ func ready(tc *v1alpha1.TargetCluster, err error) bool {
 func gone(_ *v1alpha1.TargetCluster, err error) bool { return apierrors.IsNotFound(err) }
 
 func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
-	startOperator(t)
+	registry := startOperator(t)
 	user, err := environment.AddUser(envtest.User{Name: "operator", Groups: []string{"system:masters"}}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -146,11 +148,18 @@ func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
 		t.Fatal(err)
 	}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "edge", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
-		Data:       map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "edge", Labels: map[string]string{
+			v1alpha1.LabelKubeconfig: "true", "stage": "canary", "example.org/region": "eu",
+			"kustomize.toolkit.fluxcd.io/name": "fleet", "app.kubernetes.io/instance": "fleet", "app.kubernetes.io/managed-by": "Helm",
+		}},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig},
 	}
 	if err := api.Create(t.Context(), secret); err != nil {
 		t.Fatal(err)
+	}
+	created := await(t, "edge", func(_ *v1alpha1.TargetCluster, err error) bool { return err == nil })
+	if want := map[string]string{"stage": "canary", "example.org/region": "eu"}; !maps.Equal(created.Labels, want) {
+		t.Errorf("the new TargetCluster has the labels %v, want %v", created.Labels, want)
 	}
 	first := await(t, "edge", ready)
 	if len(first.OwnerReferences) != 1 || first.OwnerReferences[0].UID != secret.UID || first.Status.Cinders != cinders || first.Status.KubernetesVersion == "" {
@@ -165,7 +174,21 @@ func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
 		t.Errorf("the TargetCluster was written without a change: %+v, then %+v", first.Status, now.Status)
 	}
 
-	edited := first.DeepCopy()
+	before, err := registry.Get(t.Context(), "edge")
+	if err != nil {
+		t.Fatal(err)
+	}
+	secret.Labels = map[string]string{v1alpha1.LabelKubeconfig: "true", "stage": "production"}
+	if err := api.Update(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	edited := await(t, "edge", func(tc *v1alpha1.TargetCluster, _ error) bool {
+		return maps.Equal(tc.Labels, map[string]string{"stage": "production"})
+	})
+	if after, err := registry.Get(t.Context(), "edge"); err != nil || after != before {
+		t.Errorf("new labels replaced the connection (%v)", err)
+	}
+
 	edited.Status.Cinders, edited.Status.Server = 0, "https://elsewhere.example.org"
 	if err := api.Status().Update(t.Context(), edited); err != nil {
 		t.Fatal(err)

@@ -4,6 +4,7 @@
 package plugin_test
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"regexp"
@@ -16,6 +17,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -65,7 +67,7 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 	lab.StartOperator(t, harness.QuickProbes()...)
 	const ns = "plugin-new"
 
-	got := register(t, "edge-2", edge, "--allowed-namespaces", ns, "--create-namespaces")
+	got := register(t, "edge-2", edge, "--allowed-namespaces", ns, "--create-namespaces", "--labels", "stage=canary,region=eu")
 	if got.Code != cli.ExitOK {
 		t.Fatalf("register: %d\n%s", got.Code, got.both())
 	}
@@ -80,8 +82,17 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 	lab.WaitReady(t, harness.ReadyTimeout, cinder)
 
 	first := accountTokens(t, edge)
-	if got := register(t, "edge-2", edge); got.Code != cli.ExitOK {
+	if got := register(t, "edge-2", edge, "--labels", "stage-"); got.Code != cli.ExitOK {
 		t.Fatalf("register again: %d\n%s", got.Code, got.both())
+	}
+	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "edge-2"}}
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, harness.ReadyTimeout, true, func(ctx context.Context) (bool, error) {
+		tc.Labels = nil
+		err := lab.Hub.Client.Get(ctx, client.ObjectKeyFromObject(tc), tc)
+		return maps.Equal(tc.Labels, map[string]string{"region": "eu"}), err
+	})
+	if err != nil {
+		t.Errorf("the TargetCluster has the labels %v, want region=eu: %v", tc.Labels, err)
 	}
 	if second := accountTokens(t, edge); len(first) != 1 || len(second) != 1 || second[0] == first[0] {
 		t.Errorf("tokens %v, after a renewal %v", first, second)
@@ -206,6 +217,8 @@ func TestClustersRegister_RefusesAndSaysWhatToDo(t *testing.T) {
 		{"a namespace that is missing", "missing on target cluster \"edge-9\": namespace absent. Create it there, or add --create-namespaces", func() result {
 			return register(t, "edge-9", two, "--namespaces", "absent")
 		}},
+		{"a label without a value", "write KEY=VALUE", func() result { return register(t, "edge-9", two, "--labels", "canary") }},
+		{"an invalid label", `--labels "stage=a b" is not valid`, func() result { return register(t, "edge-9", two, "--labels", "stage=a b") }},
 		{"no target", "select the target cluster with --target-context", func() result { return run(t, "clusters", "register", "edge-9") }},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

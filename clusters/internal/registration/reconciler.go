@@ -234,7 +234,7 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 }
 
 func (r *Reconciler) parse(source v1alpha1.TargetClusterSource, from *unstructured.Unstructured, raw rawRegistration) *Parsed {
-	p := &Parsed{Source: source, Ref: referenceTo(from), UnknownKeys: raw.UnknownKeys}
+	p := &Parsed{Source: source, Ref: referenceTo(from), Labels: from.GetLabels(), UnknownKeys: raw.UnknownKeys}
 	if p.Reg, p.Refusal = parseKubeconfig(raw, r.opts.ParseOptions); p.Reg != nil {
 		p.AccountNamespace = ServiceAccountNamespace(p.Reg.Token)
 	}

@@ -114,6 +114,8 @@ type Parsed struct {
 	Ref     corev1.ObjectReference
 	Reg     *Registration // nil if refused
 	Refusal *Refusal
+	// Labels are the labels of Ref.
+	Labels map[string]string
 	// Ignored is another object that registers the same name. It is usually empty.
 	Ignored corev1.ObjectReference
 	// UnknownKeys lists the keys of the Secret that the operator ignores.

@@ -5,6 +5,7 @@ package remote
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -126,7 +127,7 @@ func (st *Status) Resolve(namespace string, deletion bool) (target.Target, error
 	return st.Conn, nil
 }
 
-// Describe writes the owner and the status of tc. duplicate names another registration that leads
+// Describe writes owner, labels and status of tc. duplicate names another registration that leads
 // to the same cluster, or is empty. Describe returns false if tc must keep its status for now.
 func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	parsed := st.Registration
@@ -136,6 +137,7 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	tc.OwnerReferences = []metav1.OwnerReference{{
 		APIVersion: parsed.Ref.APIVersion, Kind: parsed.Ref.Kind, Name: parsed.Ref.Name, UID: parsed.Ref.UID,
 	}}
+	tc.Labels = maps.Clone(parsed.Labels)
 	status := &tc.Status
 	status.Source, status.Server, status.Namespaces, status.AllowedNamespaces, status.Admits = parsed.Source, "", nil, nil, ""
 	if parsed.Reg != nil {

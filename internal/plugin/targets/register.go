@@ -40,6 +40,7 @@ type register struct {
 	serverName        string
 	namespaces        []string
 	allowedNamespaces []string
+	labels            []string
 	createNamespaces  bool
 	allowLocal        bool
 	dryRun            bool
@@ -79,6 +80,9 @@ Flags that you omit keep their registered values.`,
   # The account gets permissions in the namespace openstack only, which is created if it is missing
   kubectl cinder clusters register edge-1 --target-context edge-1 --namespaces openstack --create-namespaces
 
+  # The cluster gets changes first, if the first wave of a CinderRollout selects this label
+  kubectl cinder clusters register edge-1 --target-context edge-1 --labels stage=canary
+
   # A kind cluster, which the hub reaches at a different address than your machine does
   kubectl cinder clusters register edge-1 --target-context kind-edge-1 --server https://edge-1-control-plane:6443`,
 		Args: cobra.ExactArgs(1),
@@ -90,6 +94,7 @@ Flags that you omit keep their registered values.`,
 	flags := cmd.Flags()
 	r.admin.Add(flags)
 	r.scope(flags)
+	cli.ListVar(flags, &r.labels, "labels", "Labels of the cluster, which waves of a CinderRollout select: KEY=VALUE sets one, KEY- removes one, and the others stay")
 	flags.StringVar(&r.server, "server", "", "Address at which the hub reaches the target. For a new registration, defaults to the server of the context")
 	flags.StringVar(&r.serverName, "tls-server-name", "", "Server name for the validation of the certificate. Defaults to the host of the address")
 	flags.BoolVar(&r.allowLocal, "allow-local-targets", false, "Allow a loopback or link-local address, if the operator also runs with this flag")
@@ -166,6 +171,9 @@ func (r *register) connect(ctx context.Context) error {
 // prepare builds a draft of the registration from the flags and the previous registration. It
 // checks the draft before the command changes anything on the target.
 func (r *register) prepare(ctx context.Context) error {
+	if err := r.registration.setLabels(r.labels); err != nil {
+		return err
+	}
 	server, err := address(r.target.Config)
 	if err != nil {
 		return err

@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -77,6 +78,30 @@ func (r *registration) setList(key string, values []string, all bool) {
 	case values != nil:
 		r.set(key, []byte(strings.Join(values, ",")))
 	}
+}
+
+// setLabels applies entries of the form KEY=VALUE or KEY- to the labels of the Secret.
+func (r *registration) setLabels(entries []string) error {
+	for _, entry := range entries {
+		key, value, set := strings.Cut(entry, "=")
+		remove := false
+		if !set {
+			key, remove = strings.CutSuffix(entry, "-")
+		}
+		switch faults := append(validation.IsQualifiedName(key), validation.IsValidLabelValue(value)...); {
+		case !set && !remove:
+			return fmt.Errorf("--labels %q is not valid; write KEY=VALUE to set a label, or KEY- to remove one", entry)
+		case len(faults) > 0:
+			return fmt.Errorf("--labels %q is not valid: %s", entry, faults[0])
+		case key == v1alpha1.LabelKubeconfig:
+			return fmt.Errorf("--labels cannot change %s, which makes the Secret a registration", key)
+		case set:
+			metav1.SetMetaDataLabel(&r.secret.ObjectMeta, key, value)
+		default:
+			delete(r.secret.Labels, key)
+		}
+	}
+	return nil
 }
 
 func (r *registration) set(key string, value []byte) {

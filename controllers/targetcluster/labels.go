@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package targetcluster
+
+import (
+	"slices"
+	"strings"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// Flux, Argo CD, Helm, kubectl, kapp and clusterctl find their objects by labels. They would prune or move a
+// TargetCluster that has the labels of its registration.
+var (
+	ownerLabels  = []string{"app.kubernetes.io/instance", "app.kubernetes.io/managed-by"}
+	ownerDomains = []string{"fluxcd.io", "fluxcd.controlplane.io", "argoproj.io", "helm.sh", "applyset.kubernetes.io", "kapp.k14s.io", "clusterctl.cluster.x-k8s.io"}
+)
+
+// copied reports whether a label of a registration belongs on its TargetCluster.
+func copied(key string) bool {
+	if key == v1alpha1.LabelKubeconfig || key == v1alpha1.LabelTarget || slices.Contains(ownerLabels, key) {
+		return false
+	}
+	prefix, _, _ := strings.Cut(key, "/")
+	return !slices.ContainsFunc(ownerDomains, func(domain string) bool { return strings.HasSuffix("."+prefix, "."+domain) })
+}
