@@ -145,7 +145,7 @@ groups:
     expr: |-
       count by (namespace, cinder, target_cluster) (
         cinder_operator_cinder_unmet_condition_timestamp_seconds{
-          type!~"Ready|ExtraConfigHealthy|DeletionProtected|ServicesUp|VolumesHealthy|Upgradeable",
+          type!~"Ready|ExtraConfigHealthy|DeletionProtected|ServicesUp|VolumesHealthy|Upgradeable|UpToDate",
           reason!~"(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices|DBPurgeJobFailed|ServiceRemoveJobFailed"
         }
       )
@@ -208,12 +208,21 @@ groups:
         Every purge of deleted rows in the database of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has failed for
         {{ $value | humanizeDuration }}. The database grows. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderDBPurgeFailing.md
+  # A detach can wait for a window or a wave, and has an hour after the wait. The metrics do not say which change waits, so
+  # remaining volumes and a failed Job always count.
   - alert: CinderBackendDetachStuck
     expr: |-
       time() - max by (namespace, cinder, name, target_cluster) (
         cinder_operator_deletion_timestamp_seconds{kind="CinderBackend"}
       ) > 60 * 60
       and on (target_cluster) cinder_operator:connected_clusters
+      unless on (namespace, name) (
+        cinder_operator_deletion_timestamp_seconds{kind="CinderBackend"}
+        and on (namespace, cinder)
+          last_over_time(cinder_operator_cinder_unmet_condition_timestamp_seconds{type="UpToDate", reason=~"WaitingFor(Window|Wave|Idle)|InvalidWindow"}[1h])
+        unless on (namespace, name) label_replace(cinder_operator_backend_volumes > 0, "name", "$1", "backend", "(.+)")
+        unless on (namespace, cinder) cinder_operator_cinder_unmet_condition_timestamp_seconds{reason="ServiceRemoveJobFailed"}
+      )
       unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
     for: 5m
     keep_firing_for: 5m
@@ -404,3 +413,37 @@ groups:
         The hub has had no fresh report of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} for 15 minutes. The alerts about its services,
         pools and volumes cannot fire. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderReportStale.md
+- name: cinder-operator-rollouts
+  rules:
+  - alert: CinderRolloutStopped
+    expr: max by (rollout) (cinder_operator_rollout_phase{phase="Stopped"})
+    for: 5m
+    keep_firing_for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: CinderRollout {{ $labels.rollout }} has stopped
+      description: >-
+        CinderRollout {{ $labels.rollout }} has stopped
+        {{- with printf "cinder_operator_rollout_phase{phase='Stopped', wave!='', rollout='%s'}" $labels.rollout | query }} in wave {{ . | first | label "wave" }}{{ end }}.
+        The other Cinders {{ if eq $labels.rollout "operator-update" }}keep the pods of the previous operator{{ else }}do not get their changes{{ end }}
+        until you resume it. Next: kubectl cinder rollout status {{ $labels.rollout }}
+      runbook_url: docs/runbooks/CinderRolloutStopped.md
+  # All other reasons of UpToDate are intended, or have alerts of their own.
+  - alert: CinderMaintenanceWindowInvalid
+    expr: |-
+      count by (namespace, cinder, target_cluster) (
+        cinder_operator_cinder_unmet_condition_timestamp_seconds{type="UpToDate", reason="InvalidWindow"}
+      )
+      and on (target_cluster) cinder_operator:connected_clusters
+      unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+    for: 15m
+    keep_firing_for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has an invalid maintenance window
+      description: >-
+        A maintenance window of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is invalid. A change waits until you correct it.
+        Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
+      runbook_url: docs/runbooks/CinderMaintenanceWindowInvalid.md

@@ -438,3 +438,75 @@ tests:
   - {series: 'cinder_operator_backend_free_bytes{cinder="c", namespace="n", target_cluster="edge-1", backend="nfs"}', values: '1x60'}
   promql_expr_test:
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderTargetClusterDown"}', value: 1}]}
+
+- name: A change that waits or is in progress fires no alert
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWindow"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWave"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="c", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForIdle"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="d", namespace="n", target_cluster="", type="UpToDate", reason="ChangeInProgress"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="e", namespace="n", target_cluster="", type="UpToDate", reason="UpgradeHeld"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="f", namespace="n", target_cluster="", type="UpToDate", reason="Paused"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="g", namespace="n", target_cluster="", type="UpToDate", reason="TargetClusterUnavailable"}', values: '0x180'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="WaitingForApproval", wave="europe"}', values: '1x180'}
+  - {series: 'cinder_operator_rollout_phase{rollout="staging", phase="Suspended", wave="rest"}', values: '1x180'}
+  promql_expr_test:
+  - {eval_time: 170m, expr: *firing}
+
+- name: CinderBackendDetachStuck gives a detach that has waited an hour after the wait
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
+  - {series: 'cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", name="a-nfs", namespace="n", cinder="a", target_cluster=""}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWindow"}', values: '0x90 stale'}
+  - {series: 'cinder_operator_backend_volumes{cinder="a", namespace="n", target_cluster="", backend="a-nfs"}', values: '0x180'}
+  - {series: 'cinder_operator_backend_volumes{cinder="a", namespace="n", target_cluster="", backend="other"}', values: '7x180'}
+  promql_expr_test:
+  - {eval_time: 154m, expr: *firing}
+  - {eval_time: 155m, expr: *firing, exp_samples: [{labels: '{alertname="CinderBackendDetachStuck"}', value: 1}]}
+
+- name: CinderBackendDetachStuck fires while a change waits, if volumes are left or the removal has failed
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
+  - {series: 'cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", name="a-nfs", namespace="n", cinder="a", target_cluster=""}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWave"}', values: '0x180'}
+  - {series: 'cinder_operator_backend_volumes{cinder="a", namespace="n", target_cluster="", backend="a-nfs"}', values: '3x180'}
+  - {series: 'cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", name="b-nfs", namespace="n", cinder="b", target_cluster=""}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWave"}', values: '0x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="VolumeServicesReady", reason="ServiceRemoveJobFailed"}', values: '0x180'}
+  promql_expr_test:
+  - {eval_time: 66m, expr: *firing, exp_samples: [{labels: '{alertname="CinderBackendDetachStuck"}', value: 2}]}
+
+- name: CinderMaintenanceWindowInvalid fires after 15 minutes, alone
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="InvalidWindow"}', values: '0x180'}
+  - {series: 'cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", name="a-nfs", namespace="n", cinder="a", target_cluster=""}', values: '0x180'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderMaintenanceWindowInvalid"}', value: 1}]}
+  - {eval_time: 170m, expr: *firing, exp_samples: [{labels: '{alertname="CinderMaintenanceWindowInvalid"}', value: 1}]}
+
+- name: CinderRolloutStopped fires after 5 minutes, also for an update of the operator, and a change of leader does not end it
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="Stopped", wave="canary", pod="a"}', values: '1x10 stale'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="Stopped", wave="canary", pod="b"}', values: '_x13 1x60'}
+  - {series: 'cinder_operator_rollout_phase{rollout="operator-update", phase="Stopped", wave=""}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 12m, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutStopped"}', value: 2}]}
+  alert_rule_test:
+  - eval_time: 5m
+    alertname: CinderRolloutStopped
+    exp_alerts:
+    - exp_labels: {severity: warning, rollout: production}
+      exp_annotations:
+        summary: CinderRollout production has stopped
+        description: "CinderRollout production has stopped in wave canary. The other Cinders do not get their changes until you resume it. Next: kubectl cinder rollout status production"
+        runbook_url: docs/runbooks/CinderRolloutStopped.md
+    - exp_labels: {severity: warning, rollout: operator-update}
+      exp_annotations:
+        summary: CinderRollout operator-update has stopped
+        description: "CinderRollout operator-update has stopped. The other Cinders keep the pods of the previous operator until you resume it. Next: kubectl cinder rollout status operator-update"
+        runbook_url: docs/runbooks/CinderRolloutStopped.md
