@@ -57,6 +57,21 @@ func ApplyFrom[T client.Object](ctx context.Context, s *Scope, render func(live 
 	return applyAs[T](ctx, s, in)
 }
 
+// Preview returns an existing object as Apply would leave it, and changes nothing. It asks the API server
+// with a dry run, unless the object already matches the intent.
+func Preview[T client.Object](ctx context.Context, s *Scope, intent, current T) (T, error) {
+	in, err := s.newIntent(intent)
+	if err != nil || in.appliedTo(current) {
+		return current, err
+	}
+	result, err := s.patch(ctx, in, current.GetUID(), client.ForceOwnership, client.DryRunAll)
+	if err != nil {
+		return current, s.wrap("preview", in.ref, err)
+	}
+	out, _ := result.(T) // it has the type of the intent
+	return out, nil
+}
+
 func applyAs[T client.Object](ctx context.Context, s *Scope, in *intent) (T, error) {
 	var none T
 	live, err := s.apply(ctx, in)

@@ -51,6 +51,7 @@ func ValidateCinder(obj, old *v1alpha1.Cinder, facts CinderFacts) (warnings []st
 	c.release(obj, old)
 	c.upgrade(obj, old)
 	c.cinderSpec(obj, old)
+	c.maintenance(&obj.Spec)
 	c.targetCluster(obj, old, facts)
 	c.priorityClasses(obj, old, facts)
 	if old != nil {

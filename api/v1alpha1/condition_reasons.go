@@ -198,6 +198,7 @@ const (
 // Reasons of ConfigProjected.
 const (
 	ReasonConfigProjected      = "ConfigProjected"
+	ReasonChangeWaits          = "ChangeWaits"
 	ReasonWaitingForProjection = "WaitingForProjection"
 )
 

@@ -43,4 +43,5 @@ const (
 	EventDBPurgeEmissionDeferred       = "DBPurgeEmissionDeferred"
 	EventUpgradeCheckEmissionDeferred  = "UpgradeCheckEmissionDeferred"
 	EventServiceRemoveEmissionDeferred = "ServiceRemoveEmissionDeferred"
+	EventChangeReleased                = "ChangeReleased"
 )

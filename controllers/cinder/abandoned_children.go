@@ -92,7 +92,8 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	for _, name := range backupTargets {
 		add("the revisions of Secret", render.BackupBase(cr.Name, name), withBackup)
 	}
-	add("ConfigMap", render.ScriptsName(cr.Name), true)
+	add("Secret", render.AppliedName(cr.Name), cr.Status.AppliedRevision != "")
+	add("the revisions of ConfigMap", render.ScriptsName(cr.Name), true)
 	add("ConfigMap", render.ReleaseStateName(cr.Name), cr.Status.InstalledRelease != "")
 	add("the revisions of ConfigMap", render.ConfigBase(cr.Name), true)
 	for _, kind := range []string{"Deployment", "Service", "ConfigMap"} {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -26,6 +27,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/changes"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
@@ -107,6 +109,7 @@ type Reconciler struct {
 	cinders    *pipeline.Store
 	steps      *pipeline.Engine[*pass.Pass]
 	backends   *backends.Reconciler
+	changes    *changes.Reconciler
 	database   *database.Reconciler
 	probes     *probes.Prober
 	state      *state.Reconciler
@@ -132,7 +135,11 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		return err
 	}
 	onHub := []mcbuilder.EngageOptions{mcbuilder.WithEngageWithLocalCluster(true), mcbuilder.WithEngageWithProviderClusters(false)}
-	err = mcbuilder.ControllerManagedBy(mgr).
+	builder := mcbuilder.ControllerManagedBy(mgr)
+	if r.Rollouts != nil {
+		builder = builder.WatchesRawSource(r.Rollouts.Source())
+	}
+	err = builder.
 		Named(controllerName).
 		For(&v1alpha1.Cinder{}, onHub[0], onHub[1], mcbuilder.WithPredicates(
 			// Each phase of an upgrade begins in a pass of its own.
@@ -208,6 +215,12 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		protectedAt:   lru.New(maxCached),
 	}
 	r.state = &state.Reconciler{Reports: probes.NewReports(r.probes)}
+	version := opts.Version
+	if version != "" {
+		// Like a new build, this option changes the pods of all Cinders.
+		version += " " + string(opts.DefaultImagePullPolicy)
+	}
+	r.changes = changes.New(changes.Options{Rollouts: opts.Rollouts, Version: strings.TrimSpace(version), LastReport: r.state.Reports.Last}, maxCached)
 	var backendsErr, databaseErr, pipelineErr error
 	r.backends, backendsErr = backends.New(opts.Registerer)
 	r.database, databaseErr = database.New(opts.Registerer)

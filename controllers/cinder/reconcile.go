@@ -21,6 +21,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/changes"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
@@ -52,6 +53,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	status := pipeline.NewStatusWriter(cr, conditionsOf)
 	p := r.env.NewPass(cr, target)
 	p.Facts.PullPolicy = r.DefaultImagePullPolicy
+	spec := cr.Spec
 	var res ctrl.Result
 	if cr.DeletionTimestamp.IsZero() || cr.Paused() {
 		res, err = r.reconcileNormal(ctx, p, err)
@@ -63,6 +65,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	}
 	res, err = r.observeAfter(ctx, p, res, err)
 	r.state.Update(ctx, p)
+	cr.Spec = spec // the pass may have run with the spec that was applied last
+	changes.Observe(ctx, p)
 	return r.finish(ctx, p, status, res, err)
 }
 

@@ -19,7 +19,6 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
-	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -28,11 +27,7 @@ import (
 func (r *Reconciler) reconcileConfig(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	// The pods and Jobs of all later steps mount the scripts. Without them, new pods could not
 	// start.
-	var detaching []string
-	for _, b := range p.Facts.DeletedBackends() {
-		detaching = append(detaching, b.Name)
-	}
-	if _, err := pass.Apply(ctx, p, scripts.ConfigMap(p.Cinder, detaching...)); err != nil {
+	if err := applyScripts(ctx, p); err != nil {
 		return ctrl.Result{}, err
 	}
 	err := r.renderConfig(ctx, p)

@@ -73,7 +73,10 @@ func applyAPIDeployment(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, 
 		return nil, err
 	}
 	if p.Cinder.Spec.Autoscaling == nil && boundsErr == nil {
-		return pass.Apply(ctx, p, workload.API(p.Cinder, facts))
+		return p.ApplyService(ctx, workload.API(p.Cinder, facts))
+	}
+	if kept, err := p.Keep(ctx, workload.API(p.Cinder, facts)); kept != nil || err != nil {
+		return kept, err
 	}
 	return pass.ApplyFrom(ctx, p, func(live *appsv1.Deployment) *appsv1.Deployment {
 		facts := facts

@@ -26,7 +26,7 @@ func (r *Reconciler) reconcileScheduler(ctx context.Context, p *pass.Pass) (ctrl
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	live, err := pass.Apply(ctx, p, workload.Scheduler(p.Cinder, facts))
+	live, err := p.ApplyService(ctx, workload.Scheduler(p.Cinder, facts))
 	missing, err := p.AppliedRollout(ctx, live, err)
 	if err != nil {
 		return ctrl.Result{}, err

@@ -106,13 +106,17 @@ func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass
 	}
 }
 
-// runSteps runs the pipeline inside the record of the release.
+// runSteps runs the pipeline inside the records of the release and of the applied specs.
 func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass) (res ctrl.Result, err error) {
 	database.Retain(ctx, p)
+	var appliedErr error
 	recordErr := database.WithReleaseRecord(ctx, p, func() {
-		database.WithUpgradeHold(ctx, p, func() { res, err = r.steps.Run(ctx, p) })
+		appliedErr = r.changes.Run(ctx, p, func() { res, err = r.steps.Run(ctx, p) })
 	})
-	if recordErr == nil {
+	if recordErr = cmp.Or(recordErr, appliedErr); recordErr == nil {
+		if after := p.RequeueAfter(); err == nil && after > 0 && (res.IsZero() || after < res.RequeueAfter) {
+			res.RequeueAfter = after
+		}
 		return res, err
 	}
 	pipeline.LogEarlyEnd(ctx, "", recordErr.Error())

@@ -47,11 +47,12 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 	} else if err != nil {
 		return conditionResult{}, err
 	}
-	base := r.kind.revisionBase(parent.Name, s.GetName())
+	base, mounted := r.kind.revisionBase(parent.Name, s.GetName()), false
 	for _, secret := range slices.Sorted(maps.Keys(workload.MountedFiles(deployment.Spec.Template))) {
 		if !strings.HasPrefix(secret, base+"-") {
 			continue
 		}
+		mounted = true
 		live := &corev1.Secret{}
 		if err := scope.Get(ctx, secret, live); client.IgnoreNotFound(err) != nil {
 			return conditionResult{}, err
@@ -63,7 +64,21 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 			}, nil
 		}
 	}
+	if changeWaits(parent) && mounted {
+		// Otherwise a tool that waits for Ready would time out.
+		return conditionResult{metav1.ConditionTrue, v1alpha1.ReasonChangeWaits, fmt.Sprintf(
+			"Deployment %s/%s on %s keeps its last configuration while a change waits; UpToDate of Cinder %s says why", s.GetNamespace(), name, target, parent.Name)}, nil
+	}
 	return waitingForProjection("Deployment %s/%s on %s does not use the current configuration yet", s.GetNamespace(), name, target), nil
+}
+
+// changeWaits reports whether the Cinder lets a change wait for a window, a wave or running work.
+func changeWaits(parent *v1alpha1.Cinder) bool {
+	return slices.ContainsFunc([]*v1alpha1.ChangeStatus{parent.Status.Change, parent.Status.OperatorUpdate}, func(c *v1alpha1.ChangeStatus) bool {
+		return c != nil && slices.Contains([]v1alpha1.ChangeState{
+			v1alpha1.ChangeWaitingForWindow, v1alpha1.ChangeInvalidWindow, v1alpha1.ChangeWaitingForWave, v1alpha1.ChangeWaitingForIdle,
+		}, c.State)
+	})
 }
 
 // noticeLostDeployment sets ConfigProjected from True to False if the Deployment is gone. Without

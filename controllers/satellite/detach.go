@@ -121,6 +121,9 @@ func detachingMessage(parent *v1alpha1.Cinder, backend string, abandoned bool) s
 		return fmt.Sprintf("Cinder %q is paused; the CinderBackend is detached when somebody removes the annotation %s from the Cinder", parent.Name, v1alpha1.AnnotationPaused)
 	}
 	message := serviceStatus(parent, backend).Detaching
+	if message == "" && changeWaits(parent) && parent.DeletionTimestamp.IsZero() && parent.Status.Change.Waits() {
+		return fmt.Sprintf("the detach restarts other services of Cinder %q, so it waits; the condition UpToDate of the Cinder says why", parent.Name)
+	}
 	if message == "" {
 		message = fmt.Sprintf("waiting for Cinder %q to unregister the volume service", parent.Name)
 	}

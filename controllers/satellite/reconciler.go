@@ -210,6 +210,9 @@ func (r *reconciler) projectionBlocker(parent *v1alpha1.Cinder) string {
 	if several := multipleBackupBackends(parent); several != "" && !r.kind.hasFinalizer {
 		cause = several
 	}
+	if cause == "" && changeWaits(parent) {
+		return fmt.Sprintf("; a change of Cinder %s waits, and its condition UpToDate says why", parent.Name)
+	}
 	if cause == "" {
 		return ""
 	}

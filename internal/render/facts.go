@@ -31,6 +31,8 @@ type Facts struct {
 	SecretConfigName string
 	// SecretConf is the content of that Secret, or empty if it is not known. It must stay in memory.
 	SecretConf string
+	// ScriptsName is the name of the ConfigMap with the scripts. Empty means the name without a digest.
+	ScriptsName string
 	// CABundle has the certificates of spec.caBundle in PEM format.
 	CABundle string
 

@@ -59,7 +59,10 @@ func ConfigBase(cinder string) string { return cinder + "-config" }
 // credentials.
 func SecretConfigBase(cinder string) string { return cinder + "-secret-config" }
 
-// ScriptsName returns the name of the ConfigMap with the scripts for the pods.
+// AppliedName returns the name of the Secret with the specs that were applied last.
+func AppliedName(cinder string) string { return cinder + "-applied" }
+
+// ScriptsName returns the name of the ConfigMaps with the scripts for the pods, without the digest of their version.
 func ScriptsName(cinder string) string { return cinder + "-scripts" }
 
 // BackendBase returns the base name of the immutable Secrets of a backend.

@@ -87,7 +87,7 @@ var rooms = []room{
 	{folder: "controllers/pipeline", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/annotations", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 	{folder: "controllers/cinder", may: join(belowSteps, []string{
-		"controllers/orphans", "controllers/rollout", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes", steps + "state",
+		"controllers/orphans", "controllers/rollout", steps + "changes", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes", steps + "state",
 	})},
 	{folder: steps + "deprecated", may: []string{"api/v1alpha1"}},
 	{folder: steps + "pass", may: belowSteps},
@@ -95,6 +95,7 @@ var rooms = []room{
 	{folder: steps + "sharing", may: belowSteps},
 	{folder: steps + "probes", may: join(belowSteps, []string{"internal/report"})},
 	{folder: steps + "state", may: join(belowSteps, []string{"internal/report", steps + "jobs", steps + "probes"})},
+	{folder: steps + "changes", may: join(belowSteps, []string{"internal/report", "internal/render/restarts", "controllers/rollout", steps + "database"})},
 	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: "controllers/rollout", may: []string{"api/v1alpha1", "controllers/pipeline"}, helper: true},

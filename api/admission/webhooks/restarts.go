@@ -54,8 +54,11 @@ func (o Options) restartWarning(ctx context.Context, obj client.Object) string {
 		names = append(names[:maxNamed], fmt.Sprintf("and %d more", len(names)-maxNamed))
 	}
 	when := ""
-	if after.Cinder.Paused() {
+	switch m := after.Cinder.Spec.Maintenance; {
+	case after.Cinder.Paused():
 		when = " when it is resumed"
+	case m != nil && len(m.Windows) > 0:
+		when = " in its maintenance window"
 	}
 	return fmt.Sprintf("this change restarts services of Cinder %s%s: %s", after.Cinder.Name, when, strings.Join(names, ", "))
 }

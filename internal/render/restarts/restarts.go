@@ -20,15 +20,22 @@ import (
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
-// Between returns the services that exist before and after a change, and restart: api, scheduler,
-// volume-<backend> and backup, in this order. The error says why the new specs cannot be rendered.
+// Between predicts what an edit of the objects on the hub restarts, as Of does. The status of the Cinder says
+// whether the edit is held, or reverts a waiting change.
 func Between(before, after admission.Specs) ([]string, error) {
 	status := before.Cinder.Status
-	if refused(after.Cinder, status) {
+	if held(after.Cinder, status) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
 		return nil, nil
 	}
-	starts := !held(after.Cinder, status)
-	before.Cinder, after.Cinder = served(before.Cinder, status, false), served(after.Cinder, status, starts)
+	before.Cinder = served(before.Cinder)
+	after.Cinder = &v1alpha1.Cinder{ObjectMeta: after.Cinder.ObjectMeta, Spec: after.Cinder.Spec, Status: status}
+	return Of(before, after)
+}
+
+// Of returns the services that exist before and after a change, and restart: api, scheduler,
+// volume-<backend> and backup, in this order. A backup service that stops counts too, because it may
+// have running work. The error says why specs cannot be rendered.
+func Of(before, after admission.Specs) ([]string, error) {
 	is, err := processes(after)
 	if err != nil {
 		return nil, err
@@ -44,6 +51,9 @@ func Between(before, after admission.Specs) ([]string, error) {
 		if i >= 0 && (upgrade || !equality.Semantic.DeepEqual(was[i].template, p.template) || !conf.SameFor(p.component, was[i].config, p.config)) {
 			names = append(names, p.name())
 		}
+	}
+	if isBackup := func(p process) bool { return p.component == v1alpha1.ComponentBackup }; slices.ContainsFunc(was, isBackup) && !slices.ContainsFunc(is, isBackup) {
+		names = append(names, render.ComponentBackup)
 	}
 	return names, nil
 }

@@ -12,8 +12,8 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// refused reports whether the operator rolls out no part of a spec because of its release or image.
-func refused(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
+// held reports whether the operator rolls out no part of a spec because of its release or image.
+func held(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
 	wanted := c.Spec.OpenStackRelease
 	switch {
 	case c.Spec.Image.ReleaseMismatch(wanted) != "":
@@ -24,24 +24,18 @@ func refused(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
 		return wanted != status.TargetRelease
 	}
 	reason, _ := v1alpha1.CheckUpgradePath(status.InstalledRelease, wanted)
-	return reason != ""
+	stale := meta.IsStatusConditionFalse(status.Conditions, v1alpha1.ConditionUpgradeable) ||
+		slices.ContainsFunc(status.Warnings, func(w v1alpha1.WarningStatus) bool { return w.Reason == v1alpha1.EventStaleServices })
+	return reason != "" || stale && c.Annotations[v1alpha1.AnnotationIgnoreStaleServices] != "true"
 }
 
-// held reports whether stale services would hold an upgrade.
-func held(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
-	waits := slices.ContainsFunc(status.Warnings, func(w v1alpha1.WarningStatus) bool { return w.Reason == v1alpha1.EventStaleServices })
-	return (waits || meta.IsStatusConditionFalse(status.Conditions, v1alpha1.ConditionUpgradeable)) &&
-		c.Annotations[v1alpha1.AnnotationIgnoreStaleServices] != "true"
-}
-
-// served returns a Cinder with the release and the image of its pods. Unless starts is true, an upgrade
-// that has not begun does not count.
-func served(c *v1alpha1.Cinder, status v1alpha1.CinderStatus, starts bool) *v1alpha1.Cinder {
+// served returns a Cinder with the release and the image of its pods. An upgrade that has not begun does
+// not count.
+func served(c *v1alpha1.Cinder) *v1alpha1.Cinder {
 	c = c.DeepCopy()
-	c.Status = status
-	waits := c.Spec.OpenStackRelease != status.InstalledRelease && !starts || refused(c, status)
-	if image, known := render.InstalledImage(c); known && waits && status.UpgradePhase == "" {
-		c.Spec.OpenStackRelease, c.Spec.Image = status.InstalledRelease, image
+	waits := c.Spec.OpenStackRelease != c.Status.InstalledRelease || held(c, c.Status)
+	if image, known := render.InstalledImage(c); known && waits && c.Status.UpgradePhase == "" {
+		c.Spec.OpenStackRelease, c.Spec.Image = c.Status.InstalledRelease, image
 	}
 	return c
 }

@@ -4,9 +4,8 @@
 // Package scripts contains the scripts that the pods of a Cinder run from render.ScriptsDir. So an
 // image needs only Cinder itself.
 //
-// The scripts are in a ConfigMap with a fixed name, and no pod template contains a digest of them.
-// So a new version of a script reaches running pods without a restart. A script must therefore work
-// with the arguments and the environment of older pod templates.
+// The name of their ConfigMap has a digest of the scripts. So running pods keep their version, and a new
+// one restarts them. The ConfigMap is not immutable, because the file detaching changes in place.
 package scripts
 
 import (
@@ -37,18 +36,25 @@ const keyProbes = "probes.json"
 // ConfigMap renders the ConfigMap with all scripts of this directory. detaching are the names of
 // the volume backends that are being deleted.
 func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
-	data := maps.Clone(fixed())
+	return Version(c, render.ScriptsName(c.Name)+"-"+digest(), fixed(), detaching...)
+}
+
+// Version is ConfigMap for any version of the scripts.
+func Version(c *v1alpha1.Cinder, name string, scripts map[string]string, detaching ...string) *corev1.ConfigMap {
+	data := map[string]string{}
+	maps.Copy(data, scripts)
+	delete(data, keyDetaching)
 	for _, backend := range detaching {
 		data[keyDetaching] += render.VolumeHost(c.Name, backend) + "\n"
 	}
 	return &corev1.ConfigMap{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name: render.ScriptsName(c.Name), Namespace: c.Namespace, Labels: render.CommonLabels(c.Name),
-		},
-		Data: data,
+		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
+		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.Namespace, Labels: render.CommonLabels(c.Name)},
+		Data:       data,
 	}
 }
+
+var digest = sync.OnceValue(func() string { return render.Digest(string(must(json.Marshal(fixed()))))[:10] })
 
 // fixed returns the files that are the same for every Cinder.
 var fixed = sync.OnceValue(func() map[string]string {

@@ -4,6 +4,7 @@
 package workload
 
 import (
+	"cmp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -65,7 +66,7 @@ func podMounts(c *v1alpha1.Cinder, f render.Facts, keys ...corev1.KeyToPath) *mo
 		secretConfig = secret(f.SecretConfigName)
 	}
 	m.add(volumeSecretConfig, render.SecretConfigDir, true, secretConfig)
-	scripts := configMap(render.ScriptsName(c.Name))
+	scripts := configMap(cmp.Or(f.ScriptsName, render.ScriptsName(c.Name)))
 	scripts.ConfigMap.DefaultMode = ptr.To(scriptsMode)
 	m.add(volumeScripts, render.ScriptsDir, true, scripts)
 	m.add(volumeState, render.StateDir, false, emptyDir())
@@ -144,6 +145,17 @@ func MountedConfig(template corev1.PodTemplateSpec) (name string, keys []string)
 		}
 	}
 	return "", nil
+}
+
+// MountedScripts returns the name of the ConfigMap with the scripts that the pods of a Deployment mount,
+// or an empty string.
+func MountedScripts(template corev1.PodTemplateSpec) string {
+	for _, v := range template.Spec.Volumes {
+		if v.Name == volumeScripts && v.ConfigMap != nil {
+			return v.ConfigMap.Name
+		}
+	}
+	return ""
 }
 
 // MountedSecretConfig returns the name of the Secret with secret.conf that the pods of a Deployment

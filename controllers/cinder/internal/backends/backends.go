@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -17,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
@@ -49,10 +47,7 @@ func (r *Reconciler) Forget(cinder types.NamespacedName) { r.removalMetrics.Forg
 func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	const typ = v1alpha1.ConditionBackendsReady
 	p.Facts.BackendsUnknown = true
-	list, err := listBackends(ctx, p)
-	if err != nil {
-		return ctrl.Result{}, err
-	}
+	list := p.Backends
 	if missing, err := servicesWithoutBackend(ctx, p, list); err != nil {
 		return ctrl.Result{}, err
 	} else if missing != "" {
@@ -103,18 +98,6 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, pass.WithNote("every attached CinderBackend is configured", shared))
 	}
 	return ctrl.Result{}, nil
-}
-
-// listBackends returns the volume backends of a Cinder, sorted by name. Without our finalizer, a
-// deleted backend is already detached.
-func listBackends(ctx context.Context, p *pass.Pass) ([]v1alpha1.CinderBackend, error) {
-	var list v1alpha1.CinderBackendList
-	if err := p.Hub.List(ctx, &list, client.InNamespace(p.Cinder.Namespace), client.MatchingFields{pass.IndexCinderRef: p.Cinder.Name}); err != nil {
-		return nil, fmt.Errorf("list the CinderBackends of Cinder %s/%s: %w", p.Cinder.Namespace, p.Cinder.Name, err)
-	}
-	return slices.DeleteFunc(pass.SortedByName(list.Items), func(b v1alpha1.CinderBackend) bool {
-		return !b.DeletionTimestamp.IsZero() && !controllerutil.ContainsFinalizer(&b, v1alpha1.FinalizerServiceRemove)
-	}), nil
 }
 
 // backend is what a pass knows about one CinderBackend.

@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
@@ -28,10 +27,7 @@ import (
 // credentials. Like ConfigureBackends, it ends the pass only on a rebuilt hub.
 func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	p.Facts.BackendsUnknown = true
-	targets, err := listBackupBackends(ctx, p)
-	if err != nil {
-		return ctrl.Result{}, err
-	}
+	targets := p.BackupBackends
 	missing, err := backupServiceWithoutBackend(ctx, p, targets)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -160,15 +156,6 @@ func setBackupBackendReady(p *pass.Pass, c backupSelection, fault string) {
 	default:
 		p.SetTrue(typ, v1alpha1.ReasonNoBackupBackend, "no CinderBackupBackend is attached")
 	}
-}
-
-// listBackupBackends returns the backup targets of a Cinder that are not being deleted, sorted by name.
-func listBackupBackends(ctx context.Context, p *pass.Pass) ([]v1alpha1.CinderBackupBackend, error) {
-	var list v1alpha1.CinderBackupBackendList
-	if err := p.Hub.List(ctx, &list, client.InNamespace(p.Cinder.Namespace), client.MatchingFields{pass.IndexCinderRef: p.Cinder.Name}); err != nil {
-		return nil, fmt.Errorf("list the CinderBackupBackends of Cinder %s/%s: %w", p.Cinder.Namespace, p.Cinder.Name, err)
-	}
-	return slices.DeleteFunc(pass.SortedByName(list.Items), func(b v1alpha1.CinderBackupBackend) bool { return !b.DeletionTimestamp.IsZero() }), nil
 }
 
 // applyBackupSecret renders the configuration of the target and applies its Secret. It returns a

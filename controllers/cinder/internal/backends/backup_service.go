@@ -65,7 +65,7 @@ func applyBackupDeployment(ctx context.Context, p *pass.Pass, name string) (*app
 		return nil, nil, err
 	}
 	intent, conflicts := workload.Backup(p.Cinder, facts)
-	live, err := pass.Apply(ctx, p, intent)
+	live, err := p.ApplyService(ctx, intent)
 	return live, conflicts, err
 }
 

@@ -123,7 +123,7 @@ func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action
 	if err != nil {
 		return nil, err
 	}
-	return pass.Apply(ctx, p, workload.Volume(p.Cinder, facts, b))
+	return p.ApplyService(ctx, workload.Volume(p.Cinder, facts, b))
 }
 
 // deleteStoppedServices deletes the volume Deployments of stopped backends, and of those that no

@@ -9,6 +9,6 @@
 //  3. Purge applies the CronJob that deletes old rows, and reports its runs.
 //
 // WithReleaseRecord surrounds all steps of a pass. It keeps the installed release, the phase of an upgrade
-// and the schema in a record beside the children. WithUpgradeHold keeps the steps on the installed release
-// while stale services hold an upgrade. Finalize runs when the Cinder is deleted.
+// and the schema in a record beside the children. HoldOf says why an upgrade must not start.
+// Finalize runs when the Cinder is deleted.
 package database

@@ -37,11 +37,11 @@ func deriveReleaseState(ctx context.Context, p *pass.Pass) (releaseState, error)
 	}
 	byName := map[string]*batchv1.Job{}
 	for i := range list.Items {
-		if job := &list.Items[i]; !isLeftover(p, job) {
+		if job := &list.Items[i]; !p.IsLeftover(job) {
 			byName[job.Name] = job
 		}
 	}
-	s := releaseStateFromChildren(p.Cinder.Name, slices.DeleteFunc(deployments, func(d appsv1.Deployment) bool { return isLeftover(p, &d) }), byName)
+	s := releaseStateFromChildren(p.Cinder.Name, slices.DeleteFunc(deployments, func(d appsv1.Deployment) bool { return p.IsLeftover(&d) }), byName)
 	if s.Installed == "" {
 		return s, nil
 	}

@@ -70,7 +70,7 @@ func loadReleaseState(ctx context.Context, p *pass.Pass) (releaseState, error) {
 // the status, it asks the API server: the cache may not show the write of the last pass yet.
 func readReleaseRecord(ctx context.Context, p *pass.Pass, status releaseState) (record releaseState, found bool, err error) {
 	var cached, live corev1.ConfigMap
-	if err := p.Scope.Get(ctx, render.ReleaseStateName(p.Cinder.Name), &cached); err != nil || isLeftover(p, &cached) {
+	if err := p.Scope.Get(ctx, render.ReleaseStateName(p.Cinder.Name), &cached); err != nil || p.IsLeftover(&cached) {
 		return record, false, client.IgnoreNotFound(err)
 	}
 	if record, found = parseReleaseState(cached.Data[render.KeyReleaseState]); found && record.equal(status) {
@@ -81,13 +81,6 @@ func readReleaseRecord(ctx context.Context, p *pass.Pass, status releaseState) (
 	}
 	record, found = parseReleaseState(live.Data[render.KeyReleaseState])
 	return record, found && live.UID == cached.UID, nil
-}
-
-// isLeftover reports whether a child on the hub belongs to a deleted Cinder of the same name. The
-// garbage collector is about to delete it, and the database may be gone.
-func isLeftover(p *pass.Pass, child client.Object) bool {
-	owner := metav1.GetControllerOf(child)
-	return p.Target.IsHub() && owner != nil && owner.UID != p.Cinder.UID
 }
 
 // recordReleaseState writes the record. There is none before the first installation.

@@ -19,11 +19,21 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// WithUpgradeHold runs the steps. While stale services hold an upgrade, the steps see the installed
-// release and its image in the spec. Such a wait can last for days, and without the later steps a
-// rotated password would not reach the pods.
-func WithUpgradeHold(ctx context.Context, p *pass.Pass, steps func()) {
-	cr, typ := p.Cinder, v1alpha1.ConditionDatabaseReady
+// Hold says why the release or the image of the spec must not be installed. The zero value is no hold. A
+// hold can last for days, so the steps run with the specs that were applied last.
+type Hold struct {
+	reason string
+	// Message says what the user has to do.
+	Message string
+}
+
+// Pending reports whether the hold only waits for the first report, which takes seconds.
+func (h Hold) Pending() bool { return h.reason == v1alpha1.ReasonPending }
+
+// HoldOf returns the hold of the current spec. It does not cover the first installation and a running
+// upgrade: Migrate holds those.
+func HoldOf(p *pass.Pass) Hold {
+	cr := p.Cinder
 	warning := pass.Warning{Reason: v1alpha1.EventStaleServices, Identity: "held"}
 	why, pending := whyHeld(cr)
 	if why != "" {
@@ -31,23 +41,27 @@ func WithUpgradeHold(ctx context.Context, p *pass.Pass, steps func()) {
 			cr.Spec.OpenStackRelease, why, v1alpha1.AnnotationIgnoreStaleServices)
 	}
 	p.Warn(warning)
-	if p.Facts.UpgradeHeld = why != "" || pending; !p.Facts.UpgradeHeld {
-		steps()
-		return
-	}
-	release, image := cr.Spec.OpenStackRelease, cr.Spec.Image
-	if installed, known := installedImage(ctx, p); known {
-		cr.Spec.OpenStackRelease, cr.Spec.Image = cr.Status.InstalledRelease, installed
-	}
-	steps()
-	cr.Spec.OpenStackRelease, cr.Spec.Image = release, image
-	switch {
-	case !p.Reported(typ) || !meta.IsStatusConditionTrue(*p.Conditions(), typ):
-		// The pass has another problem.
+	switch d := decideUpgrade(upgradeStateOf(cr)); {
+	case why != "":
+		return Hold{v1alpha1.ReasonStaleServices, warning.Note}
 	case pending:
-		p.SetUnknown(typ, v1alpha1.ReasonPending, "the upgrade waits until the first report shows whether there are stale services")
+		return Hold{v1alpha1.ReasonPending, "the upgrade waits until the first report shows whether there are stale services"}
+	case d.action == actionHold && cr.Status.InstalledRelease != "" && cr.Status.UpgradePhase == "":
+		return Hold{d.reason, d.message}
+	}
+	return Hold{}
+}
+
+// Report shows the hold in DatabaseReady after the steps, unless they have found another problem.
+func (h Hold) Report(p *pass.Pass) {
+	switch typ := v1alpha1.ConditionDatabaseReady; {
+	case h.reason == "", !p.Reported(typ), !meta.IsStatusConditionTrue(*p.Conditions(), typ):
+	case h.Pending():
+		p.SetUnknown(typ, h.reason, h.Message)
+	case h.reason == v1alpha1.ReasonStaleServices:
+		p.SetFalse(typ, h.reason, "%s", h.Message)
 	default:
-		p.SetFalse(typ, v1alpha1.ReasonStaleServices, "%s", warning.Note)
+		holdUpgrade(p, upgradeDecision{reason: h.reason, message: h.Message})
 	}
 }
 
@@ -69,8 +83,8 @@ func whyHeld(cr *v1alpha1.Cinder) (why string, pending bool) {
 	return "", cr.Spec.ReporterEnabled() && reason != v1alpha1.ReasonReportUnavailable
 }
 
-// installedImage returns the image that has migrated the schema, unless the services run another one.
-func installedImage(ctx context.Context, p *pass.Pass) (v1alpha1.ImageSpec, bool) {
+// InstalledImage returns the image that has migrated the schema, unless the services run another one.
+func InstalledImage(ctx context.Context, p *pass.Pass) (v1alpha1.ImageSpec, bool) {
 	image, known := render.InstalledImage(p.Cinder)
 	scheduler := &appsv1.Deployment{}
 	err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler)
@@ -82,7 +96,7 @@ func installedImage(ctx context.Context, p *pass.Pass) (v1alpha1.ImageSpec, bool
 func startUnlessHeld(p *pass.Pass) ctrl.Result {
 	cr := p.Cinder
 	if p.Facts.UpgradeHeld {
-		// WithUpgradeHold replaces this by the hold.
+		// Hold.Report replaces this.
 		p.SetTrue(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseSynced, schemaReleaseMessage(cr.Status.InstalledRelease))
 		return upgradeWait(p)
 	}

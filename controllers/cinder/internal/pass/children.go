@@ -14,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -39,6 +40,28 @@ func ApplyFrom[T client.Object](ctx context.Context, p *Pass, intent func(live T
 		return none, err
 	}
 	return projection.ApplyFrom(ctx, p.Scope, intent)
+}
+
+// ApplyService applies the Deployment of a service. While it keeps its pod template, only the number of
+// replicas causes a write.
+func (p *Pass) ApplyService(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
+	switch kept, err := p.Keep(ctx, intent); {
+	case err != nil:
+		return nil, err
+	case kept == nil:
+	case ptr.Equal(kept.Spec.Replicas, intent.Spec.Replicas):
+		return kept, nil
+	default:
+		intent.Spec.Template = kept.Spec.Template
+	}
+	return Apply(ctx, p, intent)
+}
+
+// IsLeftover reports whether a child on the hub belongs to a deleted Cinder of the same name. The
+// garbage collector is about to delete it, and the database may be gone.
+func (p *Pass) IsLeftover(child client.Object) bool {
+	owner := metav1.GetControllerOf(child)
+	return p.Target.IsHub() && owner != nil && owner.UID != p.Cinder.UID
 }
 
 // ApplyRevision applies an immutable child whose name contains a hash of its content.

@@ -4,11 +4,13 @@
 package pass
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"sync"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/lru"
@@ -39,9 +41,14 @@ type Intervals struct {
 // Pass is the state of one reconcile of one Cinder.
 type Pass struct {
 	*Env
-	// Cinder is the working copy. Steps set fields of its status, never of its spec. While an upgrade
-	// is held, the spec has the installed release and image; see database.WithUpgradeHold.
-	Cinder *v1alpha1.Cinder
+	// Cinder is the working copy, and Backends and BackupBackends are its backends, sorted by name. While a
+	// change waits, they have the specs that were applied last; see package changes. Steps change no spec.
+	Cinder         *v1alpha1.Cinder
+	Backends       []v1alpha1.CinderBackend
+	BackupBackends []v1alpha1.CinderBackupBackend
+	// Keep returns the live Deployment of a service if its pods must not get the template of intent yet, and
+	// otherwise nil.
+	Keep func(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error)
 	// Target is the cluster of the children, and Scope applies and deletes them there.
 	Target clusters.Target
 	Scope  *projection.Scope
@@ -61,6 +68,7 @@ func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
 	return &Pass{
 		Env: e, Cinder: cr, Target: target, Stored: slices.Clone(cr.Status.Conditions),
 		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{},
+		Keep: func(context.Context, *appsv1.Deployment) (*appsv1.Deployment, error) { return nil, nil },
 	}
 }
 

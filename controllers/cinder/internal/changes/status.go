@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package changes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/admission"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+)
+
+// maxListed limits a list in a message. The status has the whole list.
+const maxListed = 6
+
+// report writes the record to the status.
+func (r *run) report() {
+	p, status := r.p, &r.p.Cinder.Status
+	if r.Specs != nil {
+		status.AppliedRevision = r.Specs.Revision()
+	}
+	for _, c := range []struct {
+		is    *change
+		shown **v1alpha1.ChangeStatus
+	}{{r.Change, &status.Change}, {r.Update, &status.OperatorUpdate}} {
+		was := *c.shown
+		if *c.shown = nil; c.is == nil {
+			continue
+		}
+		*c.shown = c.is.ChangeStatus.DeepCopy()
+		if was.Waits() && was.ID == c.is.ID && !c.is.waits() {
+			p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventChangeReleased, subject(c.is, r.Update)+" begins, and restarts "+list(c.is.Restarts))
+		}
+	}
+	setUpToDate(p, r.Change, r.Update)
+}
+
+// setUpToDate describes both changes. The reason is that of the first one that is not applied.
+func setUpToDate(p *pass.Pass, specs, update *change) {
+	var reason string
+	var messages []string
+	for _, c := range []*change{specs, update} {
+		switch {
+		case c.inProgress():
+			reason = cmp.Or(reason, v1alpha1.ReasonChangeInProgress)
+			messages = append(messages, subject(c, update)+" is in progress, and restarts "+list(c.Restarts))
+		case c.waits():
+			reason = cmp.Or(reason, string(c.State))
+			messages = append(messages, waitingMessage(p.Cinder, subject(c, update), c))
+		}
+	}
+	if reason != "" {
+		p.SetFalse(v1alpha1.ConditionUpToDate, reason, "%s", strings.Join(messages, ". Also, "))
+		return
+	}
+	message := "no change waits"
+	if _, errs := admission.NextWindow(p.Cinder.Spec.Maintenance, p.Now()); len(errs) > 0 {
+		message += "; the next one will wait until you correct " + errs[0].Error()
+	}
+	p.SetTrue(v1alpha1.ConditionUpToDate, v1alpha1.ReasonUpToDate, message)
+}
+
+func subject(c, update *change) string {
+	switch {
+	case c == update:
+		return "the update of the operator"
+	case len(c.Changed) > 0:
+		return "the change of " + list(c.Changed)
+	}
+	return "a change of the specs"
+}
+
+func waitingMessage(cr *v1alpha1.Cinder, subject string, c *change) string {
+	if len(c.Restarts) > 0 {
+		subject += " will restart " + list(c.Restarts) + ", and"
+	}
+	message := subject + " waits"
+	if c.why != "" {
+		message += ": " + c.why
+	}
+	switch c.State {
+	case v1alpha1.ChangeUpgradeHeld, v1alpha1.ChangePaused, v1alpha1.ChangeTargetClusterUnavailable:
+		return message
+	}
+	return fmt.Sprintf("%s; to apply it now, run: kubectl annotate cinder %s -n %s --overwrite %s=%s", message, cr.Name, cr.Namespace, v1alpha1.AnnotationApplyNow, c.ID)
+}
+
+func list(items []string) string {
+	if len(items) <= maxListed {
+		return strings.Join(items, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:maxListed], ", "), len(items)-maxListed)
+}
+
+// Observe updates the status of a Cinder that is paused or whose cluster is unavailable, so that a rollout can list
+// it. It reads only the hub. The pass must have the spec of the hub.
+func Observe(ctx context.Context, p *pass.Pass) {
+	cr, status := p.Cinder, &p.Cinder.Status
+	state, why := v1alpha1.ChangePaused, "this Cinder is paused"
+	if c := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionSecretsReady); !cr.Paused() {
+		if c == nil || c.Reason != v1alpha1.ReasonTargetClusterUnavailable {
+			return
+		}
+		state, why = v1alpha1.ChangeTargetClusterUnavailable, "the cluster is unavailable; SecretsReady says why"
+	}
+	if status.AppliedRevision == "" || !cr.DeletionTimestamp.IsZero() {
+		return
+	}
+	if err := listBackends(ctx, p); err != nil {
+		pass.LogUnread(ctx, err)
+		return
+	}
+	switch revision, shown := wantedSpecs(p).Revision(), status.Change; {
+	case revision == status.AppliedRevision && shown.Waits():
+		status.Change = nil
+	case revision == status.AppliedRevision, shown.Waits() && shown.ID == idOf(revision, shown.Since):
+	default:
+		since := metav1.NewTime(p.Now().Truncate(time.Second))
+		status.Change = &v1alpha1.ChangeStatus{ID: idOf(revision, since), Since: since}
+	}
+	var changes [2]*change
+	for i, shown := range []*v1alpha1.ChangeStatus{status.Change, status.OperatorUpdate} {
+		if shown.Waits() {
+			shown.State, shown.Until = state, nil
+		}
+		if shown != nil {
+			changes[i] = &change{ChangeStatus: *shown, why: why}
+		}
+	}
+	setUpToDate(p, changes[0], changes[1])
+}

@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package changes
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/rollout"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/projection"
+)
+
+// template is what the operator knows about the pod template of one Deployment.
+type template struct {
+	// Operator is the version of the operator that has compared the template with its own.
+	Operator string `json:"operator"`
+	// Kept is a digest of the template, if that operator would change it.
+	Kept string `json:"kept,omitempty"`
+	// Intent is a digest of the template that it would apply. If this changes, an input has changed.
+	Intent string `json:"intent,omitempty"`
+}
+
+// keepTemplate implements Pass.Keep.
+func (r *run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
+	t, live := r.Templates[intent.Name], &appsv1.Deployment{}
+	if t.Operator == r.Version && t.Kept == "" {
+		return nil, nil
+	}
+	keep, err := r.mustKeep(ctx, &t, intent, live)
+	if err != nil {
+		return nil, err
+	}
+	if !keep {
+		t, live = template{Operator: r.Version}, nil
+	}
+	if r.Templates == nil {
+		r.Templates = map[string]template{}
+	}
+	r.Templates[intent.Name] = t
+	return live, nil
+}
+
+// mustKeep reports whether the update of the operator is the only reason to restart the pods, and is not released.
+// It reads the Deployment into live, and updates t.
+func (r *run) mustKeep(ctx context.Context, t *template, intent, live *appsv1.Deployment) (bool, error) {
+	p := r.p
+	released := r.Update.inProgress() && r.Update.Revision == r.Version
+	if released || r.Installing || r.Change.inProgress() && slices.Contains(r.Change.Restarts, intent.Labels[render.LabelComponent]) {
+		return false, nil
+	}
+	if err := p.Scope.Get(ctx, intent.Name, live); err != nil || !live.DeletionTimestamp.IsZero() {
+		return false, client.IgnoreNotFound(err)
+	}
+	if t.Operator != r.Version {
+		// A template that the API server refuses waits as well: the first Cinder then shows the error.
+		preview, err := projection.Preview(ctx, p.Scope, intent, live)
+		if pass.EndsPass(err) || err == nil && equality.Semantic.DeepEqual(preview.Spec.Template, live.Spec.Template) {
+			return false, err
+		}
+		*t = template{Operator: r.Version, Kept: digestOf(live)}
+	}
+	// While a step keeps an earlier configuration, the intent differs although no input has changed.
+	if !p.Facts.KeepsOldConfig && !p.Facts.AnyBackend(pass.KeepConfig, pass.Freeze) {
+		if t.Intent != "" && t.Intent != digestOf(intent) {
+			return false, nil
+		}
+		t.Intent = digestOf(intent)
+	}
+	if t.Kept != digestOf(live) {
+		return false, nil // somebody else has changed it
+	}
+	return stillWorks(ctx, p, live.Spec.Template, intent.Spec.Template)
+}
+
+func digestOf(d *appsv1.Deployment) string {
+	text, _ := json.Marshal(d.Spec.Template) //nolint:errchkjson // a pod template can always be encoded
+	return render.Digest(string(text))[:16]
+}
+
+// stillWorks reports whether a pod of the old template can start, and has the credentials of the new one. They may
+// have been rotated before this operator first saw the Cinder.
+func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
+	for _, key := range []string{render.AnnotationDBConnectionHash, render.AnnotationTransportURLHash, render.AnnotationAuthtokenHash} {
+		if was, is := old.Annotations[key], intent.Annotations[key]; was != "" && is != "" && was != is {
+			return false, nil
+		}
+	}
+	for _, was := range old.Spec.Volumes {
+		i := slices.IndexFunc(intent.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == was.Name })
+		if i < 0 {
+			continue
+		}
+		olds, news := sourcesOf(was), sourcesOf(intent.Spec.Volumes[i])
+		for j := range min(len(olds), len(news)) {
+			if same, err := sameCredentials(ctx, p, olds[j], news[j]); err != nil || !same {
+				return false, err
+			}
+		}
+	}
+	return true, nil
+}
+
+// sameCredentials reports whether the old Secret or ConfigMap exists, and differs from the new one only in files that
+// the operator renders.
+func sameCredentials(ctx context.Context, p *pass.Pass, old, next client.Object) (bool, error) {
+	if old.GetName() == next.GetName() {
+		return true, nil
+	}
+	if err := p.Scope.Get(ctx, old.GetName(), old); err != nil {
+		return false, client.IgnoreNotFound(err)
+	}
+	err := p.Scope.Get(ctx, next.GetName(), next)
+	if apierrors.IsNotFound(err) {
+		_, err = p.GetLive(ctx, next.GetName(), next) // this pass has created it
+	}
+	is := credentialsOf(next)
+	for key, was := range credentialsOf(old) {
+		if value, ok := is[key]; ok && value != was {
+			return false, err
+		}
+	}
+	return true, err
+}
+
+func credentialsOf(obj client.Object) map[string]string {
+	files := map[string]string{}
+	switch obj := obj.(type) {
+	case *corev1.ConfigMap:
+		files[render.KeyCABundle] = obj.Data[render.KeyCABundle]
+	case *corev1.Secret:
+		for key, value := range obj.Data {
+			if key != render.KeyBackendConf && key != render.KeyVolumeConf && key != render.KeyBackupConf {
+				files[key] = string(value)
+			}
+		}
+	}
+	return files
+}
+
+// sourcesOf returns the Secrets and ConfigMaps of a volume, as objects that have only a name.
+func sourcesOf(v corev1.Volume) (sources []client.Object) {
+	add := func(obj client.Object, name string) {
+		obj.SetName(name)
+		sources = append(sources, obj)
+	}
+	switch {
+	case v.ConfigMap != nil:
+		add(&corev1.ConfigMap{}, v.ConfigMap.Name)
+	case v.Secret != nil:
+		add(&corev1.Secret{}, v.Secret.SecretName)
+	case v.Projected != nil:
+		for _, source := range v.Projected.Sources {
+			if source.Secret != nil {
+				add(&corev1.Secret{}, source.Secret.Name)
+			}
+		}
+	}
+	return sources
+}
+
+// decideUpdate decides about the templates that the steps have kept. The next pass applies them, so the record has
+// the release before any pod restarts.
+func (r *run) decideUpdate(ctx context.Context) {
+	p, last := r.p, r.Update
+	maps.DeleteFunc(r.Templates, func(name string, _ template) bool {
+		_, applied := p.Facts.RolledOut[name]
+		return r.services[name] == "" && !applied
+	})
+	var names []string
+	for name, t := range r.Templates {
+		if t.Kept != "" {
+			names = append(names, r.services[name])
+		}
+	}
+	switch {
+	case len(names) == 0 && last.waits():
+		r.Update = nil
+	case len(names) == 0, last.inProgress() && last.Revision == r.Version:
+	default:
+		c := r.next(last, p.Cinder.Status.OperatorUpdate, r.Version)
+		c.Restarts = slices.Sorted(slices.Values(names))
+		verdict := r.followRollout(ctx)
+		switch {
+		case verdict.Message != "":
+		case r.Rollouts != nil:
+			verdict = r.Rollouts.OperatorUpdate(ctx, p.Cinder, c.ID)
+		default:
+			verdict = rollout.Verdict{Released: true}
+		}
+		r.advance(c, last, situation{verdict: verdict})
+		if r.Update = c; !c.waits() {
+			p.PollAfter(p.Intervals.NextPass)
+		}
+	}
+}

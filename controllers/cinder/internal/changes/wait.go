@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package changes
+
+import (
+	"fmt"
+	"time"
+
+	"c5c3.io/cinder-operator/api/admission"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/rollout"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// situation is all that decide needs to know.
+type situation struct {
+	now time.Time
+	// held says why the change cannot be installed. checking says that this will be known in seconds.
+	held     string
+	checking bool
+	// urgent says that the change waits for nothing else.
+	urgent      bool
+	maintenance *v1alpha1.MaintenanceSpec
+	verdict     rollout.Verdict
+	// idleSince is the start of the wait for running work; zero if it has not begun.
+	idleSince time.Time
+	// report is the last report, or nil.
+	report *report.Report
+}
+
+// decision says whether a change begins, or what it waits for.
+type decision struct {
+	state            v1alpha1.ChangeState
+	why              string
+	until, idleSince time.Time
+}
+
+// decide checks running work last, so that the answer is recent when the pods stop.
+func decide(s situation) decision {
+	opens, errs := admission.NextWindow(s.maintenance, s.now)
+	switch {
+	case s.held != "" && !s.checking:
+		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.held}
+	case s.urgent:
+	case len(errs) > 0:
+		return decision{state: v1alpha1.ChangeInvalidWindow, why: errs[0].Error()}
+	case opens.After(s.now):
+		return decision{state: v1alpha1.ChangeWaitingForWindow, why: "the next maintenance window opens at " + format(opens), until: opens}
+	case !s.verdict.Released:
+		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.verdict.Message}
+	case s.maintenance != nil:
+		since := s.idleSince
+		if since.IsZero() || since.Before(opens) {
+			since = s.now
+		}
+		until := since.Add(s.maintenance.WaitForIdle.Or(0))
+		if why := runningWork(s.report, since, s.now); why != "" && s.now.Before(until) {
+			return decision{v1alpha1.ChangeWaitingForIdle, why + "; this wait ends at " + format(until), until, since}
+		}
+	}
+	if s.held != "" {
+		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.held}
+	}
+	return decision{state: v1alpha1.ChangeInProgress}
+}
+
+// runningWork says why Cinder may have running work; empty if it has none. A report from before the wait does
+// not count: the user may have started a backup just before the change.
+func runningWork(r *report.Report, since, now time.Time) string {
+	if r == nil || !r.Work.Fresh(now) || r.Work.Error != "" || !r.Work.ReadAt.After(since.Add(time.Second)) {
+		return "no new report shows yet whether Cinder has running work"
+	}
+	for _, s := range r.Work.States {
+		if s.InFlight() > 0 {
+			return fmt.Sprintf("Cinder has running work, such as a %s in the state %s", s.Kind, s.State)
+		}
+	}
+	return ""
+}
+
+func format(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }

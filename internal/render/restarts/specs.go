@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package restarts
+
+import (
+	"encoding/json"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/admission"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// Specs are the specs of a Cinder, and of its backends by name. The operator stores them as JSON. Copies
+// share their content, so replace a field or a map instead of changing it.
+type Specs struct {
+	Cinder         v1alpha1.CinderSpec                         `json:"cinder"`
+	Backends       map[string]v1alpha1.CinderBackendSpec       `json:"backends,omitempty"`
+	BackupBackends map[string]v1alpha1.CinderBackupBackendSpec `json:"backupBackends,omitempty"`
+}
+
+// SpecsOf returns the specs of the objects, without the backends that are being deleted.
+func SpecsOf(objects admission.Specs) Specs {
+	s := Specs{objects.Cinder.Spec, map[string]v1alpha1.CinderBackendSpec{}, map[string]v1alpha1.CinderBackupBackendSpec{}}
+	for _, b := range objects.Backends {
+		if b.DeletionTimestamp.IsZero() {
+			s.Backends[b.Name] = b.Spec
+		}
+	}
+	for _, b := range objects.BackupBackends {
+		if b.DeletionTimestamp.IsZero() {
+			s.BackupBackends[b.Name] = b.Spec
+		}
+	}
+	return s
+}
+
+// Objects returns objects with these specs, sorted by name. The Cinder has the metadata and the status of c.
+func (s Specs) Objects(c *v1alpha1.Cinder) admission.Specs {
+	objects := admission.Specs{Cinder: &v1alpha1.Cinder{ObjectMeta: c.ObjectMeta, Spec: s.Cinder, Status: c.Status}}
+	for _, name := range slices.Sorted(maps.Keys(s.Backends)) {
+		objects.Backends = append(objects.Backends,
+			v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: name}, Spec: s.Backends[name]})
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.BackupBackends)) {
+		objects.BackupBackends = append(objects.BackupBackends,
+			v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: name}, Spec: s.BackupBackends[name]})
+	}
+	return objects
+}
+
+// WithImmediate returns s with those fields of from that never wait. They restart no service, and they do not
+// depend on other fields. Most are needed in an emergency, or protect data.
+func (s Specs) WithImmediate(from *v1alpha1.CinderSpec) Specs {
+	spec := s.Cinder.DeepCopy()
+	spec.TargetClusterRef, spec.Maintenance, spec.Reporter, spec.DBPurge = from.TargetClusterRef, from.Maintenance, from.Reporter, from.DBPurge
+	spec.DeletionProtection, spec.Database.DeletionPolicy = from.DeletionProtection, from.Database.DeletionPolicy
+	spec.PodDisruptionBudget, spec.Database.BurstConnections = from.PodDisruptionBudget, from.Database.BurstConnections
+	api, scheduler := valueOf(spec.API), valueOf(spec.Scheduler)
+	api.Deployment = withReplicas(api.Deployment, valueOf(from.API).Deployment)
+	scheduler.Deployment = withReplicas(scheduler.Deployment, valueOf(from.Scheduler).Deployment)
+	spec.API, spec.Scheduler = unlessEmpty(api), unlessEmpty(scheduler)
+	if valueOf(api.Deployment).VerticalAutoscaling == nil {
+		spec.Autoscaling = from.Autoscaling
+	}
+	s.Cinder = *spec
+	return s
+}
+
+func withReplicas(d, from *v1alpha1.DeploymentSpec) *v1alpha1.DeploymentSpec {
+	spec := valueOf(d)
+	spec.Replicas = valueOf(from).Replicas
+	return unlessEmpty(spec)
+}
+
+func valueOf[T any](pointer *T) (value T) {
+	if pointer != nil {
+		value = *pointer
+	}
+	return value
+}
+
+func unlessEmpty[T any](value T) *T {
+	if reflect.ValueOf(value).IsZero() {
+		return nil
+	}
+	return &value
+}
+
+// Revision returns a short digest of all that can wait.
+func (s Specs) Revision() string {
+	text, _ := json.Marshal(s.WithImmediate(&v1alpha1.CinderSpec{})) //nolint:errchkjson // the API server has encoded these types before
+	return render.Digest(string(text))[:10]
+}
+
+// Changed names the fields of the Cinder and the backends that differ in after, apart from fields that never wait.
+func (s Specs) Changed(after Specs) []string {
+	var names []string
+	none := &v1alpha1.CinderSpec{}
+	was, is := fieldsOf(s.WithImmediate(none).Cinder), fieldsOf(after.WithImmediate(none).Cinder)
+	names = append(names, differences("spec.", was, is)...)
+	names = append(names, differences(v1alpha1.KindCinderBackend+"/", s.Backends, after.Backends)...)
+	return append(names, differences(v1alpha1.KindCinderBackupBackend+"/", s.BackupBackends, after.BackupBackends)...)
+}
+
+func fieldsOf(spec v1alpha1.CinderSpec) (fields map[string]any) {
+	text, _ := json.Marshal(spec) //nolint:errchkjson // see Revision
+	_ = json.Unmarshal(text, &fields)
+	return fields
+}
+
+func differences[T any](prefix string, was, is map[string]T) []string {
+	var names []string
+	for _, name := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(is))) {
+		if !equality.Semantic.DeepEqual(was[name], is[name]) {
+			names = append(names, prefix+name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// WithHarmlessBackends returns s with those backends of wanted whose change alone restarts no service.
+func (s Specs) WithHarmlessBackends(c *v1alpha1.Cinder, wanted Specs) Specs {
+	for _, changed := range s.Changed(wanted) {
+		next := s
+		switch kind, name, _ := strings.Cut(changed, "/"); kind {
+		case v1alpha1.KindCinderBackend:
+			next.Backends = withEntry(s.Backends, wanted.Backends, name)
+		case v1alpha1.KindCinderBackupBackend:
+			next.BackupBackends = withEntry(s.BackupBackends, wanted.BackupBackends, name)
+		default:
+			continue
+		}
+		if names, err := Of(s.Objects(c), next.Objects(c)); err == nil && len(names) == 0 {
+			s = next
+		}
+	}
+	return s
+}
+
+// withEntry returns a copy of specs that has the entry of from, or lacks it like from.
+func withEntry[T any](specs, from map[string]T, name string) map[string]T {
+	out := map[string]T{}
+	maps.Copy(out, specs)
+	delete(out, name)
+	if spec, ok := from[name]; ok {
+		out[name] = spec
+	}
+	return out
+}
