@@ -78,7 +78,7 @@ func TestFlux_KeepsTheAnnotationsOfKubectlThatTheOperatorReads(t *testing.T) {
 	lab.StartOperator(t)
 	cinder := harness.Cinder(lab.Namespace(t, "flux-kubectl"), "cinder", "edge-1")
 	for inGit, keys := range map[client.Object][]string{
-		cinder: {v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster, v1alpha1.AnnotationAbandonChildren},
+		cinder: {v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster, v1alpha1.AnnotationAbandonChildren, v1alpha1.AnnotationApplyNow},
 
 		harness.Backend(cinder, "nfs"): {v1alpha1.AnnotationDetachWithVolumes, v1alpha1.AnnotationAbandonChildren},
 	} {

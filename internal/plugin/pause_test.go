@@ -46,6 +46,37 @@ func TestPauseAndResume_AnnotateTheCinder(t *testing.T) {
 	}
 }
 
+func TestPauseAndResume_SelectByLabel(t *testing.T) {
+	one, two := lab.Namespace(t, "pause-one"), lab.Namespace(t, "pause-two")
+	cinders := []*v1alpha1.Cinder{harness.Cinder(one, "west", "edge-1"), harness.Cinder(one, "east", "edge-1"), harness.Cinder(two, "west", "edge-1")}
+	for _, c := range cinders {
+		c.Labels = map[string]string{"side": c.Name}
+		lab.Hub.Create(t, c)
+		t.Cleanup(func() { lab.Remove(t, c) })
+	}
+	lab.StartOperator(t)
+	for _, tc := range []struct {
+		args   []string
+		code   int
+		text   string
+		paused [3]bool
+	}{
+		{[]string{"pause", "-A", "-l", " "}, cli.ExitFailed, "give the name of a Cinder", [3]bool{}},
+		{[]string{"pause", "west", "-l", "side"}, cli.ExitFailed, "cannot be used with the name", [3]bool{}},
+		{[]string{"pause", "-l", "side=north"}, cli.ExitFailed, "no Cinder in namespace pause-one matches", [3]bool{}},
+		{[]string{"pause", "-A", "-l", "side=west"}, cli.ExitOK, "Cinder pause-two/west is paused", [3]bool{true, false, true}},
+		{[]string{"resume", "-l", "side"}, cli.ExitOK, "Cinder pause-one/west is resumed", [3]bool{false, false, true}},
+		{[]string{"resume", "-A", "-l", "side"}, cli.ExitOK, "Cinder pause-two/west is resumed", [3]bool{}},
+	} {
+		expect(t, run(t, append(tc.args, "-n", one)...), tc.code, tc.text)
+		for i, c := range cinders {
+			if lab.Hub.Get(t, client.ObjectKeyFromObject(c), c); c.Paused() != tc.paused[i] || c.Status.Paused != tc.paused[i] {
+				t.Errorf("after %v, Cinder %s/%s has %v, and status.paused is %t", tc.args, c.Namespace, c.Name, c.Annotations, c.Status.Paused)
+			}
+		}
+	}
+}
+
 // No operator runs, so the status still has the report of the last pause.
 func TestPauseAndResume_TakeNoOldReportForANewOne(t *testing.T) {
 	ns := lab.Namespace(t, "plugin-pause-old")

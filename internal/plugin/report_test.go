@@ -169,6 +169,17 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 	golden(t, "report/readme.txt", files["README.txt"])
 }
 
+func TestReport_HasTheRolloutWithoutOtherCinders(t *testing.T) {
+	ns := lab.Namespace(t, "report-rollout")
+	withChanges(t, ns, "oslo", waiting("change-1", v1alpha1.ChangeWaitingForWave), nil)
+	newRollout(t, harness.ClustersNamespace, stoppedIn(ns))
+	file := filepath.Join(t.TempDir(), "report.tar.gz")
+	expect(t, run(t, "report", "-n", ns, "--file", file), cli.ExitOK, "Wrote")
+	if got := unpack(t, file)["hub/cinderrollouts.yaml"]; !strings.Contains(got, "name: oslo") || strings.Contains(got, "paris") {
+		t.Errorf("the archive has the rollouts:\n%s", got)
+	}
+}
+
 // The same rule applies to the logs of the operator and of Cinder.
 func TestReport_TakesNoLogWithoutTheSecretsThatItMayQuote(t *testing.T) {
 	ns := lab.Namespace(t, "report-logs")

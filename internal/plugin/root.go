@@ -12,11 +12,13 @@ import (
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"c5c3.io/cinder-operator/internal/plugin/applynow"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/health"
 	"c5c3.io/cinder-operator/internal/plugin/orphans"
 	"c5c3.io/cinder-operator/internal/plugin/pause"
 	"c5c3.io/cinder-operator/internal/plugin/report"
+	"c5c3.io/cinder-operator/internal/plugin/rollout"
 	"c5c3.io/cinder-operator/internal/plugin/selftest"
 	"c5c3.io/cinder-operator/internal/plugin/status"
 	"c5c3.io/cinder-operator/internal/plugin/targets"
@@ -43,7 +45,7 @@ list the objects that they could not read, and show the others.`,
 	env.AddFlags(root.PersistentFlags())
 	root.AddCommand(
 		status.NewCommand(env), health.NewCommand(env), selftest.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
-		pause.NewCommand(env), pause.NewResumeCommand(env), newVersionCommand(env),
+		pause.NewCommand(env), pause.NewResumeCommand(env), applynow.NewCommand(env), rollout.NewCommand(env), newVersionCommand(env),
 	)
 	return root
 }

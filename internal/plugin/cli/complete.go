@@ -34,6 +34,11 @@ func (e *Env) CompleteCinders(cmd *cobra.Command, args []string, begun string) (
 	return e.complete(cmd, args, begun, namespace, v1alpha1.KindCinder)
 }
 
+// CompleteRollouts completes the name of a CinderRollout. It completes the first argument only.
+func (e *Env) CompleteRollouts(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+	return e.complete(cmd, args, begun, e.RolloutNamespace(), v1alpha1.KindCinderRollout)
+}
+
 // complete returns the names that start with begun. It returns no names after an error, because the
 // shell would insert the error text into the user's command line.
 func (e *Env) complete(cmd *cobra.Command, args []string, begun, namespace, kind string) ([]string, cobra.ShellCompDirective) {

@@ -4,6 +4,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -110,6 +111,10 @@ func (e *Env) Namespace() (string, error) {
 // OnlyNamespace returns the value of --namespace, or "" without the flag. Commands that read all
 // namespaces by default use it.
 func (e *Env) OnlyNamespace() string { return *e.flags.Namespace }
+
+// RolloutNamespace returns the value of --namespace. Without the flag, it returns the namespace of the
+// registrations.
+func (e *Env) RolloutNamespace() string { return cmp.Or(e.OnlyNamespace(), e.ClustersNamespace) }
 
 // Hub connects to the hub, which is the cluster of the kubeconfig context.
 func (e *Env) Hub() (*Cluster, error) {

@@ -53,6 +53,7 @@ func (c *checker) checkCinder(ctx context.Context, cinder *v1alpha1.Cinder) {
 		c.add(f)
 	}
 	c.checkState(cinder)
+	c.checkWindows(cinder)
 	cause := inspect.CauseOf(cinder)
 	if cause == nil || cause.Reason == v1alpha1.ReasonTargetClusterUnavailable && c.away[inspect.ClusterName(cinder)] {
 		return

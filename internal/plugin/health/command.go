@@ -31,6 +31,7 @@ func NewCommand(env *cli.Env) *cobra.Command {
   - no volume is stuck or stranded, and no stale service would hold an upgrade
   - volumes can move to the backends that spec.migrateTo names
   - no two Cinders share a database, a virtual host or an NFS export for volumes
+  - no rollout is stopped, and no change waits for an invalid maintenance window
   - deleted Cinders have left no objects on target clusters
 
 The result is OK, Warning or Critical. Each finding names the command to run next. A
@@ -75,6 +76,7 @@ func report(ctx context.Context, env *cli.Env, format output.Format) (Level, err
 	c.checkCredentials(ctx)
 	c.checkCinders(ctx)
 	c.checkSharing()
+	c.checkRollouts(ctx)
 	c.checkOrphans(ctx)
 	c.finish()
 	if format == "" {

@@ -5,14 +5,18 @@
 package pause
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"time"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -21,158 +25,217 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/output"
 )
 
-// waiting holds the flags that control how long a command waits for the operator.
-type waiting struct {
-	wait    bool
-	timeout time.Duration
-}
-
-func (w *waiting) addFlags(flags *pflag.FlagSet, until string) {
-	flags.BoolVar(&w.wait, "wait", true, "Wait until the operator "+until)
-	flags.DurationVar(&w.timeout, "timeout", time.Minute, "How long to wait")
-}
-
 // NewCommand returns the command "kubectl cinder pause".
 func NewCommand(env *cli.Env) *cobra.Command {
-	reason, w := "", waiting{}
+	reason, o := "", &options{env: env}
 	cmd := &cobra.Command{
-		Use:   "pause NAME",
+		Use:   "pause (NAME | -l SELECTOR)",
 		Short: "Stop the operator from changing the objects of a Cinder",
 		Long: `Pause a Cinder. The operator still reports its status, but does not change its objects.
 A deletion waits until you resume the Cinder.
 
 The command ends when the operator confirms the pause. Wait for that before you change
-objects by hand.`,
-		Args:              cobra.ExactArgs(1),
+objects by hand.
+
+With -l, it pauses all Cinders with these labels. If that fails for some, it pauses the
+others, and exits with 1.`,
+		Example: `  kubectl cinder pause cinder -n openstack --reason "storage is moved"
+
+  # All Cinders of the hub with a label
+  kubectl cinder pause -A -l region=west`,
+		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: env.CompleteCinders,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			hub, cinder, err := find(cmd.Context(), env, args[0])
+			ctx := cmd.Context()
+			cinders, err := o.find(ctx, args)
 			if err != nil {
 				return err
 			}
-			if w.wait && !cinder.Paused() && inspect.PauseConfirmed(cinder) {
-				// Ready still reports the previous pause. The wait below would mistake it for the
-				// new pause.
-				if err := w.await(cmd.Context(), env, hub, cinder, false); err != nil {
-					return fmt.Errorf("the Cinder is not paused yet: %w", err)
-				}
+			annotations := map[string]string{v1alpha1.AnnotationPaused: "true"}
+			if reason != "" {
+				annotations[v1alpha1.AnnotationPausedReason] = reason
 			}
-			err = annotate(cmd.Context(), hub, cinder, func(annotations map[string]string) {
-				annotations[v1alpha1.AnnotationPaused] = "true"
-				if reason != "" {
-					annotations[v1alpha1.AnnotationPausedReason] = reason
-				}
-			})
-			if err == nil && w.wait {
-				err = w.await(cmd.Context(), env, hub, cinder, true)
+			// Ready may still report the previous pause. The last wait would mistake it for the new pause.
+			cinders = o.await(ctx, cinders, false, "not paused yet: ", func(c *v1alpha1.Cinder) bool { return !c.Paused() && inspect.PauseConfirmed(c) })
+			cinders = o.annotate(ctx, cinders, annotations)
+			for _, c := range o.await(ctx, cinders, true, "", func(*v1alpha1.Cinder) bool { return true }) {
+				fmt.Fprintf(env.Out, "Cinder %s is paused. To resume it: kubectl cinder resume %s -n %s\n", client.ObjectKeyFromObject(c), c.Name, c.Namespace)
 			}
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(env.Out, "Cinder %s is paused. To resume it: kubectl cinder resume %s -n %s\n", client.ObjectKeyFromObject(cinder), cinder.Name, cinder.Namespace)
-			return nil
+			return errors.Join(o.failed...)
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "Reason for the pause, shown in the status of the Cinder")
-	w.addFlags(cmd.Flags(), "confirms the pause")
+	o.addFlags(cmd.Flags(), "confirms the pause")
 	return cmd
 }
 
 // NewResumeCommand returns the command "kubectl cinder resume".
 func NewResumeCommand(env *cli.Env) *cobra.Command {
-	w := waiting{}
+	o := &options{env: env}
 	cmd := &cobra.Command{
-		Use:   "resume NAME",
+		Use:   "resume (NAME | -l SELECTOR)",
 		Short: "Resume the reconciliation of a paused Cinder",
 		Long: `Resume a paused Cinder. The command ends when the operator reconciles it again. The condition
-Ready then has another reason than Paused.`,
-		Args:              cobra.ExactArgs(1),
+Ready then has another reason than Paused.
+
+With -l, it resumes all Cinders with these labels, whoever has paused them. If that fails
+for some, it resumes the others, and exits with 1.`,
+		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: env.CompleteCinders,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			hub, cinder, err := find(cmd.Context(), env, args[0])
+			ctx := cmd.Context()
+			cinders, err := o.find(ctx, args)
 			if err != nil {
 				return err
 			}
-			err = annotate(cmd.Context(), hub, cinder, func(annotations map[string]string) {
-				delete(annotations, v1alpha1.AnnotationPaused)
-				delete(annotations, v1alpha1.AnnotationPausedReason)
-			})
-			if err != nil {
-				return err
+			cinders = o.annotate(ctx, cinders, map[string]string{v1alpha1.AnnotationPaused: "", v1alpha1.AnnotationPausedReason: ""})
+			for _, c := range o.await(ctx, cinders, false, "", inspect.PauseConfirmed) {
+				fmt.Fprintf(env.Out, "Cinder %s is resumed\n", client.ObjectKeyFromObject(c))
 			}
-			if w.wait && inspect.PauseConfirmed(cinder) {
-				if err := w.await(cmd.Context(), env, hub, cinder, false); err != nil {
-					return err
-				}
-			}
-			fmt.Fprintf(env.Out, "Cinder %s is resumed\n", client.ObjectKeyFromObject(cinder))
-			return nil
+			return errors.Join(o.failed...)
 		},
 	}
-	w.addFlags(cmd.Flags(), "reconciles the Cinder again")
+	o.addFlags(cmd.Flags(), "reconciles the Cinder again")
 	return cmd
 }
 
-// await waits until the operator confirms the pause, or its end.
-func (w *waiting) await(ctx context.Context, env *cli.Env, hub *cli.Cluster, cinder *v1alpha1.Cinder, paused bool) error {
+// options holds the flags and the state of one run. Each step returns the Cinders for which it has
+// succeeded, and adds an error to failed for the others.
+type options struct {
+	cli.Waiting
+	selector      string
+	allNamespaces bool
+
+	env    *cli.Env
+	hub    *cli.Cluster
+	failed []error
+}
+
+func (o *options) addFlags(flags *pflag.FlagSet, until string) {
+	o.AddFlags(flags, until)
+	flags.StringVarP(&o.selector, "selector", "l", "", "Select the Cinders with these labels, such as region=west")
+	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "With --selector, select Cinders in all namespaces")
+}
+
+func (o *options) annotate(ctx context.Context, cinders []*v1alpha1.Cinder, annotations map[string]string) []*v1alpha1.Cinder {
+	return slices.DeleteFunc(cinders, func(c *v1alpha1.Cinder) bool {
+		err := o.hub.Annotate(ctx, c, annotations)
+		if err != nil {
+			o.failed = append(o.failed, err)
+		}
+		return err != nil
+	})
+}
+
+// await waits until the operator confirms the pause, or its end, for the Cinders that need it. They share
+// one timeout. Errors begin with prefix.
+func (o *options) await(ctx context.Context, cinders []*v1alpha1.Cinder, paused bool, prefix string, needs func(*v1alpha1.Cinder) bool) []*v1alpha1.Cinder {
+	pending := slices.DeleteFunc(slices.Clone(cinders), func(c *v1alpha1.Cinder) bool { return !needs(c) })
+	if !o.Wait || len(pending) == 0 {
+		return cinders
+	}
 	what := "the operator to resume"
 	if paused {
 		what = "the operator to stop"
 	}
-	return output.NewProgress(env.ErrOut).Wait(ctx, w.timeout, what, func(ctx context.Context) (string, error) {
-		switch err := hub.Get(ctx, client.ObjectKeyFromObject(cinder), cinder); {
-		case apierrors.IsNotFound(err) && !paused:
-			return "", nil // the end of the pause let a deletion finish
-		case err != nil:
-			return "", fmt.Errorf("get Cinder %s: %w", client.ObjectKeyFromObject(cinder), err)
-		}
-		return unconfirmed(cinder, paused)
+	var lost []*v1alpha1.Cinder
+	err := output.NewProgress(o.env.ErrOut).Wait(ctx, o.Timeout, what, func(ctx context.Context) (string, error) {
+		waitsFor := ""
+		pending = slices.DeleteFunc(pending, func(c *v1alpha1.Cinder) bool {
+			missing, err := o.ask(ctx, c, paused)
+			if ctx.Err() != nil {
+				return false
+			}
+			if err != nil {
+				o.failed, lost = append(o.failed, fmt.Errorf("%s%w", prefix, err)), append(lost, c)
+			}
+			waitsFor = cmp.Or(waitsFor, missing)
+			return missing == ""
+		})
+		return waitsFor, nil
 	})
+	if err != nil && len(pending) > 0 {
+		var names []string
+		for _, c := range pending {
+			names = append(names, client.ObjectKeyFromObject(c).String())
+		}
+		o.failed, lost = append(o.failed, fmt.Errorf("Cinder %s: %s%w", strings.Join(names, ", "), prefix, err)), append(lost, pending...)
+	}
+	return slices.DeleteFunc(cinders, func(c *v1alpha1.Cinder) bool { return slices.Contains(lost, c) })
+}
+
+func (o *options) ask(ctx context.Context, c *v1alpha1.Cinder, paused bool) (string, error) {
+	key, now := client.ObjectKeyFromObject(c), &v1alpha1.Cinder{}
+	switch err := o.hub.Get(ctx, key, now); {
+	case apierrors.IsNotFound(err) && !paused:
+		return "", nil // the end of the pause let a deletion finish
+	case err != nil:
+		return "", fmt.Errorf("get Cinder %s: %w", key, err)
+	}
+	return unconfirmed(now, paused)
 }
 
 // unconfirmed describes the missing confirmation of the operator. The text is empty once the Cinder is
 // in the desired state.
 func unconfirmed(cinder *v1alpha1.Cinder, paused bool) (string, error) {
-	const hint = ". Check that it runs: kubectl cinder health. The annotation is changed, and takes effect as soon as the operator reads it"
 	switch {
 	case cinder.Paused() != paused:
 		return "", fmt.Errorf("another client changed the annotation %s of Cinder %s in the meantime", v1alpha1.AnnotationPaused, client.ObjectKeyFromObject(cinder))
 	case inspect.PauseConfirmed(cinder) == paused:
 		return "", nil
 	case paused:
-		return "the operator has not confirmed the pause" + hint, nil
+		return "the operator has not confirmed the pause" + cli.Unconfirmed, nil
 	}
-	return "the operator has not confirmed the end of the pause" + hint, nil
+	return "the operator has not confirmed the end of the pause" + cli.Unconfirmed, nil
 }
 
-func find(ctx context.Context, env *cli.Env, name string) (*cli.Cluster, *v1alpha1.Cinder, error) {
-	hub, err := env.Hub()
-	if err != nil {
-		return nil, nil, err
+// find returns the Cinder that args names, or those that the selector matches.
+func (o *options) find(ctx context.Context, args []string) ([]*v1alpha1.Cinder, error) {
+	selector, err := labels.Parse(o.selector)
+	switch named := len(args) > 0; {
+	case err != nil:
+		return nil, fmt.Errorf("--selector is invalid: %w", err)
+	case named && (o.selector != "" || o.allNamespaces):
+		return nil, errors.New("--selector and --all-namespaces cannot be used with the name of a Cinder")
+	case !named && selector.Empty():
+		// An unset variable in a script must not select the whole fleet.
+		return nil, errors.New("give the name of a Cinder, or select Cinders with --selector")
 	}
-	namespace, err := env.Namespace()
-	if err != nil {
-		return nil, nil, err
+	if o.hub, err = o.env.Hub(); err != nil {
+		return nil, err
 	}
-	cinder := &v1alpha1.Cinder{}
-	key := client.ObjectKey{Namespace: namespace, Name: name}
-	if err := hub.Get(ctx, key, cinder); err != nil {
-		if meta.IsNoMatchError(err) {
-			return nil, nil, fmt.Errorf("this cluster is not a hub: it does not serve the kind Cinder. Choose the context of the hub with --context: %w", err)
+	namespace, err := o.env.Namespace()
+	if err != nil {
+		return nil, err
+	}
+	if len(args) > 0 {
+		key, cinder := client.ObjectKey{Namespace: namespace, Name: args[0]}, &v1alpha1.Cinder{}
+		if err := o.hub.Get(ctx, key, cinder); err != nil {
+			return nil, readError("get Cinder "+key.String(), err)
 		}
-		return nil, nil, fmt.Errorf("get Cinder %s: %w", key, err)
+		return []*v1alpha1.Cinder{cinder}, nil
 	}
-	return hub, cinder, nil
+	where := "in namespace " + namespace
+	if o.allNamespaces {
+		namespace, where = "", "on the hub"
+	}
+	list := &v1alpha1.CinderList{}
+	if err := o.hub.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, readError("list the Cinders "+where, err)
+	}
+	if len(list.Items) == 0 {
+		return nil, fmt.Errorf("no Cinder %s matches the selector %s", where, selector)
+	}
+	cinders := make([]*v1alpha1.Cinder, len(list.Items))
+	for i := range list.Items {
+		cinders[i] = &list.Items[i]
+	}
+	return cinders, nil
 }
 
-func annotate(ctx context.Context, hub *cli.Cluster, cinder *v1alpha1.Cinder, change func(map[string]string)) error {
-	before := cinder.DeepCopy()
-	if cinder.Annotations == nil {
-		cinder.Annotations = map[string]string{}
+func readError(what string, err error) error {
+	if meta.IsNoMatchError(err) {
+		return fmt.Errorf("this cluster is not a hub: it does not serve the kind Cinder. Choose the context of the hub with --context: %w", err)
 	}
-	change(cinder.Annotations)
-	if err := hub.Patch(ctx, cinder, client.MergeFrom(before), cli.FieldOwner); err != nil {
-		return fmt.Errorf("annotate Cinder %s: %w", client.ObjectKeyFromObject(cinder), err)
-	}
-	return nil
+	return fmt.Errorf("%s: %w", what, err)
 }

@@ -154,8 +154,32 @@ func (c *collector) hubObjects(ctx context.Context) {
 		c.addObjects("hub/registration.yaml", c.list(ctx, c.hub, corev1.SchemeGroupVersion.WithKind("Secret"), registrations, client.MatchingFields{"metadata.name": name}))
 		c.events(ctx, c.hub, "hub/events-targetcluster.yaml", c.env.ClustersNamespace, func(_ types.UID, about string) bool { return about == name })
 	}
+	c.rollouts(ctx)
 	c.events(ctx, c.hub, "hub/events.yaml", c.s.Cinder.Namespace, func(uid types.UID, _ string) bool { return slices.Contains(ours, uid) })
 	c.addObjects("hub/operator-pods.yaml", c.list(ctx, c.hub, corev1.SchemeGroupVersion.WithKind("Pod"), operatorPods))
+}
+
+// rollouts adds the rollouts that the Cinder may follow. It removes the entries of other Cinders, which
+// belong to other tenants.
+func (c *collector) rollouts(ctx context.Context) {
+	cinder := c.s.Cinder
+	var ours []unstructured.Unstructured
+	for _, r := range c.list(ctx, c.hub, v1alpha1.GroupVersion.WithKind(v1alpha1.KindCinderRollout)) {
+		namespaces, _, _ := unstructured.NestedStringSlice(r.Object, "spec", "namespaces")
+		if !slices.Contains(namespaces, cinder.Namespace) && !slices.Contains(namespaces, v1alpha1.AdmitsAll) {
+			continue
+		}
+		status, _ := r.Object["status"].(map[string]any)
+		delete(status, "record")
+		if entries, ok := status["cinders"].([]any); ok {
+			status["cinders"] = slices.DeleteFunc(entries, func(entry any) bool {
+				fields, _ := entry.(map[string]any)
+				return fields["namespace"] != cinder.Namespace || fields["name"] != cinder.Name
+			})
+		}
+		ours = append(ours, r)
+	}
+	c.addObjects("hub/cinderrollouts.yaml", ours)
 }
 
 func (c *collector) events(ctx context.Context, on *cli.Cluster, file, namespace string, about func(types.UID, string) bool) {

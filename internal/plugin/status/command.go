@@ -36,11 +36,13 @@ has the states of the services, and FULLEST says how full the fullest backend is
 With a name, it shows one Cinder and its objects on the hub and on the target cluster
 as a tree. The first lines say why the Cinder is not ready, and which command to run
 next. Healthy objects share one line. Each service has a line with its state, and with
-the capacity of its backend.
+the capacity of its backend. A change that waits is no fault: the tree says what it
+changes and restarts, and what it waits for.
 
 --wait shows the progress until the Cinder is ready, and --watch until you press
 Ctrl-C. On a terminal, each change updates the tree. Otherwise each change prints
-one line.
+one line. --wait also waits for a change that is in progress. It does not wait for a
+change that has not begun, but names it.
 
 -o json and -o yaml print a summary for scripts: a list without a name, and one
 object with a name.

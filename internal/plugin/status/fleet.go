@@ -68,6 +68,10 @@ func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 		return cmp.Or(cmp.Compare(urgency(&b), urgency(&a)), strings.Compare(a.Namespace+"/"+a.Name, b.Namespace+"/"+b.Name))
 	})
 	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "READY", "CLUSTER", "RELEASE", "SERVICES", "FULLEST", "AGE"}}
+	changing := slices.ContainsFunc(cinders, func(c v1alpha1.Cinder) bool { return len(inspect.Changes(&c)) > 0 })
+	if changing {
+		t.Header = append(t.Header, "CHANGE")
+	}
 	sick := len(cinders) > 0 && urgency(&cinders[0]) > 0
 	if sick {
 		t.Header = append(t.Header, "NOT READY FOR", "REASON", "MESSAGE")
@@ -81,12 +85,28 @@ func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 			why = []any{"-", problem.Reason, cut(problem.Message)}
 		}
 		row := []any{c.Namespace, c.Name, ready, cmp.Or(inspect.ClusterName(c), "<hub>"), release(c), servicesCell(c), fullestCell(c), env.Age(c.CreationTimestamp)}
+		if changing {
+			row = append(row, changeCell(c))
+		}
 		if sick {
 			row = append(row, why...)
 		}
 		t.Add(row...)
 	}
 	return t
+}
+
+// changeCell returns the states of the changes that are not applied.
+func changeCell(c *v1alpha1.Cinder) string {
+	var states []string
+	for _, change := range inspect.Changes(c) {
+		state := string(change.State)
+		if change.Kind == inspect.OperatorUpdate {
+			state = "operator:" + state
+		}
+		states = append(states, state)
+	}
+	return cmp.Or(strings.Join(states, ","), "-")
 }
 
 // urgency is 2 for a Cinder that is not ready, 1 for a ready one with a problem, and 0 otherwise.

@@ -8,12 +8,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
-	"strings"
+	"slices"
 	"time"
 
-	"golang.org/x/term"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,7 +34,7 @@ func follow(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.Obje
 	}
 	var screen progress = &lines{env: env, said: map[string]string{}}
 	if output.IsTerminal(env.Out) {
-		screen = &drawing{env: env, hub: hub}
+		screen = &drawing{env: env, hub: hub, screen: output.Screen{Out: env.Out}}
 	}
 	ticks := time.NewTicker(period)
 	defer ticks.Stop()
@@ -51,7 +48,10 @@ func follow(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.Obje
 				return err
 			}
 			last = c
-			if o.wait && inspect.Ready(c) {
+			if o.wait && settled(c) {
+				for _, change := range inspect.Changes(c) {
+					fmt.Fprintf(env.ErrOut, "Cinder %s is ready, but its %s is not applied: %s\n", key, change.Kind, change.Why())
+				}
 				return nil
 			}
 		case last == nil && ctx.Err() == nil:
@@ -74,12 +74,28 @@ func follow(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.Obje
 	}
 }
 
+// settled reports whether --wait may end. It does not wait for a change that may wait for days.
+func settled(c *v1alpha1.Cinder) bool { return inspect.Ready(c) && running(c) == nil }
+
+// running returns a change that is in progress or is about to begin, or nil.
+func running(c *v1alpha1.Cinder) *inspect.Change {
+	for _, change := range inspect.Changes(c) {
+		if !c.Paused() && (!change.Waits() || change.Deferred() && slices.Contains(inspect.ApplyNowIDs(c), change.ID)) {
+			return &change
+		}
+	}
+	return nil
+}
+
 func timeoutError(env *cli.Env, key client.ObjectKey, last *v1alpha1.Cinder, after time.Duration) error {
 	if last == nil {
 		return fmt.Errorf("the hub did not answer within %s", after)
 	}
 	if cause := inspect.CauseOf(last); cause != nil {
 		return fmt.Errorf("Cinder %s is not ready after %s: %s\nNext: %s", key, after, cause.Message, env.Command(cause.Next, cause.On))
+	}
+	if change := running(last); change != nil {
+		return fmt.Errorf("Cinder %s is ready, but its %s is not applied after %s", key, change.Kind, after)
 	}
 	return nil
 }
@@ -119,7 +135,7 @@ type drawing struct {
 	hub     *cli.Cluster
 	version string
 	drawn   time.Time
-	height  int
+	screen  output.Screen
 }
 
 // refresh is the interval for drawing the tree if the Cinder does not change. Its pods may change
@@ -137,44 +153,11 @@ func (d *drawing) show(ctx context.Context, c *v1alpha1.Cinder) error {
 	d.version, d.drawn = c.ResourceVersion, time.Now()
 	var text bytes.Buffer
 	var paint output.Painter
-	if inspect.Ready(s.Cinder) {
-		// fit may cut the text at any character, also inside a colour code. Only the last state is
-		// never cut, so only this one gets colours.
+	last := settled(s.Cinder)
+	if last {
 		paint = output.NewPainter(d.env.Out)
 	}
 	show(d.env, s, &text, paint)
-	width, height := 80, 24
-	if f, ok := d.env.Out.(*os.File); ok {
-		if w, h, err := term.GetSize(int(f.Fd())); err == nil {
-			width, height = w, h
-		}
-	}
-	d.redraw(d.env.Out, fit(text.String(), width, height, inspect.Ready(s.Cinder)))
+	d.screen.Draw(text.String(), last)
 	return nil
-}
-
-func (d *drawing) redraw(w io.Writer, rows []string) {
-	if d.height > 0 {
-		fmt.Fprintf(w, "\x1b[%dA\x1b[J", d.height)
-	}
-	fmt.Fprintln(w, strings.Join(rows, "\n"))
-	d.height = len(rows)
-}
-
-// fit cuts the text to the size of the terminal, because redraw cannot replace lines that wrap or
-// scroll. The last state is never replaced, so fit returns it whole.
-func fit(text string, width, height int, last bool) []string {
-	rows := strings.Split(strings.TrimRight(text, "\n"), "\n")
-	if last {
-		return rows
-	}
-	if len(rows) >= height {
-		rows = rows[:max(height-1, 1)]
-	}
-	for i, row := range rows {
-		if letters := []rune(row); len(letters) > width {
-			rows[i] = string(letters[:max(width-1, 0)]) + "…"
-		}
-	}
-	return rows
 }

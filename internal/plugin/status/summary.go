@@ -18,17 +18,19 @@ type summaries struct {
 
 // summary is the output of -o json for one Cinder.
 type summary struct {
-	Namespace     string                   `json:"namespace"`
-	Name          string                   `json:"name"`
-	TargetCluster string                   `json:"targetCluster,omitempty"`
-	Ready         bool                     `json:"ready"`
-	Paused        bool                     `json:"paused"`
-	Release       string                   `json:"release,omitempty"`
-	TargetRelease string                   `json:"targetRelease,omitempty"`
-	UpgradePhase  v1alpha1.UpgradePhase    `json:"upgradePhase,omitempty"`
-	Cause         *causeSummary            `json:"cause,omitempty"`
-	Services      []v1alpha1.ServiceStatus `json:"services,omitempty"`
-	Problems      []problemSummary         `json:"problems,omitempty"`
+	Namespace      string                   `json:"namespace"`
+	Name           string                   `json:"name"`
+	TargetCluster  string                   `json:"targetCluster,omitempty"`
+	Ready          bool                     `json:"ready"`
+	Paused         bool                     `json:"paused"`
+	Release        string                   `json:"release,omitempty"`
+	TargetRelease  string                   `json:"targetRelease,omitempty"`
+	UpgradePhase   v1alpha1.UpgradePhase    `json:"upgradePhase,omitempty"`
+	Cause          *causeSummary            `json:"cause,omitempty"`
+	Services       []v1alpha1.ServiceStatus `json:"services,omitempty"`
+	Problems       []problemSummary         `json:"problems,omitempty"`
+	Change         *v1alpha1.ChangeStatus   `json:"change,omitempty"`
+	OperatorUpdate *v1alpha1.ChangeStatus   `json:"operatorUpdate,omitempty"`
 }
 
 // problemSummary is a condition from the reporter that is not True.
@@ -54,10 +56,15 @@ func summarize(c *v1alpha1.Cinder) summary {
 	for _, p := range append(inspect.ReportConditions(c, metav1.ConditionFalse), inspect.ReportConditions(c, metav1.ConditionUnknown)...) {
 		problems = append(problems, problemSummary{p.Type, p.Status, p.Reason, p.Message, p.LastTransitionTime})
 	}
+	changes := map[inspect.ChangeKind]*v1alpha1.ChangeStatus{}
+	for _, change := range inspect.Changes(c) {
+		changes[change.Kind] = change.ChangeStatus
+	}
 	return summary{
 		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: inspect.PauseConfirmed(c),
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
 		Cause: (*causeSummary)(inspect.CauseOf(c)), Services: c.Status.Services, Problems: problems,
+		Change: changes[inspect.SpecChange], OperatorUpdate: changes[inspect.OperatorUpdate],
 	}
 }
 

@@ -41,6 +41,9 @@ func show(env *cli.Env, s *inspect.Subject, w io.Writer, paint output.Painter) {
 		fmt.Fprintln(w, paint.Paint(output.Bad, fmt.Sprintf("Cinder %s is not ready: %s", name, cause.Message)))
 		fmt.Fprintf(w, "Next: %s\n", paint.Paint(output.Bold, env.Command(cause.Next, cause.On)))
 	}
+	for _, change := range inspect.Changes(s.Cinder) {
+		fmt.Fprintf(w, "Its %s is not applied yet: %s.\n", change.Kind, change.Why())
+	}
 	fmt.Fprintln(w)
 	tree(env, s).Print(w, paint)
 	if len(s.Unseen) > 0 {
@@ -70,6 +73,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 		t.cause = problem.Message
 	}
 	t.conditions(root)
+	t.changes(root)
 	t.warnings(root)
 	t.satellites(root)
 	t.services(root)
@@ -148,6 +152,33 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 
 func (t *treeBuilder) condition(parent *output.Node, subject string, c *metav1.Condition) {
 	parent.Add(output.StyleOf(c.Status), "%s %s for %s (%s): %s", subject, c.Status, t.env.Age(c.LastTransitionTime), c.Reason, t.message(c.Message))
+}
+
+// changes adds the changes that wait or are in progress. They are no faults.
+func (t *treeBuilder) changes(parent *output.Node) {
+	c := t.s.Cinder
+	// The condition describes one change: the first one that has its reason.
+	upToDate := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionUpToDate)
+	for _, change := range inspect.Changes(c) {
+		style := output.Plain
+		if change.State == v1alpha1.ChangeInvalidWindow {
+			style = output.Warn
+		}
+		node := parent.Add(style, "The %s %s is %s old (%s)", change.Kind, change.ID, t.env.Age(change.Since), change.State)
+		if upToDate != nil && change.Waits() && upToDate.Reason == string(change.State) {
+			node.Add(style, "Why: %s", t.message(upToDate.Message))
+			upToDate = nil
+		}
+		if len(change.Changed) > 0 {
+			node.Add(output.Plain, "Changed: %s", strings.Join(change.Changed, ", "))
+		}
+		if len(change.Restarts) > 0 {
+			node.Add(output.Plain, "Restarts: %s", strings.Join(change.Restarts, ", "))
+		}
+		if change.Deferred() {
+			node.Add(output.Plain, "To apply it at once: %s", t.env.Command(change.ApplyNowCommand(c), ""))
+		}
+	}
 }
 
 // warnings adds one line for the problems that only events describe. A ready Cinder can have them.

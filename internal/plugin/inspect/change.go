@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inspect
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// ChangeKind tells a change of the specs from an update of the operator. Its value is the name in messages.
+type ChangeKind string
+
+// The kinds of changes.
+const (
+	SpecChange     ChangeKind = "change"
+	OperatorUpdate ChangeKind = "operator update"
+)
+
+// Change is status.change or status.operatorUpdate of a Cinder.
+type Change struct {
+	Kind ChangeKind
+	*v1alpha1.ChangeStatus
+}
+
+// Changes returns the changes of a Cinder that wait or are in progress.
+func Changes(c *v1alpha1.Cinder) []Change {
+	var out []Change
+	for _, change := range []Change{{SpecChange, c.Status.Change}, {OperatorUpdate, c.Status.OperatorUpdate}} {
+		if change.ChangeStatus != nil && change.State != v1alpha1.ChangeApplied {
+			out = append(out, change)
+		}
+	}
+	return out
+}
+
+// Deferred reports whether the change waits for something that the annotation apply-now skips.
+func (c Change) Deferred() bool {
+	switch c.State {
+	case v1alpha1.ChangeWaitingForWindow, v1alpha1.ChangeInvalidWindow, v1alpha1.ChangeWaitingForWave, v1alpha1.ChangeWaitingForIdle:
+		return true
+	}
+	return false
+}
+
+var changeStates = map[v1alpha1.ChangeState]string{
+	v1alpha1.ChangeWaitingForWindow:         "it waits for a maintenance window",
+	v1alpha1.ChangeWaitingForWave:           "it waits for its wave of a rollout",
+	v1alpha1.ChangeWaitingForIdle:           "it waits for the end of running work",
+	v1alpha1.ChangeInvalidWindow:            "a maintenance window is invalid",
+	v1alpha1.ChangeUpgradeHeld:              "the upgrade is held",
+	v1alpha1.ChangePaused:                   "the Cinder is paused",
+	v1alpha1.ChangeTargetClusterUnavailable: "the target cluster is unavailable",
+	v1alpha1.ChangeInProgress:               "it is in progress",
+}
+
+// Why says why the change is not applied, and until when.
+func (c Change) Why() string {
+	why, known := changeStates[c.State]
+	if !known {
+		why = "its state is " + string(c.State)
+	}
+	return why + Until(c.Until)
+}
+
+// Until returns a text such as ", until 2026-01-02T03:04:05Z". It is empty for nil.
+func Until(t *metav1.Time) string {
+	if t == nil {
+		return ""
+	}
+	return ", until " + t.UTC().Format(time.RFC3339)
+}
+
+// ApplyNowCommand returns the command that lets the change of a Cinder begin.
+func (c Change) ApplyNowCommand(of *v1alpha1.Cinder) string {
+	command := fmt.Sprintf("kubectl cinder apply-now %s -n %s", of.Name, of.Namespace)
+	if c.Kind == OperatorUpdate {
+		command += " --operator-update"
+	}
+	return command
+}
+
+// ApplyNowIDs returns the IDs in the annotation apply-now.
+func ApplyNowIDs(c *v1alpha1.Cinder) []string {
+	return strings.FieldsFunc(c.Annotations[v1alpha1.AnnotationApplyNow], func(r rune) bool { return r == ',' || r == ' ' })
+}

@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/crdcheck"
+	"c5c3.io/cinder-operator/internal/plugin/cli"
+)
+
+// NewCommand returns the command "kubectl cinder rollout".
+func NewCommand(env *cli.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "rollout",
+		Short: "Show and control the waves in which changes reach the Cinders",
+		Long: `A CinderRollout releases changes to the Cinders in waves. The one named ` + v1alpha1.OperatorUpdateRollout + `
+does so for updates of the operator.
+
+The commands look in the namespace of the registrations, or in that of -n. They change
+only annotations.`,
+		// Without these two, cobra answers a mistyped command with the help and the exit code 0.
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(newStatusCommand(env), newApproveCommand(env), newSuspendCommand(env), newResumeCommand(env))
+	return cmd
+}
+
+// subject is one rollout on the hub.
+type subject struct {
+	env *cli.Env
+	hub *cli.Cluster
+	*v1alpha1.CinderRollout
+}
+
+func open(ctx context.Context, env *cli.Env, name string) (*subject, error) {
+	hub, err := env.Hub()
+	if err != nil {
+		return nil, err
+	}
+	s := &subject{env: env, hub: hub, CinderRollout: &v1alpha1.CinderRollout{}}
+	s.Namespace, s.Name = env.RolloutNamespace(), name
+	return s, s.refresh(ctx)
+}
+
+// refresh reads the rollout again. After an error, the last state stays.
+func (s *subject) refresh(ctx context.Context) error {
+	now := &v1alpha1.CinderRollout{}
+	switch err := s.hub.Get(ctx, client.ObjectKeyFromObject(s), now); {
+	case apierrors.IsNotFound(err):
+		return fmt.Errorf("%w in namespace %s; \"kubectl cinder rollout status\" lists all, and -n sets another namespace", err, s.Namespace)
+	case err != nil:
+		return readError("read CinderRollout "+client.ObjectKeyFromObject(s).String(), err)
+	}
+	s.CinderRollout = now
+	return nil
+}
+
+func readError(what string, err error) error {
+	switch {
+	case meta.IsNoMatchError(err):
+		return fmt.Errorf("this cluster does not serve the kind CinderRollout. Choose the context of the hub with --context, or update its CustomResourceDefinitions: %s", crdcheck.Remedy)
+	case apierrors.IsForbidden(err):
+		return fmt.Errorf("%s: %w. Rollouts are for the administrators of the hub; \"kubectl cinder status NAME\" says what your Cinder waits for", what, err)
+	}
+	return fmt.Errorf("%s: %w", what, err)
+}
+
+// command returns a command line of "kubectl cinder rollout" for this rollout.
+func (s *subject) command(verb string) string {
+	command := "kubectl cinder rollout " + verb + " " + s.Name
+	if s.Namespace != clusters.DefaultClustersNamespace {
+		command += " -n " + s.Namespace
+	}
+	return command
+}
+
+func (s *subject) suspended() bool { return s.Annotations[v1alpha1.AnnotationSuspended] == "true" }
+
+// answered reports whether an annotation has the ID that the status asks for.
+func (s *subject) answered(annotation, id string) bool {
+	return id != "" && s.Annotations[annotation] == id
+}
+
+// stale reports whether the operator has not read the spec or an annotation yet.
+func (s *subject) stale() bool {
+	switch status := &s.Status; {
+	case status.ObservedGeneration != s.Generation:
+		return true
+	case status.Phase == v1alpha1.RolloutSuspended:
+		return !s.suspended()
+	case status.Phase == v1alpha1.RolloutStopped:
+		return s.answered(v1alpha1.AnnotationResume, status.StopID)
+	default:
+		return s.suspended() || status.Phase == v1alpha1.RolloutWaitingForApproval && s.answered(v1alpha1.AnnotationApprove, status.ApprovalID)
+	}
+}
