@@ -43,6 +43,7 @@ import (
 const (
 	clustersNamespace = "c5c3-clusters"
 	limitedAccount    = "limited"
+	operatorVersion   = "v9.9.9"
 )
 
 // suite is shared by the tests of this package: an API server for the hub, one for the target, and
@@ -226,6 +227,7 @@ func startOperator(cfg *rest.Config) (func() error, error) {
 		Registry:   &probedRegistry{Registry: registry, health: suite.health},
 		Projector:  projection.New(projection.Options{Scheme: suite.scheme, HubUID: hubID}),
 		Registerer: suite.metrics,
+		Version:    operatorVersion,
 		Intervals: cinder.Intervals{
 			NextPass: 100 * time.Millisecond, SecretPolling: time.Hour, DatabaseWait: time.Hour, DeploymentPolling: time.Hour, UpgradeWait: time.Hour,
 			HealthCheck: 200 * time.Millisecond, HealthCheckTTL: time.Second, Resync: time.Second, PodReadDelay: time.Millisecond,

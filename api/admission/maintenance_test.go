@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package admission_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"c5c3.io/cinder-operator/api/admission"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+func TestNextWindow(t *testing.T) {
+	type windows = []v1alpha1.MaintenanceWindow
+	window := func(schedule, duration, zone string) v1alpha1.MaintenanceWindow {
+		return v1alpha1.MaintenanceWindow{Schedule: schedule, Duration: v1alpha1.Duration(duration), TimeZone: zone}
+	}
+	saturday := time.Date(2026, 7, 4, 3, 0, 0, 0, time.UTC)
+	for name, c := range map[string]struct {
+		windows windows
+		// want is the time at which a window opens, or the invalid field.
+		want string
+	}{
+		"open":                  {windows{window("0 2 * * 6", "4h", "")}, "07-04 02:00"},
+		"opens now":             {windows{window("0 3 * * SAT", "1m", "UTC")}, "07-04 03:00"},
+		"closes now":            {windows{window("0 2 * * 6", "1h", "")}, "07-11 02:00"},
+		"open since yesterday":  {windows{window(" 0 22 * * 5 ", "8h", "")}, "07-03 22:00"},
+		"summer time":           {windows{window("0 6 * * *", "1h", "Europe/Berlin")}, "07-04 04:00"},
+		"the earlier of two":    {windows{window("@monthly", "1h", ""), window("@daily", "1h", "")}, "07-05 00:00"},
+		"one of two is invalid": {windows{window("@daily", "24h", ""), window("0 2 * *", "1h", "")}, "windows[1].schedule"},
+		"no such day":           {windows{window("0 2 30 2 *", "1h", "")}, "windows[0].schedule"},
+		"an interval":           {windows{window("@every 1h", "1h", "")}, "windows[0].schedule"},
+		"zone in the schedule":  {windows{window("TZ=UTC", "1h", "")}, "windows[0].schedule"},
+		"unknown zone":          {windows{window("@daily", "1h", "Berlin")}, "windows[0].timeZone"},
+		"zone of the pod":       {windows{window("@daily", "1h", "Local")}, "windows[0].timeZone"},
+		"too short":             {windows{window("@daily", "0s", "")}, "windows[0].duration"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			opens, errs := admission.NextWindow(&v1alpha1.MaintenanceSpec{Windows: c.windows}, saturday)
+			got := opens.UTC().Format("01-02 15:04")
+			if len(errs) > 0 {
+				got = strings.TrimPrefix(errs[0].Field, "spec.maintenance.")
+			}
+			if got != c.want {
+				t.Errorf("got %s (%v), want %s", got, errs, c.want)
+			}
+		})
+	}
+}
