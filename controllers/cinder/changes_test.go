@@ -113,6 +113,7 @@ func TestChange_WaitsForItsWindowWhileTheCinderIsServed(t *testing.T) {
 	f.awaitNewPassword("cinder", "cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup")
 	f.runPass(2)
 	f.deleteChild(&appsv1.Deployment{}, "cinder-backup")
+	f.awaitChild(&appsv1.Deployment{}, "cinder-backup")
 	f.awaitImage("cinder-backup", "registry.example.org/cinder:2026.1")
 	f.awaitPodLabel("cinder-backup", "")
 	f.awaitReady()
@@ -175,7 +176,7 @@ func TestChange_OfBackendsWaits(t *testing.T) {
 	volumes.Namespace, volumes.Name, backups.Namespace, backups.Name = f.ns, "nfs-a", f.ns, "nfs-b"
 	f.edit(volumes, func() {
 		volumes.Finalizers = []string{v1alpha1.FinalizerServiceRemove}
-		volumes.Spec.ExtraOptions = map[string]string{"nfs_sparsed_volumes": "false"}
+		volumes.Spec.ExtraOptions = map[string]string{"nfs_mount_attempts": "5"}
 	})
 	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow, "CinderBackend/nfs-a will restart volume-nfs-a, and")
 	f.expectUntouched(before)
@@ -318,7 +319,7 @@ func TestOperatorUpdate_KeepsPodsUntilTheyMustRestart(t *testing.T) {
 	f.awaitImage("cinder-volume-nfs-a", "registry.example.org/cinder:2026.1")
 
 	// A change of the spec takes only its own service along.
-	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Cache.Servers = []string{"other:11211"} })
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Threads: new(int32(2))}} })
 	f.rollUntil(func(cr *v1alpha1.Cinder) error {
 		if !cr.Status.Change.Waits() {
 			return errors.New("no change waits")

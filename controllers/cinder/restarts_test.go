@@ -97,6 +97,7 @@ var cinderRestarts = []restart{
 		c.Spec.InternalTenant = &v1alpha1.InternalTenantSpec{ProjectID: "p", UserID: "u"}
 	}, nil},
 	{"spec.dbPurge", "", "", func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](90)} }, nil},
+	{"spec.maintenance", "", "", openWindow, nil},
 	{"spec.gateway", "", "", func(c *v1alpha1.Cinder) {
 		c.Spec.Gateway = &v1alpha1.GatewaySpec{ParentRef: v1alpha1.GatewayParentRefSpec{Name: "public"}, Hostname: "cinder.example.org"}
 	}, nil},

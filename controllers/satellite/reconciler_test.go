@@ -133,6 +133,13 @@ func TestSatellite_IgnoresAProjectionOfAnOlderSpec(t *testing.T) {
 	f.mustPass(b)
 	f.expect(b, v1alpha1.ConditionConfigProjected, "False/"+v1alpha1.ReasonWaitingForProjection)
 
+	// The backend stays Ready if its Cinder lets the change wait.
+	f.cinder.Status.Change = &v1alpha1.ChangeStatus{State: v1alpha1.ChangeWaitingForWindow}
+	must(t, api.Status().Update(f.ctx, f.cinder))
+	f.mustPass(b)
+	f.expect(b, v1alpha1.ConditionConfigProjected, "True/"+v1alpha1.ReasonChangeWaits)
+	f.expect(b, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
+
 	// After a return to the first spec, the first revision is current again.
 	b.Spec.NFS.MountOptions = nfsBackend(f.namespace).Spec.NFS.EffectiveMountOptions()
 	must(t, api.Update(f.ctx, b))

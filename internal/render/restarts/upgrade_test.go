@@ -46,3 +46,15 @@ func TestBetween_FollowsWhatAnUpgradeDoes(t *testing.T) {
 		}
 	}
 }
+
+func TestBetween_ARevertedChangeRestartsNothing(t *testing.T) {
+	applied, waiting := rendertest.Cinder(), rendertest.Cinder()
+	waiting.Spec.PodLabels = map[string]string{"team": "storage"}
+	waiting.Status = v1alpha1.CinderStatus{InstalledRelease: applied.Spec.OpenStackRelease, AppliedRevision: SpecsOf(admission.Specs{Cinder: applied}).Revision()}
+	for state, want := range map[v1alpha1.ChangeState]string{v1alpha1.ChangeWaitingForWindow: "", v1alpha1.ChangeApplied: "api scheduler"} {
+		waiting.Status.Change = &v1alpha1.ChangeStatus{State: state}
+		if got, err := Between(admission.Specs{Cinder: waiting}, admission.Specs{Cinder: applied}); err != nil || strings.Join(got, " ") != want {
+			t.Errorf("%s: got %q, %v, want %q", state, got, err, want)
+		}
+	}
+}

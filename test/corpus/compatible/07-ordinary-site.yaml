@@ -19,6 +19,10 @@ spec:
   podAnnotations:
     example.org/owner: Storage team, second floor
   deletionProtection: true
+  maintenance:
+    windows:
+    - {schedule: "0 2 * * 6", duration: 4h, timeZone: Europe/Berlin}
+    waitForIdle: 2h
   database:
     clusterRef:
       name: mariadb

@@ -6,6 +6,7 @@ package changes
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -163,17 +164,15 @@ func (r *run) finishChanges() {
 	done := p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady)
 	works := done && available(*p.Conditions()) && !p.Facts.KeepsOldConfig
 	r.Installing = r.Installing && !works
-	for _, complete := range p.Facts.RolledOut {
-		done = done && complete
-	}
+	rolling := slices.Contains(slices.Collect(maps.Values(p.Facts.RolledOut)), false)
 	for _, c := range []*change{r.Change, r.Update} {
 		switch {
-		case !c.inProgress():
-		case done && (works || !c.WasAvailable):
-			c.State, c.WasAvailable = v1alpha1.ChangeApplied, false
-		default:
+		case !c.inProgress(), !done:
+		case rolling:
 			// Before Kubernetes 1.35, no event tells that the last old pod is gone.
 			p.PollAfter(p.Intervals.DeploymentPolling)
+		case works || !c.WasAvailable:
+			c.State, c.WasAvailable = v1alpha1.ChangeApplied, false
 		}
 	}
 }

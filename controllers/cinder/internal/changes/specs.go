@@ -131,7 +131,8 @@ func (r *run) appliedSpecs(ctx context.Context, wanted restarts.Specs, canWait b
 		return applied, true, false
 	}
 	known = spec.OpenStackRelease == status.InstalledRelease && spec.Image.ReleaseMismatch(spec.OpenStackRelease) == ""
-	if image, ok := database.InstalledImage(ctx, p); ok && (!known || r.Specs == nil && image.Reference() != spec.Image.Reference()) {
+	image, ok := database.InstalledImage(ctx, p)
+	if ok && image.ReleaseMismatch(status.InstalledRelease) == "" && (!known || r.Specs == nil && image.Reference() != spec.Image.Reference()) {
 		spec.OpenStackRelease, spec.Image, known = status.InstalledRelease, image, true
 	}
 	if r.Specs != nil {
