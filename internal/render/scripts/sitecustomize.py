@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Correct two faults of Cinder that no option avoids, and note its heartbeats, when it imports their modules.
+"""Correct three faults of Cinder that no option avoids, and note its heartbeats, when it imports their modules.
 
 Python imports this module at its start, because the script start puts the folder on PYTHONPATH.
 It must not import Cinder or threading: eventlet has not patched them yet.
@@ -20,6 +20,8 @@ from typing import Any
 BASE = "cinder.db.base"
 # BASE calls dispose_engine of the first module up to 2026.1, and of the second one since 2026.2.
 OWNERS = ("cinder.db", "cinder.db.api")
+# Seconds. By default a volume service gets 15 minutes to finish its work, and as many to start.
+VOLUME_SERVICE_TIMEOUT = 1800
 
 
 def unless_constructing(dispose: Callable[[], object]) -> Callable[[], None]:
@@ -68,6 +70,30 @@ def keep_migrated_file(nfs: ModuleType) -> None:
     nfs.NfsDriver.update_migrated_volume = update_migrated_volume
 
 
+def wait_for_volume_services(backup: ModuleType) -> None:
+    """Make a backup or a restore wait for a volume service that restarts.
+
+    Both call that service at their start and their end, and fail after rpc_response_timeout. Raising
+    this option would also slow down other calls: Debian's backup service calls itself before each
+    heartbeat and each backup, and gets no answer while it shuts down.
+    """
+
+    def with_longer_timeout(method: Callable[..., None]) -> Callable[..., None]:
+        def wrapper(self: Any, *args: object, **kwargs: object) -> None:
+            method(self, *args, **kwargs)
+            with contextlib.suppress(AttributeError):
+                self.volume_rpcapi.client.timeout = max(
+                    backup.CONF.rpc_response_timeout, VOLUME_SERVICE_TIMEOUT
+                )
+
+        return wrapper
+
+    # Both methods create the client. Cinder calls reset after SIGHUP.
+    manager = backup.BackupManager
+    manager.__init__ = with_longer_timeout(manager.__init__)
+    manager.reset = with_longer_timeout(manager.reset)
+
+
 def note_heartbeats(service: ModuleType) -> None:
     """Make a service note its heartbeats for the readiness probe. It also works without that."""
     with contextlib.suppress(ImportError, AttributeError):
@@ -76,6 +102,7 @@ def note_heartbeats(service: ModuleType) -> None:
 
 CORRECTIONS = {
     BASE: keep_pool,
+    "cinder.backup.manager": wait_for_volume_services,
     "cinder.service": note_heartbeats,
     "cinder.volume.drivers.nfs": keep_migrated_file,
 }

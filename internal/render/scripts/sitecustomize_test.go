@@ -60,3 +60,29 @@ for name in 'shared', 'elsewhere':
 		t.Errorf("got %q, error %v, want %q", got, err, want)
 	}
 }
+
+// The manager here is a mock. TestFaults_BackupWaitsForItsVolumeService in test/e2e/real has the real one.
+func TestStart_MakesABackupWaitForVolumeServices(t *testing.T) {
+	i := newImage(t)
+	i.write("python/cinder/__init__.py", "")
+	i.write("python/cinder/backup/__init__.py", "")
+	i.write("python/cinder/backup/manager.py", `
+from types import SimpleNamespace as Object
+CONF = Object(rpc_response_timeout=60)
+class BackupManager:
+    def __init__(self, host): self.volume_rpcapi = Object(client=Object(timeout=None))
+    def reset(self): self.volume_rpcapi = Object(client=Object(timeout=None))
+`)
+	i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
+from cinder.backup import manager
+service = manager.BackupManager(host='backup')
+print(service.volume_rpcapi.client.timeout, manager.CONF.rpc_response_timeout)
+manager.CONF.rpc_response_timeout = 7200
+service.reset()
+print(service.volume_rpcapi.client.timeout)
+`)
+	got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python")}, "start", "cinder-service")
+	if want := "1800 60\n7200\n"; err != nil || got != want {
+		t.Errorf("got %q, error %v, want %q", got, err, want)
+	}
+}
