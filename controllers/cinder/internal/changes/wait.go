@@ -65,10 +65,14 @@ func decide(s situation) decision {
 	return decision{state: v1alpha1.ChangeInProgress}
 }
 
+// readMargin allows for the duration of a read, because a report has the time of its end, and for times that
+// are rounded to seconds.
+const readMargin = 5 * time.Second
+
 // runningWork says why Cinder may have running work; empty if it has none. A report from before the wait does
 // not count: the user may have started a backup just before the change.
 func runningWork(r *report.Report, since, now time.Time) string {
-	if r == nil || !r.Work.Fresh(now) || r.Work.Error != "" || !r.Work.ReadAt.After(since.Add(time.Second)) {
+	if r == nil || !r.Work.Fresh(now) || r.Work.Error != "" || !r.Work.ReadAt.After(since.Add(readMargin)) {
 		return "no new report shows yet whether Cinder has running work"
 	}
 	for _, s := range r.Work.States {
