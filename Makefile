@@ -241,8 +241,8 @@ e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: ba
 	@$(FLEET_TEST) -run TestFleet $(TESTFLAGS)
 
 .PHONY: e2e-real-faults
-e2e-real-faults: real-assets ## The same Cinder while its cluster, its operator, its servers or its storage fail.
-	@$(FLEET_TEST) -run TestFaults $(TESTFLAGS)
+e2e-real-faults: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.
+	@CINDER_E2E_IMAGES="$$($(SMALL_IMAGES))" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
 
 .PHONY: e2e-tempest
 e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the same Cinder, with Glance on Ceph.

@@ -24,11 +24,24 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// This is the case of `make test-real`. It needs only the hub, one node and two images.
+// This is the case of `make test-real`.
 func TestSmallCinder_RestoresABackup(t *testing.T) {
+	f, operator := newSmallCinder(t)
+	full := f.startBackup(t, smallBackend)
+	f.expectSince(t, time.Now(), namedWithin, healthy...)
+	f.expectService(t, smallBackend, v1alpha1.ServiceUp)
+	f.restoreAndDelete(t, f.restartsAfterABackup(t, operator, full))
+}
+
+// The backends of the small Cinder, as Deploy of the harness names them.
+const smallBackend, smallBackups = "cinder-nfs", "cinder-backups"
+
+// newSmallCinder returns a Cinder that is Ready. It needs only the hub, one node and two images.
+func newSmallCinder(t *testing.T) (*fixture, *harness.Operator) {
+	t.Helper()
 	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
 	if len(images) == 0 {
-		t.Skip("this test needs root on Debian; `make test-real` runs it")
+		t.Skip("this test needs root on Debian; `make test-real` or `make e2e-real-faults` runs it")
 	}
 	t.Cleanup(func() { expectNothingLeft(t) })
 	lab := harness.Start(t, harness.Options{Images: images})
@@ -38,19 +51,17 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	f.cinder.Spec.Database.Host = databaseIP
 	runServices(t, lab.Hub, f.cinder)
 	f.exportFolder = f.cinder.Namespace // as in harness.Backend
-	for _, dir := range []string{f.export("cinder-nfs"), lab.Path("exports", "nfs.example.org", "cinder-backups")} {
+	for _, dir := range []string{f.export(smallBackend), lab.Path("exports", "nfs.example.org", smallBackups)} {
 		if err := errors.Join(os.MkdirAll(dir, 0o755), os.Chown(dir, cinderUser, cinderUser)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent") // there is no registry
-	backend, _ := lab.Deploy(t, f.cinder)
+	operator := lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent") // there is no registry
+	lab.Deploy(t, f.cinder)
 	f.waitReady(t)
 	f.api = blockStorage(t, lab.Hub, f.cinder)
-	f.createVolumeTypes(t, backend.Name)
-	f.backUpAndRestore(t, backend.Name)
-	f.expectSince(t, time.Now(), namedWithin, healthy...)
-	f.expectService(t, backend.Name, v1alpha1.ServiceUp)
+	f.createVolumeTypes(t, smallBackend)
+	return f, operator
 }
 
 // blockStorage returns a client of the Cinder API. It goes through the API server to the Service.

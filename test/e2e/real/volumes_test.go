@@ -152,8 +152,15 @@ func (f *fixture) startBackup(t *testing.T, backend string) backup {
 	t.Helper()
 	source := f.createVolume(t, backend)
 	f.fill(t, source)
+	return f.backUp(t, source, backups.CreateOpts{})
+}
+
+// backUp starts a backup of a volume.
+func (f *fixture) backUp(t *testing.T, source volume, opts backups.CreateOpts) backup {
+	t.Helper()
 	checksum := f.checksum(t, source)
-	b, err := backups.Create(t.Context(), f.api, backups.CreateOpts{VolumeID: source.id}).Extract()
+	opts.VolumeID = source.id
+	b, err := backups.Create(t.Context(), f.api, opts).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}
