@@ -12,6 +12,9 @@ import (
 // OperatorUpdateRollout is the name of the CinderRollout that the operator creates for its own updates.
 const OperatorUpdateRollout = "operator-update"
 
+// RestWave is the name of the last wave, which has the Cinders that no other wave selects.
+const RestWave = "rest"
+
 // CinderRolloutSpec says in which order changes reach a set of Cinders.
 type CinderRolloutSpec struct {
 	// namespaces are the hub namespaces whose Cinders follow this rollout. "*" means
@@ -55,10 +58,10 @@ const (
 
 // RolloutWave is a set of Cinders that get a change before those of later waves.
 type RolloutWave struct {
-	// name is the name of the wave.
+	// name is the name of the wave. The name rest is reserved for the last wave.
 	// +required
-	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:XValidation:rule=`self != 'rest' && self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="must consist of lower-case letters, digits and inner hyphens, and must not be rest, which is the name of the last wave"
 	Name string `json:"name"`
 
 	// clusterSelector selects Cinders by the labels of their TargetCluster. The hub has
@@ -76,6 +79,9 @@ type RolloutWave struct {
 	// maxConcurrent is how many Cinders of the wave change at once: a number, or a
 	// percentage of the wave such as 10%. Defaults to 1.
 	// +optional
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:MaxLength=4
+	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 1 : self.matches(r'^([1-9][0-9]?|100)%$')`,message="must be a number of at least 1, or a percentage from 1% to 100%"
 	MaxConcurrent *intstr.IntOrString `json:"maxConcurrent,omitempty"`
 
 	// soak is how long each changed Cinder must stay ready, with its services up, before
@@ -114,6 +120,20 @@ const (
 	RolloutSuspended RolloutPhase = "Suspended"
 	// RolloutStopped means that the rollout releases nothing until an administrator resumes it.
 	RolloutStopped RolloutPhase = "Stopped"
+)
+
+// RolloutStopCause says why a rollout is stopped.
+type RolloutStopCause string
+
+// The causes of the phase Stopped. Each is also the reason of the condition Ready. In the other phases,
+// that reason is the phase.
+const (
+	// StopTooManyFailures means that more Cinders of a wave have failed than its maxFailures allows.
+	StopTooManyFailures RolloutStopCause = "TooManyFailures"
+	// StopProgressUnknown means that changes waited before the rollout was created, as on a rebuilt hub.
+	StopProgressUnknown RolloutStopCause = "ProgressUnknown"
+	// StopInvalidRule means that the spec is invalid. The rollout goes on when the spec is corrected.
+	StopInvalidRule RolloutStopCause = "InvalidRule"
 )
 
 // RolloutCinderState says how far the change of one Cinder is.
@@ -233,12 +253,26 @@ type CinderRolloutStatus struct {
 	// +optional
 	StopID string `json:"stopID,omitempty"`
 
+	// stopCause is TooManyFailures or ProgressUnknown while stopID is set.
+	// +optional
+	StopCause RolloutStopCause `json:"stopCause,omitempty"`
+
+	// resumeTime is the time at which an administrator resumed the rollout last.
+	// +optional
+	ResumeTime *metav1.Time `json:"resumeTime,omitempty"`
+
+	// record has the releases, approvals and results of all Cinders, in a compact form
+	// that only the operator reads.
+	// +optional
+	Record []byte `json:"record,omitempty"`
+
 	// waves are the waves in their order.
 	// +optional
 	// +listType=atomic
 	Waves []RolloutWaveStatus `json:"waves,omitempty"`
 
-	// cinders are the Cinders that have a change.
+	// cinders are the Cinders that have a change. If there are more than 200, the list
+	// prefers failed, updating and skipped ones. The counts include all.
 	// +optional
 	// +listType=atomic
 	Cinders []RolloutCinderStatus `json:"cinders,omitempty"`

@@ -638,6 +638,15 @@ func (in *CinderRolloutStatus) DeepCopyInto(out *CinderRolloutStatus) {
 		*out = (*in).DeepCopy()
 	}
 	out.RolloutCounts = in.RolloutCounts
+	if in.ResumeTime != nil {
+		in, out := &in.ResumeTime, &out.ResumeTime
+		*out = (*in).DeepCopy()
+	}
+	if in.Record != nil {
+		in, out := &in.Record, &out.Record
+		*out = make([]byte, len(*in))
+		copy(*out, *in)
+	}
 	if in.Waves != nil {
 		in, out := &in.Waves, &out.Waves
 		*out = make([]RolloutWaveStatus, len(*in))

@@ -25,8 +25,10 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	build "c5c3.io/cinder-operator/cmd/internal/version"
 	"c5c3.io/cinder-operator/controllers/annotations"
 	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/controllers/rollout"
 	"c5c3.io/cinder-operator/controllers/satellite"
 	"c5c3.io/cinder-operator/controllers/targetcluster"
 	"c5c3.io/cinder-operator/internal/hubcache"
@@ -120,6 +122,18 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		return fmt.Errorf("set up the manager: %w", err)
 	}
 
+	var gate rollout.Gate
+	if namespace := rolloutNamespace(o, h); namespace != "" {
+		opts := rollout.Options{Namespace: namespace, Recorder: recorder, Registerer: crmetrics.Registry}
+		if o.ClustersNamespace != "" {
+			opts.Labelled = func(tc *v1alpha1.TargetCluster) bool { return targetcluster.Labelled(registry, tc) }
+		}
+		if gate, err = rollout.SetupWithManager(local, opts); err != nil {
+			return err
+		}
+	} else {
+		log.Info("CinderRollouts are ignored, and an update of the operator restarts all Cinders at once; set --clusters-namespace or --leader-election-namespace")
+	}
 	if err := cinder.SetupWithManager(mgr, cinder.Options{
 		Registry:               registry,
 		Projector:              projector,
@@ -132,6 +146,8 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		Namespace:              o.Namespace,
 		WithoutTargetClusters:  o.ClustersNamespace == "",
 		OperatorNamespace:      h.namespace,
+		Rollouts:               gate,
+		Version:                build.Of(version),
 	}); err != nil {
 		return missingKinds(err)
 	}
@@ -189,6 +205,12 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	}
 	log.Info("stopped")
 	return nil
+}
+
+// rolloutNamespace returns the namespace of the CinderRollouts: that of the registrations, or else that of the
+// operator. Tenants can write neither.
+func rolloutNamespace(o options, h hub) string {
+	return cmp.Or(o.ClustersNamespace, h.namespace, o.LeaderElectionNamespace, o.WebhookNamespace)
 }
 
 // missingKinds adds the remedy to an error that is caused by missing CRDs on the hub.

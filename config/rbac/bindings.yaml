@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The roles of role.yaml, which is generated: cinder-operator for the custom resources, -registrations for the namespace of
-# the target clusters, -identity for the hub's own identity, and -metrics, which only protected
+# The roles of role.yaml, which is generated: cinder-operator for the custom resources, -registrations and -rollouts for
+# the namespace of the target clusters, -identity for the hub's own identity, and -metrics, which only protected
 # metrics need. hub-workloads.yaml binds what Cinders on the hub itself need.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -26,6 +26,20 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: cinder-operator-registrations
+subjects:
+- kind: ServiceAccount
+  name: cinder-operator
+  namespace: c5c3-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: cinder-operator-rollouts
+  namespace: c5c3-clusters
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: cinder-operator-rollouts
 subjects:
 - kind: ServiceAccount
   name: cinder-operator

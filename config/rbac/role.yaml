@@ -121,3 +121,30 @@ rules:
   verbs:
   - list
   - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: cinder-operator-rollouts
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
+  - patch
+- apiGroups:
+  - cinder.openstack.c5c3.io
+  resources:
+  - cinderrollouts
+  verbs:
+  - create
+  - list
+  - watch
+- apiGroups:
+  - cinder.openstack.c5c3.io
+  resources:
+  - cinderrollouts/status
+  verbs:
+  - update

@@ -25,3 +25,18 @@ func copied(key string) bool {
 	prefix, _, _ := strings.Cut(key, "/")
 	return !slices.ContainsFunc(ownerDomains, func(domain string) bool { return strings.HasSuffix("."+prefix, "."+domain) })
 }
+
+// Labelled reports whether tc has the labels of its registration. While the registry does not know the
+// registration, the stored labels count.
+func Labelled(registry Registry, tc *v1alpha1.TargetCluster) bool {
+	wanted := tc.DeepCopy()
+	if _, err := registry.Describe(wanted); err != nil {
+		return true
+	}
+	for key, value := range wanted.Labels {
+		if have, ok := tc.Labels[key]; copied(key) && (!ok || have != value) {
+			return false
+		}
+	}
+	return true
+}

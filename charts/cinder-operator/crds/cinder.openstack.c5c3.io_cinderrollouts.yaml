@@ -177,7 +177,12 @@ spec:
                       description: |-
                         maxConcurrent is how many Cinders of the wave change at once: a number, or a
                         percentage of the wave such as 10%. Defaults to 1.
+                      maxLength: 4
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                      - message: must be a number of at least 1, or a percentage from
+                          1% to 100%
+                        rule: 'type(self) == int ? self >= 1 : self.matches(r''^([1-9][0-9]?|100)%$'')'
                     maxFailures:
                       description: |-
                         maxFailures is how many Cinders of the wave may fail. One more stops the rollout.
@@ -186,10 +191,15 @@ spec:
                       minimum: 0
                       type: integer
                     name:
-                      description: name is the name of the wave.
+                      description: name is the name of the wave. The name rest is
+                        reserved for the last wave.
                       maxLength: 63
-                      minLength: 1
                       type: string
+                      x-kubernetes-validations:
+                      - message: must consist of lower-case letters, digits and inner
+                          hyphens, and must not be rest, which is the name of the
+                          last wave
+                        rule: self != 'rest' && self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     namespaces:
                       description: namespaces limits the wave to the Cinders of these
                         hub namespaces.
@@ -231,7 +241,9 @@ spec:
                   annotation cinder.openstack.c5c3.io/approve to this value.
                 type: string
               cinders:
-                description: cinders are the Cinders that have a change.
+                description: |-
+                  cinders are the Cinders that have a change. If there are more than 200, the list
+                  prefers failed, updating and skipped ones. The counts include all.
                 items:
                   description: RolloutCinderStatus is the progress of one Cinder.
                   properties:
@@ -343,11 +355,26 @@ spec:
                   phase is Idle, Settling, WaitingForApproval, Progressing, Soaking, Suspended or
                   Stopped.
                 type: string
+              record:
+                description: |-
+                  record has the releases, approvals and results of all Cinders, in a compact form
+                  that only the operator reads.
+                format: byte
+                type: string
+              resumeTime:
+                description: resumeTime is the time at which an administrator resumed
+                  the rollout last.
+                format: date-time
+                type: string
               skipped:
                 description: skipped is the number of Cinders for which no wave waits,
                   such as paused ones.
                 format: int32
                 type: integer
+              stopCause:
+                description: stopCause is TooManyFailures or ProgressUnknown while
+                  stopID is set.
+                type: string
               stopID:
                 description: |-
                   stopID identifies the cause of the phase Stopped. To go on, set the annotation

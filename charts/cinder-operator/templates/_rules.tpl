@@ -109,6 +109,30 @@
   - watch
 {{- end }}
 
+{{- define "cinder-operator.rules.cinder-operator-rollouts" }}
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
+  - patch
+- apiGroups:
+  - cinder.openstack.c5c3.io
+  resources:
+  - cinderrollouts
+  verbs:
+  - create
+  - list
+  - watch
+- apiGroups:
+  - cinder.openstack.c5c3.io
+  resources:
+  - cinderrollouts/status
+  verbs:
+  - update
+{{- end }}
+
 {{- define "cinder-operator.rules.cinder-operator-leader-election" }}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

@@ -1,0 +1,224 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// warmUp is the longest time after its start in which the operator does not trust the statuses of the
+// Cinders: they may be from before a long downtime.
+const warmUp = 30 * time.Second
+
+// input is all that a decision depends on. decide changes none of it.
+type input struct {
+	// rollout has the rule, the annotations and the last status.
+	rollout *v1alpha1.CinderRollout
+	// rollouts are all rollouts, sorted by name.
+	rollouts []*v1alpha1.CinderRollout
+	// cinders are all Cinders, sorted by namespace and name.
+	cinders []*v1alpha1.Cinder
+	// clusters has the labels of each cluster for which they are known.
+	clusters map[string]labels.Set
+	// recreated says that this process has seen an earlier rollout of the same name.
+	recreated bool
+	// started is the time since which this process leads.
+	started, now time.Time
+}
+
+func (in *input) operatorUpdate() bool { return in.rollout.Name == v1alpha1.OperatorUpdateRollout }
+
+// decision is the state of one call of decide.
+type decision struct {
+	*input
+	status  v1alpha1.CinderRolloutStatus
+	claims  claims
+	waves   []*wave
+	members []*member
+	invalid error
+	// newFailure and repaired say what has happened since the last status.
+	newFailure, repaired bool
+	// current is the first wave for which later waves wait, and approving the wave of status.approvalID.
+	current, approving *wave
+	// newest is the time of the newest waiting change.
+	newest time.Time
+	next   time.Time
+}
+
+// decide returns the next status of a rollout, and the time at which it may change without an event. That
+// time is zero if there is none.
+func decide(in *input) (v1alpha1.CinderRolloutStatus, time.Time) {
+	d := &decision{input: in, status: *in.rollout.Status.DeepCopy(), claims: claimsOf(in.rollouts)}
+	records, readable := decode(d.status.Record)
+	d.gather(records)
+	if !readable || d.progressUnknown() {
+		d.stop(v1alpha1.StopProgressUnknown)
+	}
+	d.obeyAnnotations()
+	d.beginRun()
+	for _, m := range d.members {
+		d.advance(m)
+	}
+	d.countFailures()
+	d.release()
+	d.report()
+	return d.status, d.next
+}
+
+// reached reports whether it is t or later. Otherwise it asks for another decision at t.
+func (d *decision) reached(t time.Time) bool {
+	if !t.After(d.now) {
+		return true
+	}
+	if d.next.IsZero() || t.Before(d.next) {
+		d.next = t
+	}
+	return false
+}
+
+func (d *decision) warm(w *wave) bool { return d.reached(d.started.Add(min(w.settle, warmUp))) }
+
+func (d *decision) stopped() bool { return d.status.StopID != "" || d.invalid != nil }
+
+// gather puts the Cinders of the rollout into their waves.
+func (d *decision) gather(records map[uint64]record) {
+	var bySource map[string][]*wave
+	d.waves, bySource, d.invalid = plan(d.input)
+	for _, cinder := range d.cinders {
+		source := d.claims.of(cinder.Namespace)
+		if source == "" && d.operatorUpdate() {
+			source = d.rollout.Name
+		}
+		if bySource[source] == nil || cinder.DeletionTimestamp != nil {
+			continue
+		}
+		w, placed := place(bySource[source], cinder, d.clusters)
+		m := newMember(cinder, d.operatorUpdate(), placed)
+		key := digest(string(cinder.UID))
+		m.record, m.recorded = records[key]
+		m.Cinder, m.wave = key, w
+		w.members, d.members = append(w.members, m), append(d.members, m)
+	}
+	if d.operatorUpdate() {
+		d.waves = slices.DeleteFunc(d.waves, func(w *wave) bool { return len(w.members) == 0 })
+	}
+}
+
+// progressUnknown reports whether changes wait that an earlier rollout may have stopped or suspended.
+func (d *decision) progressUnknown() bool {
+	if d.status.StopID != "" || d.status.ResumeTime != nil {
+		return false
+	}
+	older, troubled := false, false
+	for _, m := range d.members {
+		switch {
+		case m.change == nil || m.recorded:
+		case !m.change.Waits():
+			troubled = troubled || !m.applied() || !m.healthy()
+		case m.change.Since.After(d.rollout.CreationTimestamp.Time):
+		case m.change.Since.Before(&m.cinder.CreationTimestamp):
+			return true // the hub was rebuilt
+		default:
+			older = true
+		}
+	}
+	// Updates also wait before the very first operator-update, for example for its CustomResourceDefinition.
+	return d.operatorUpdate() && d.status.Phase == "" && older && (d.recreated || troubled)
+}
+
+func (d *decision) stop(cause v1alpha1.RolloutStopCause) {
+	d.status.StopID = shortID(fmt.Sprint(d.rollout.UID, d.now.UnixNano(), d.status.StopID))
+	d.status.StopCause = cause
+}
+
+func shortID(text string) string { return fmt.Sprintf("%016x", digest(text))[:10] }
+
+func (d *decision) obeyAnnotations() {
+	has := func(key, id string) bool { return id != "" && d.rollout.Annotations[key] == id }
+	approve, resume := has(v1alpha1.AnnotationApprove, d.status.ApprovalID), has(v1alpha1.AnnotationResume, d.status.StopID)
+	if resume {
+		d.status.StopID, d.status.StopCause = "", ""
+		d.status.ResumeTime = &metav1.Time{Time: d.now.Truncate(time.Second)}
+	}
+	for _, m := range d.members {
+		if approve && m.has(named) {
+			m.Flags = m.Flags&^suspect | approved
+		}
+		if resume {
+			m.mark(accepted, m.has(accepted) || m.failing())
+			m.mark(suspect, false)
+		}
+		m.mark(named, false)
+	}
+}
+
+// hasNewChange reports whether the record is not that of the Cinder's change.
+func (m *member) hasNewChange() bool {
+	return m.change != nil && (!m.recorded || m.Change != changeDigest(m.change.ID))
+}
+
+// endedEarlier reports whether a change that has no record was applied before the rollout could watch it.
+func (d *decision) endedEarlier(m *member) bool {
+	since := m.change.Since.Time
+	return !m.recorded && m.applied() && (d.status.Phase == "" || since.Before(d.rollout.CreationTimestamp.Time) || d.now.Sub(since) > m.wave.deadline)
+}
+
+// beginRun forgets the results of the last run when a change arrives at a rollout that has nothing to do.
+func (d *decision) beginRun() {
+	if d.status.Waiting+d.status.Updating > 0 || d.status.StopID != "" ||
+		!slices.ContainsFunc(d.members, func(m *member) bool { return m.hasNewChange() && !d.endedEarlier(m) }) {
+		return
+	}
+	for _, m := range d.members {
+		if m.is(updated) || m.is(failed) && !m.hasNewChange() {
+			m.set(past, whyNone, d.now)
+		}
+	}
+}
+
+// countFailures stops the rollout, or lets it go on after a repair.
+func (d *decision) countFailures() {
+	tooMany := slices.ContainsFunc(d.waves, func(w *wave) bool { return count(w.members, (*member).failing) > int(w.MaxFailures) })
+	switch {
+	case tooMany && (d.newFailure || d.status.StopID == ""):
+		// A new ID, so that a resume accepts only the failures that the administrator has seen.
+		cause := v1alpha1.StopTooManyFailures
+		if d.status.StopCause != "" {
+			cause = d.status.StopCause
+		}
+		d.stop(cause)
+	case !tooMany && d.repaired && d.status.StopCause == v1alpha1.StopTooManyFailures:
+		d.status.StopID, d.status.StopCause = "", ""
+	}
+	if !tooMany {
+		return
+	}
+	images := map[string]bool{}
+	for _, m := range d.members {
+		if m.is(failed) && m.failing() {
+			images[m.image()] = true
+		}
+	}
+	for _, m := range d.members {
+		if m.change.Waits() && m.setsImage() && images[m.image()] {
+			m.mark(suspect, true)
+		}
+	}
+}
+
+func count(members []*member, f func(*member) bool) (n int) {
+	for _, m := range members {
+		if f(m) {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+const (
+	// doubtTime is how long a symptom is no failure if it also has a harmless cause: a cluster that goes
+	// down is found unavailable within this time, and a new scheduler has heard of all backends.
+	doubtTime = 2 * time.Minute
+	// silenceTime is the time after which a Cinder without a report counts as unhealthy before its change.
+	silenceTime = 10 * time.Minute
+)
+
+// member is a Cinder that follows the rollout.
+type member struct {
+	// record is valid if recorded is true.
+	record
+	recorded bool
+
+	cinder *v1alpha1.Cinder
+	wave   *wave
+	// change is the change that this rollout releases, and other is that of the other kind. Both may be nil.
+	change, other *v1alpha1.ChangeStatus
+	// away says why the Cinder cannot change now.
+	away why
+}
+
+func newMember(cinder *v1alpha1.Cinder, operatorUpdate, placed bool) *member {
+	m := &member{cinder: cinder, change: cinder.Status.Change, other: cinder.Status.OperatorUpdate}
+	if operatorUpdate {
+		m.change, m.other = m.other, m.change
+	}
+	switch {
+	case cinder.Paused(), cinder.Status.Paused, m.in(v1alpha1.ChangePaused):
+		m.away = whyPaused
+	case cinder.Status.Reason == v1alpha1.ReasonTargetClusterUnavailable, m.in(v1alpha1.ChangeTargetClusterUnavailable):
+		m.away = whyUnreachable
+	case !placed:
+		m.away = whyNoCluster
+	case m.in(v1alpha1.ChangeUpgradeHeld):
+		m.away = whyUpgradeHeld
+	case m.in(v1alpha1.ChangeInvalidWindow):
+		m.away = whyInvalidWindow
+	}
+	return m
+}
+
+func (m *member) in(s v1alpha1.ChangeState) bool { return m.change != nil && m.change.State == s }
+
+func (m *member) is(s state) bool { return m.recorded && m.State == s }
+
+func (m *member) applied() bool { return m.change == nil || m.in(v1alpha1.ChangeApplied) }
+
+func (m *member) otherInProgress() bool {
+	return m.other != nil && m.other.State == v1alpha1.ChangeInProgress
+}
+
+// failing reports whether the Cinder counts against maxFailures.
+func (m *member) failing() bool {
+	return m.recorded && !m.has(accepted) && (m.State == failed || m.has(repair) && m.State != updated && m.State != past)
+}
+
+// image identifies the image of the spec without its repository, because sites have mirrors.
+func (m *member) image() string { return cmp.Or(m.cinder.Spec.Image.Digest, m.cinder.Spec.Image.Tag) }
+
+func (m *member) setsImage() bool {
+	return m.change != nil && slices.ContainsFunc(m.change.Changed, func(field string) bool {
+		return field == "spec.image" || strings.HasPrefix(field, "spec.image.")
+	})
+}
+
+// runsImage reports whether the Cinder has got the image of its spec.
+func (m *member) runsImage() bool {
+	c := m.cinder
+	return c.Status.ObservedGeneration == c.Generation && c.Status.InstalledRelease != "" && !(m.change.Waits() && m.setsImage())
+}
+
+func (m *member) condition(typ string) metav1.Condition {
+	if c := meta.FindStatusCondition(m.cinder.Status.Conditions, typ); c != nil {
+		return *c
+	}
+	return metav1.Condition{Status: metav1.ConditionUnknown}
+}
+
+// ready returns the status of Ready for the current generation.
+func (m *member) ready() metav1.ConditionStatus {
+	c := m.condition(v1alpha1.ConditionReady)
+	if c.ObservedGeneration != m.cinder.Generation || m.cinder.Status.Reason == v1alpha1.ReasonPending {
+		return metav1.ConditionUnknown
+	}
+	return c.Status
+}
+
+func (m *member) servicesUp() metav1.Condition {
+	if !m.cinder.Spec.ReporterEnabled() {
+		return metav1.Condition{Status: metav1.ConditionTrue}
+	}
+	return m.condition(v1alpha1.ConditionServicesUp)
+}
+
+func (m *member) healthy() bool {
+	return m.ready() == metav1.ConditionTrue && m.servicesUp().Status == metav1.ConditionTrue
+}
+
+// unhealthyBefore reports whether the Cinder could not show that a change is good. A report that is missing
+// for a moment does not count: after an update of the operator, all reporters restart at once.
+func (m *member) unhealthyBefore(now time.Time) bool {
+	up := m.servicesUp()
+	silent := up.Status == metav1.ConditionUnknown && !up.LastTransitionTime.IsZero() && now.Sub(up.LastTransitionTime.Time) > silenceTime
+	return m.ready() == metav1.ConditionFalse || up.Status == metav1.ConditionFalse || silent
+}
+
+// brokenAt returns the time from which the Cinder counts as broken, and false if no condition is False.
+func (m *member) brokenAt() (time.Time, bool) {
+	if m.ready() == metav1.ConditionFalse {
+		switch m.cinder.Status.Reason {
+		case v1alpha1.ReasonReconcileError, v1alpha1.ReasonCapabilityProbeFailed,
+			v1alpha1.ReasonConnectionFailed, v1alpha1.ReasonHealthCheckTimeout, v1alpha1.ReasonHealthCheckFailed:
+			return m.condition(v1alpha1.ConditionReady).LastTransitionTime.Add(doubtTime), true
+		}
+		return time.Time{}, true
+	}
+	up := m.servicesUp()
+	if up.Reason == v1alpha1.ReasonBackendUnknownToScheduler {
+		return up.LastTransitionTime.Add(doubtTime), true
+	}
+	return time.Time{}, up.Status == metav1.ConditionFalse
+}
+
+// schemaFailed reports whether a schema Job has failed for another cause than its connection to the database.
+func (m *member) schemaFailed() bool {
+	c := m.condition(v1alpha1.ConditionDatabaseReady)
+	switch c.Reason {
+	case v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonExpandFailed, v1alpha1.ReasonMigrateFailed, v1alpha1.ReasonContractFailed:
+		return c.ObservedGeneration == m.cinder.Generation && m.cinder.Status.CauseOf(c.Type) != v1alpha1.CauseDatabaseUnreachable
+	}
+	return false
+}

@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"time"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+const (
+	// longestWait is how long later waves wait for a window, or for running work. It covers a weekly window.
+	longestWait = 8 * 24 * time.Hour
+	// unhealthySlotTime is how long a Cinder that was unhealthy before keeps its slot. Its change may never end.
+	unhealthySlotTime = 5 * time.Minute
+)
+
+// advance brings the record of one Cinder up to date with its status. It releases nothing.
+func (d *decision) advance(m *member) {
+	switch {
+	case m.hasNewChange():
+		d.startOver(m)
+	case m.change != nil:
+	case !m.has(follows) || m.State == updated || m.State == past:
+		m.record, m.recorded = record{Cinder: m.Cinder}, false
+		return
+	case m.has(repair) && !m.has(begun):
+		// The fix was reverted while it waited, so the failure remains.
+		m.mark(begun, true)
+		m.set(failed, whySoak, d.now)
+	}
+	if m.change.Waits() {
+		d.advanceWaiting(m)
+	} else {
+		d.advanceBegun(m)
+	}
+}
+
+// startOver replaces the record with that of the new change, which has no release and no approval.
+func (d *decision) startOver(m *member) {
+	old, next := m.record, record{Cinder: m.Cinder, Change: changeDigest(m.change.ID), Since: unix(d.now)}
+	switch {
+	case d.endedEarlier(m):
+		next.State, next.Flags = past, begun
+	case !m.recorded:
+		// Nobody has seen the Cinder before a change that is older than the rollout.
+		next.mark(unhealthy, m.change.Since.Before(&d.rollout.CreationTimestamp))
+	case old.State == updated || old.State == past:
+	default:
+		next.Flags = old.Flags & (unhealthy | follows | repair | accepted | late)
+		next.mark(follows, old.has(follows) || old.has(begun) && !old.has(unhealthy))
+		next.mark(repair, old.has(repair) || old.State == failed)
+		if !old.has(begun) {
+			// Edits must not extend the time for which later waves wait.
+			next.Turn = old.Turn
+			if old.has(unsettled) || old.State == skipped {
+				next.State, next.Since = old.State, old.Since
+			}
+		}
+	}
+	m.record, m.recorded = next, true
+}
+
+func (d *decision) advanceWaiting(m *member) {
+	m.mark(begun, false)
+	if !m.has(follows) {
+		m.mark(unhealthy, m.unhealthyBefore(d.now))
+	}
+	if m.State == updating && m.mayBegin() && !d.halts(m) {
+		patience := m.wave.deadline
+		if m.in(v1alpha1.ChangeWaitingForIdle) || m.Why == whyIdle {
+			patience, m.Why = longestWait, whyIdle
+		}
+		if !d.reached(m.since().Add(patience)) || !d.warm(m.wave) {
+			return
+		}
+		m.mark(late, true)
+	}
+	// A release that is not used now must not let the change begin later, beyond the limits.
+	m.mark(released, false)
+	switch {
+	case m.away != whyNone:
+		m.set(skipped, m.away, d.now)
+	case m.has(late):
+		m.set(skipped, whyLate, d.now)
+	case m.in(v1alpha1.ChangeWaitingForWindow) && m.Turn != 0 && d.reached(time.Unix(int64(m.Turn), 0).Add(longestWait)):
+		m.set(skipped, whyLongWindow, d.now)
+	default:
+		m.set(waiting, whyNone, d.now)
+		if m.change.Since.After(d.newest) {
+			d.newest = m.change.Since.Time
+		}
+	}
+}
+
+// mayBegin reports whether the Cinder would use a release.
+func (m *member) mayBegin() bool {
+	return m.away == whyNone && (m.in(v1alpha1.ChangeWaitingForWave) || m.in(v1alpha1.ChangeWaitingForIdle))
+}
+
+// halts reports whether a stop or a suspension keeps the change from beginning. A stop lets a repair pass.
+func (d *decision) halts(m *member) bool {
+	return m.wave.suspended || d.stopped() && !m.has(repair)
+}
+
+func (d *decision) advanceBegun(m *member) {
+	if !m.has(begun) {
+		m.Flags = m.Flags&^(late|unsettled|suspect) | begun | released
+		m.State, m.Why, m.Since = updating, whyNone, unix(d.now)
+	}
+	switch {
+	case m.State == past || m.State == updated:
+		return
+	case m.State == failed:
+		if !m.has(accepted) || !m.applied() || !m.healthy() {
+			return
+		}
+		m.set(soaking, whyNone, d.now)
+	case m.away != whyNone:
+		m.set(skipped, m.away, d.now)
+		return
+	}
+	if d.operatorUpdate() && m.otherInProgress() && !m.has(repair) {
+		// A tenant's own change must not stop the update for everybody.
+		m.mark(unhealthy, true)
+	}
+	if m.has(unhealthy) {
+		switch {
+		case m.applied():
+			m.set(updated, whyUnhealthy, d.now)
+		case m.State != updating || d.reached(m.since().Add(min(m.wave.deadline, unhealthySlotTime))):
+			m.set(skipped, whyUnhealthy, d.now)
+		}
+		return
+	}
+	if m.State == skipped && (m.Why != whyNoReport || m.healthy()) {
+		m.set(updating, whyNone, d.now)
+	}
+	if m.State == updating {
+		d.watchChange(m)
+	}
+	if m.State == soaking {
+		d.watchSoak(m)
+	}
+}
+
+func (d *decision) watchChange(m *member) {
+	switch {
+	case m.applied() && m.healthy():
+		m.set(soaking, whyNone, d.now)
+	case m.schemaFailed() && !m.has(follows): // otherwise the Job may be that of the earlier change
+		d.fail(m, whySchema)
+	case d.reached(m.since().Add(m.wave.deadline)) && d.warm(m.wave):
+		d.fail(m, whyDeadline)
+	}
+}
+
+func (d *decision) watchSoak(m *member) {
+	at, broken := m.brokenAt()
+	switch {
+	case broken && !m.otherInProgress() && d.reached(at):
+		d.fail(m, whySoak)
+	case !d.reached(m.soakEnd()) || !d.warm(m.wave):
+	case m.healthy():
+		m.set(updated, whyNone, d.now)
+		d.repaired = d.repaired || m.has(repair)
+	case !broken && d.reached(m.soakEnd().Add(m.wave.deadline)), d.reached(m.soakEnd().Add(longestWait)):
+		m.set(skipped, whyNoReport, d.now)
+	}
+}
+
+func (m *member) soakEnd() time.Time { return m.since().Add(m.wave.soak) }
+
+func (d *decision) fail(m *member, w why) {
+	m.set(failed, w, d.now)
+	d.newFailure = d.newFailure || !m.has(accepted)
+}

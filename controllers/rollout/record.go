@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"time"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// record is all that a rollout remembers of one Cinder. status.record stores these fields in this order, and
+// the constants below by their numbers: the next version of the operator reads them, so only append constants.
+type record struct {
+	// Cinder and Change are digests of the UID and of the ID of the change.
+	Cinder uint64
+	Change uint32
+	State  state
+	Why    why
+	Flags  flag
+	// Wave is the index in status.waves.
+	Wave uint16
+	// Since is the time of the State, in Unix seconds.
+	Since uint32
+	// Turn is the time since which later waves wait for its window, or zero.
+	Turn uint32
+}
+
+type state uint8
+
+const (
+	waiting state = iota
+	updating
+	soaking
+	updated
+	failed
+	skipped
+	// past is a change of an earlier run. The record keeps it from looking new.
+	past
+)
+
+var stateNames = map[state]v1alpha1.RolloutCinderState{
+	waiting: v1alpha1.RolloutCinderWaiting, updating: v1alpha1.RolloutCinderUpdating, soaking: v1alpha1.RolloutCinderSoaking,
+	updated: v1alpha1.RolloutCinderUpdated, failed: v1alpha1.RolloutCinderFailed, skipped: v1alpha1.RolloutCinderSkipped,
+}
+
+type flag uint16
+
+const (
+	// released lets the change begin.
+	released flag = 1 << iota
+	begun
+	// named marks the changes that status.approvalID stands for.
+	named
+	approved
+	// unhealthy marks a Cinder that was unhealthy before its change. It is no failure and no proof.
+	unhealthy
+	// follows marks a change that replaces one which had begun on a healthy Cinder and has not succeeded.
+	follows
+	// repair marks the fix or the revert of a failed change.
+	repair
+	// accepted marks a failure after which an administrator has resumed the rollout.
+	accepted
+	// suspect marks a change to an image that has stopped the rollout.
+	suspect
+	unsettled
+	// late marks a Cinder that has not used its release in time.
+	late
+)
+
+// why says why a Cinder waits, has failed or is skipped.
+type why uint8
+
+const (
+	whyNone why = iota
+	whyStopped
+	whySuspended
+	whySettling
+	whyEarlierWave
+	whyApproval
+	whyImage
+	whySuspect
+	whyWindow
+	whySlot
+	whyIdle
+	whyPaused
+	whyUnreachable
+	whyNoCluster
+	whyUpgradeHeld
+	whyInvalidWindow
+	whyLongWindow
+	whyLate
+	whyUnhealthy
+	whyNoReport
+	whyDeadline
+	whySchema
+	whySoak
+)
+
+var reasons = map[why]string{
+	whyStopped:       "the rollout is stopped",
+	whySuspended:     "the rollout is suspended",
+	whySettling:      "changes are still arriving",
+	whyEarlierWave:   "an earlier wave has not ended",
+	whyApproval:      "the change needs an approval",
+	whyImage:         "no earlier wave runs this image, so the change needs an approval",
+	whySuspect:       "this image has stopped the rollout, so the change needs an approval",
+	whyWindow:        "no maintenance window is open",
+	whySlot:          "the wave has no free slot",
+	whyIdle:          "the change waits for running work",
+	whyPaused:        "the Cinder is paused",
+	whyUnreachable:   "its cluster is unavailable",
+	whyNoCluster:     "its TargetCluster is missing, so its wave is unknown",
+	whyUpgradeHeld:   "its upgrade is held; DatabaseReady says why",
+	whyInvalidWindow: "a maintenance window is invalid",
+	whyLongWindow:    "no maintenance window has let the change begin for 8 days",
+	whyLate:          "the change did not begin after its release, so it comes last",
+	whyUnhealthy:     "the Cinder was unhealthy before its change",
+	whyNoReport:      "its health is unknown",
+	whyDeadline:      "it was not ready, with its services up, within the progress deadline",
+	whySchema:        "the migration of the schema has failed",
+	whySoak:          "it became unhealthy during the soak",
+}
+
+func (r *record) has(f flag) bool { return r.Flags&f != 0 }
+
+func (r *record) mark(f flag, on bool) {
+	r.Flags &^= f
+	if on {
+		r.Flags |= f
+	}
+}
+
+func (r *record) set(s state, w why, now time.Time) {
+	if r.State != s {
+		r.State, r.Since = s, unix(now)
+	}
+	r.Why = w
+}
+
+func (r *record) since() time.Time { return time.Unix(int64(r.Since), 0) }
+
+func unix(t time.Time) uint32 { return uint32(t.Unix()) }
+
+func digest(text string) uint64 {
+	sum := sha256.Sum256([]byte(text))
+	return binary.BigEndian.Uint64(sum[:])
+}
+
+func changeDigest(id string) uint32 { return uint32(digest(id)) }
+
+func encode(records []record) []byte {
+	data, _ := binary.Append(nil, binary.BigEndian, records) // fails only for a type without a fixed size
+	return data
+}
+
+// decode returns the records by Cinder. It returns false if data is no list of records.
+func decode(data []byte) (map[uint64]record, bool) {
+	list := make([]record, len(data)/binary.Size(record{}))
+	if n, err := binary.Decode(data, binary.BigEndian, list); err != nil || n != len(data) {
+		return nil, false
+	}
+	records := make(map[uint64]record, len(list))
+	for _, r := range list {
+		records[r.Cinder] = r
+	}
+	return records, true
+}

@@ -1,0 +1,227 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+const (
+	// maxListed is the length of status.cinders. With all Cinders of a large fleet, etcd would refuse the object.
+	maxListed = 200
+	// maxNamed is how many names a message has.
+	maxNamed = 3
+	// maxMessage is the length of a message in bytes. An invalid selector can be of any length.
+	maxMessage = 2048
+)
+
+// listOrder has the states that status.cinders prefers first.
+var listOrder = []v1alpha1.RolloutCinderState{
+	v1alpha1.RolloutCinderFailed, v1alpha1.RolloutCinderUpdating, v1alpha1.RolloutCinderSkipped,
+	v1alpha1.RolloutCinderSoaking, v1alpha1.RolloutCinderWaiting, v1alpha1.RolloutCinderUpdated,
+}
+
+// report writes the records, the counts, the phase and the condition into the status.
+func (d *decision) report() {
+	s := &d.status
+	s.ObservedGeneration, s.RolloutCounts, s.Waves, s.Cinders = d.rollout.Generation, v1alpha1.RolloutCounts{}, nil, nil
+	var records []record
+	for i, w := range d.waves {
+		ws := v1alpha1.RolloutWaveStatus{Name: w.Name, Cinders: int32(len(w.members))}
+		for _, m := range w.members {
+			if m.recorded {
+				m.Wave = uint16(i)
+				records = append(records, m.record)
+			}
+			if entry, ok := d.entry(m); ok {
+				add(&ws.RolloutCounts, entry.State)
+				add(&s.RolloutCounts, entry.State)
+				s.Cinders = append(s.Cinders, entry)
+			}
+		}
+		s.Waves = append(s.Waves, ws)
+	}
+	s.Record = encode(records)
+	if len(s.Cinders) > maxListed {
+		slices.SortStableFunc(s.Cinders, func(a, b v1alpha1.RolloutCinderStatus) int {
+			return cmp.Compare(slices.Index(listOrder, a.State), slices.Index(listOrder, b.State))
+		})
+		s.Cinders = s.Cinders[:maxListed]
+	}
+
+	s.Wave, s.Until = "", nil
+	if w := cmp.Or(d.current, d.approving, d.firstWave(func(m *member) bool { return m.is(waiting) || m.is(updating) })); s.Waiting+s.Updating > 0 || d.approving != nil {
+		d.current, s.Wave = w, w.Name
+	} else {
+		d.current = nil
+	}
+	var message string
+	s.Phase, message = d.phase()
+	ready := metav1.Condition{
+		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: string(s.Phase), Message: message + d.lostNamespaces(),
+		ObservedGeneration: d.rollout.Generation, LastTransitionTime: metav1.NewTime(d.now.Truncate(time.Second)),
+	}
+	ready.Message = strings.ToValidUTF8(ready.Message[:min(len(ready.Message), maxMessage)], "")
+	if d.stopped() {
+		ready.Status, ready.Reason = metav1.ConditionFalse, string(s.StopCause)
+	}
+	if d.invalid != nil {
+		ready.Reason = string(v1alpha1.StopInvalidRule)
+	}
+	meta.SetStatusCondition(&s.Conditions, ready)
+}
+
+func (d *decision) entry(m *member) (v1alpha1.RolloutCinderStatus, bool) {
+	entry := v1alpha1.RolloutCinderStatus{Namespace: m.cinder.Namespace, Name: m.cinder.Name, UID: m.cinder.UID, Wave: m.wave.Name}
+	// Whether an edit is a change is unknown until the operator can read the cluster again.
+	edited := !d.operatorUpdate() && (m.away == whyPaused || m.away == whyUnreachable) &&
+		m.condition(v1alpha1.ConditionDatabaseReady).ObservedGeneration < m.cinder.Generation
+	switch {
+	case m.recorded && m.State != past:
+		entry.State, entry.Since, entry.Reason = stateNames[m.State], metav1.NewTime(m.since()), reasons[m.Why]
+		if m.change != nil {
+			entry.Change = m.change.ID
+		}
+	case edited:
+		entry.State, entry.Since, entry.Reason = v1alpha1.RolloutCinderSkipped, m.condition(v1alpha1.ConditionReady).LastTransitionTime, reasons[m.away]
+	}
+	return entry, entry.State != ""
+}
+
+func add(counts *v1alpha1.RolloutCounts, s v1alpha1.RolloutCinderState) {
+	switch s {
+	case v1alpha1.RolloutCinderWaiting:
+		counts.Waiting++
+	case v1alpha1.RolloutCinderUpdating, v1alpha1.RolloutCinderSoaking:
+		counts.Updating++
+	case v1alpha1.RolloutCinderUpdated:
+		counts.Updated++
+	case v1alpha1.RolloutCinderFailed:
+		counts.Failed++
+	case v1alpha1.RolloutCinderSkipped:
+		counts.Skipped++
+	}
+}
+
+func (d *decision) firstWave(f func(*member) bool) *wave {
+	for _, w := range d.waves {
+		if slices.ContainsFunc(w.members, f) {
+			return w
+		}
+	}
+	return nil
+}
+
+func command(verb string, r *v1alpha1.CinderRollout) string {
+	return fmt.Sprintf("kubectl cinder rollout %s %s", verb, r.Name)
+}
+
+// phase returns the phase with its message. It sets status.until, and status.wave for a stop.
+func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
+	w := d.current
+	switch {
+	case d.invalid != nil:
+		return v1alpha1.RolloutStopped, fmt.Sprintf("no change is released until the spec is corrected: %v", d.invalid)
+	case d.status.StopCause == v1alpha1.StopProgressUnknown:
+		return v1alpha1.RolloutStopped, "changes waited before this rollout was created, and an earlier rollout may have stopped them; " +
+			"check the Cinders that have the change, then run: " + command("resume", d.rollout)
+	case d.stopped():
+		return v1alpha1.RolloutStopped, d.failures()
+	case isSuspended(d.rollout):
+		return v1alpha1.RolloutSuspended, "no change is released; to go on, run: " + command("resume", d.rollout)
+	case w == nil:
+		return v1alpha1.RolloutIdle, "no change waits for its wave"
+	}
+	has := func(s state, whys ...why) bool {
+		return slices.ContainsFunc(w.members, func(m *member) bool { return m.is(s) && (whys == nil || slices.Contains(whys, m.Why)) })
+	}
+	switch {
+	case has(waiting, whySuspended):
+		return v1alpha1.RolloutSuspended, fmt.Sprintf("CinderRollout %s is suspended; to go on, run: %s", w.source.Name, command("resume", w.source))
+	case has(updating):
+		return v1alpha1.RolloutProgressing, fmt.Sprintf("Cinders of wave %s are changing", w.Name)
+	case d.approving == w && has(waiting, whySuspect):
+		return v1alpha1.RolloutWaitingForApproval, fmt.Sprintf("wave %s would get an image that has stopped this rollout; revert the image, or run: %s",
+			w.Name, command("approve", d.rollout))
+	case d.approving == w && has(waiting, whyImage):
+		return v1alpha1.RolloutWaitingForApproval, fmt.Sprintf("wave %s would get an image that no earlier wave runs; give it to an earlier wave first, or run: %s",
+			w.Name, command("approve", d.rollout))
+	case d.approving == w:
+		return v1alpha1.RolloutWaitingForApproval, fmt.Sprintf("wave %s needs an approval; run: %s", w.Name, command("approve", d.rollout))
+	case has(soaking):
+		d.until(w, func(m *member) bool { return m.is(soaking) }, (*member).soakEnd)
+		return v1alpha1.RolloutSoaking, fmt.Sprintf("the changed Cinders of wave %s must stay healthy", w.Name)
+	case has(waiting, whySettling):
+		d.until(w, func(m *member) bool { return m.is(waiting) && m.has(unsettled) }, d.settledAt)
+		return v1alpha1.RolloutSettling, fmt.Sprintf("wave %s begins when no more changes arrive", w.Name)
+	case has(waiting, whyWindow):
+		return v1alpha1.RolloutProgressing, fmt.Sprintf("Cinders of wave %s wait for their maintenance windows", w.Name)
+	case has(waiting, whySlot):
+		return v1alpha1.RolloutProgressing, fmt.Sprintf("Cinders of wave %s are next", w.Name)
+	}
+	return v1alpha1.RolloutProgressing, fmt.Sprintf("wave %s waits up to settleTime for a cluster that is unavailable or has no TargetCluster", w.Name)
+}
+
+func (d *decision) until(w *wave, f func(*member) bool, end func(*member) time.Time) {
+	for _, m := range w.members {
+		if f(m) && (d.status.Until == nil || end(m).After(d.status.Until.Time)) {
+			d.status.Until = &metav1.Time{Time: end(m)}
+		}
+	}
+}
+
+func (d *decision) failures() string {
+	resume := command("resume", d.rollout)
+	w := d.firstWave((*member).failing)
+	if w == nil {
+		return "a Cinder has failed, and is not in this rollout any more; to go on, run: " + resume
+	}
+	d.status.Wave = w.Name
+	var found []string
+	for _, m := range d.members {
+		if !m.failing() {
+			continue
+		}
+		reason := "its next change has not succeeded yet"
+		if m.State == failed {
+			reason = reasons[m.Why]
+		}
+		found = append(found, fmt.Sprintf("Cinder %s/%s has failed: %s", m.cinder.Namespace, m.cinder.Name, reason))
+	}
+	return fmt.Sprintf("%s; fix or revert the change, or go on with: %s", some(found), resume)
+}
+
+// lostNamespaces names the namespaces of the spec that follow another rollout.
+func (d *decision) lostNamespaces() string {
+	if d.operatorUpdate() {
+		return ""
+	}
+	var lost []string
+	for namespace, winner := range d.claims {
+		if winner != d.rollout.Name && (slices.Contains(d.rollout.Spec.Namespaces, namespace) || d.claims["*"] == d.rollout.Name) {
+			lost = append(lost, fmt.Sprintf("namespace %q follows CinderRollout %s instead", namespace, winner))
+		}
+	}
+	if lost == nil {
+		return ""
+	}
+	slices.Sort(lost)
+	return " (" + some(lost) + ")"
+}
+
+func some(items []string) string {
+	if len(items) > maxNamed {
+		items = append(items[:maxNamed:maxNamed], fmt.Sprintf("and %d more", len(items)-maxNamed))
+	}
+	return strings.Join(items, "; ")
+}
