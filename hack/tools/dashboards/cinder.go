@@ -23,8 +23,9 @@ const (
 
 	unmetMetric = "cinder_operator_cinder_unmet_condition_timestamp_seconds"
 	// unmetSince has the time since when each condition is unmet. A missing report makes three conditions Unknown. They are left out
-	// for a Cinder that is not Ready, where that is a consequence.
+	// for a Cinder that is not Ready, where that is a consequence. A pending change is no fault, unless its window is invalid.
 	unmetSince = `(` + unmetMetric + `{` + chosenThere + `, type!="Ready"}
+unless ` + unmetMetric + `{type="UpToDate", reason!="InvalidWindow"}
 unless (` + unmetMetric + `{type=~"ServicesUp|VolumesHealthy|Upgradeable", reason=~"ReportUnavailable|TargetClusterUnavailable|Pending"}
   and on (namespace, cinder) ` + unmetMetric + `{type="Ready"}))`
 )
@@ -43,7 +44,8 @@ func cinder() *dashboard.DashboardBuilder {
 and on (namespace, cinder, type)
 time() - max by (namespace, cinder, type) `+unmetSince+` > 20`, "{{namespace}}/{{cinder}} {{type}}"),
 			means("0", "not met", vermilion), means("-1", "unknown", grey)).Height(9).Span(14)).
-		WithPanel(deletions())
+		WithPanel(deletions()).
+		WithPanel(storage(chosenThere).changes().Height(5))
 	storage(chosenThere).addToCinder(d)
 	return d.WithRow(dashboard.NewRowBuilder("Jobs")).
 		WithPanel(jobs("Schema migrations", "db_sync", "Jobs that brought the database to the schema of a release: one after the installation, three in an upgrade.")).

@@ -26,6 +26,7 @@ const inRegions storage = `target_cluster=~"$cluster"`
 
 // problems are all things that are wrong, with the seconds since when. A Cinder whose cluster is lost is not among them: the
 // cluster is. A service that is down, or a missing report, is listed only for a Cinder that is Ready: otherwise it is a consequence.
+// A detach that may wait for a window or a wave is left out, as in the alert CinderBackendDetachStuck.
 func problems() string {
 	unmet := func(matchers string) string {
 		return "cinder_operator_cinder_unmet_condition_timestamp_seconds{" + string(inRegions.where(matchers)) + "}"
@@ -35,12 +36,19 @@ func problems() string {
 		consequences = "ServiceDown|SchedulerNotAnswering|BackendUnknownToScheduler|ReportUnavailable"
 	)
 	withoutBackend := "on (namespace, cinder) (" + inRegions.withoutBackend() + ")"
+	const deleted = `cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", target_cluster=~"$cluster"}`
+	detaching := deleted + ` unless (
+      ` + deleted + ` and on (namespace, cinder) ` + unmet(`type="UpToDate", reason=~"WaitingFor(Window|Wave|Idle)|InvalidWindow"`) + `
+      unless on (namespace, name) label_replace(cinder_operator_backend_volumes > 0, "name", "$1", "backend", "(.+)")
+    )`
 	return `time() - max by (target_cluster, namespace, cinder, reason) (
   ` + lostClusters + `
   or (
     ` + unmet(`type="Ready"`) + `
     or
-    label_replace(cinder_operator_deletion_timestamp_seconds{kind="CinderBackend", target_cluster=~"$cluster"}, "reason", "Detaching $1", "name", "(.*)")
+    ` + unmet(`type="UpToDate", reason="InvalidWindow"`) + `
+    or
+    label_replace(` + detaching + `, "reason", "Detaching $1", "name", "(.*)")
     or
     ` + set(unmet(`type="ServicesUp"`)+" and "+withoutBackend, "reason", "NoBackendAvailable", "reason", "ServiceDisabled|BackendFull") + `
     or on (namespace, cinder, type)
@@ -64,6 +72,7 @@ var remedies = []struct{ runbook, label, value string }{
 	{"CinderWorkStuck", "reason", "WorkStuck"},
 	{"CinderVolumesStranded", "reason", "VolumesStranded"},
 	{"CinderReportStale", "reason", "ReportUnavailable"},
+	{"CinderMaintenanceWindowInvalid", "reason", "InvalidWindow"},
 	{"CinderTargetClusterNotRegistered", "reason", "TargetClusterUnavailable"},
 	{"CinderTargetClusterDown", "cinder", ""},
 }
@@ -84,7 +93,7 @@ func set(expression, label, value, where, matches string) string {
 }
 
 func fleet() *dashboard.DashboardBuilder {
-	d := page("cinder-fleet", "Cinder fleet", "Problems and storage of the fleet by region, with reason, duration and runbook.").
+	d := page("cinder-fleet", "Cinder fleet", "Problems, rollouts and storage of the fleet by region, with reason, duration and runbook.").
 		WithVariable(region("label_values(cinder_operator_target_cluster_up, cluster)")).
 		Link(goTo("Cinder", "cinder-operator")).
 		WithPanel(count("Regions with problems", "Regions with a problem that is older than 5 minutes. Younger ones often end by themselves.", vermilion,
@@ -103,6 +112,7 @@ func fleet() *dashboard.DashboardBuilder {
 		d.WithPanel(number)
 	}
 	d.WithPanel(worst()).WithPanel(regions().Span(19)).WithPanel(inRegions.releasesByRegion().Height(7).Span(5))
+	addRollouts(d)
 	inRegions.addToFleet(d)
 	return d.WithRow(dashboard.NewRowBuilder("Connections")).
 		WithPanel(states("Connection by region", "A region that is lost again and again has a bad network, or an API server that is overloaded.",
@@ -143,6 +153,7 @@ var (
 	// cinderColumn needs namespaceColumn in the same table.
 	cinderColumn = column{"cinder", "Cinder", []dashboard.DynamicConfigValue{link("Details of this Cinder",
 		"/d/cinder-operator?var-datasource=${datasource}&var-namespace=${__data.fields.Namespace}&var-cinder=${__value.raw}")}}
+	runbookColumn = column{"runbook", "Runbook", []dashboard.DynamicConfigValue{link("Open the runbook", "${runbooks}/${__value.raw}.md")}}
 	// since shows for how long something is wrong.
 	since = []dashboard.DynamicConfigValue{
 		width(120), property("unit", "s"), property("decimals", 0), filled(), thresholds(grey, step(300, orange), step(900, vermilion)),
@@ -160,7 +171,7 @@ func worst() *table.PanelBuilder {
 		cinderColumn,
 		column{"reason", "Reason", nil},
 		column{"Value", "Duration", since},
-		column{"runbook", "Runbook", []dashboard.DynamicConfigValue{link("Open the runbook", "${runbooks}/${__value.raw}.md")}},
+		runbookColumn,
 	).Height(10).NoValue("No problems").
 		SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Severity", false), sorted("Duration", true)})
 }
