@@ -1,0 +1,9 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Each site adds a suffix to the names. With this, Kustomize adds it to spec.cinderRef.name, too.
+nameReference:
+- group: cinder.openstack.c5c3.io
+  kind: Cinder
+  fieldSpecs:
+  - {group: cinder.openstack.c5c3.io, path: spec/cinderRef/name}

@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Flux on the hub, for a repository with the folders base, sites and rollout.
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata:
+  name: cinder-fleet
+  namespace: flux-system
+spec:
+  url: https://git.example.org/storage/cinder-fleet.git
+  ref:
+    branch: main
+  interval: 1m
+---
+# Do not add "wait: true" here. A stopped rollout is not Ready, so Flux would hold back the commit that repairs the sites.
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: cinder-rollout
+  namespace: flux-system
+spec:
+  sourceRef: {kind: GitRepository, name: cinder-fleet}
+  path: ./rollout
+  interval: 10m
+  prune: false
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: cinder-sites
+  namespace: flux-system
+spec:
+  # A change waits only if the rollout exists before it arrives.
+  dependsOn:
+  - name: cinder-rollout
+  sourceRef: {kind: GitRepository, name: cinder-fleet}
+  path: ./sites
+  interval: 10m
+  retryInterval: 1m
+  prune: true
+  deletionPolicy: Orphan
+  wait: true
+  # While a Cinder is not Ready, the next commit can wait this long.
+  timeout: 5m

@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# A change reaches the clusters with the label stage=canary first. After an hour and an approval, the others follow.
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderRollout
+metadata:
+  name: production
+  namespace: c5c3-clusters
+  # The deletion of a rollout releases all waiting changes.
+  annotations:
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+spec:
+  namespaces: [openstack]
+  # Keep this longer than the time in which a commit reaches all Cinders.
+  settleTime: 5m
+  waves:
+  - name: canary
+    clusterSelector:
+      matchLabels: {stage: canary}
+    soak: 1h
+  - name: regions
+    approval: Required
+    maxConcurrent: 25%
