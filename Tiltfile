@@ -141,3 +141,5 @@ for number in range(settings["targets"]):
     button(target + ": rotate credentials", ["rotate", target], target)
 
 button("upgrade the samples to " + settings["upgrade_to"], ["upgrade", settings["upgrade_to"]], "samples")
+if settings["targets"] > 0:
+    button("restart the samples in waves", ["rollout"], "samples")

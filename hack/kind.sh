@@ -16,6 +16,7 @@
 #   start NAME        start the node again
 #   rotate NAME       revoke the operator's token on a target, and register a new one
 #   upgrade RELEASE   give every sample Cinder another OpenStack release, and the image tag of that name
+#   rollout           restart the sample Cinders in waves, that of edge-1 first
 #   down              delete the clusters
 #
 # Tilt installs the operator itself, with these commands in place of image and hub:
@@ -98,14 +99,14 @@ down() {
   for name in hub $(targets); do kind delete cluster --name "${prefix}-${name}"; done
 }
 
-[[ "${1:-}" =~ ^(up|clusters|image|hub|target|samples|stop|start|rotate|upgrade|down|crds|compile|tilt-image)$ ]] || usage
+[[ "${1:-}" =~ ^(up|clusters|image|hub|target|samples|stop|start|rotate|upgrade|rollout|down|crds|compile|tilt-image)$ ]] || usage
 for command in kind kubectl docker; do
   command -v "${command}" >/dev/null ||
     die "${command} is not on the PATH: install it, or use the lab, which needs no container engine: tilt up -- --clusters lab"
 done
 argument=${2:-}
 case "$1" in
-  up | clusters | image | hub | down | crds | compile) "$1" ;;
+  up | clusters | image | hub | rollout | down | crds | compile) "$1" ;;
   target | samples | rotate) "$1" "${argument:?kind.sh $1: name a target}" ;;
   upgrade) upgrade "${argument:?kind.sh $1: name a release}" ;;
   tilt-image) tilt-image "${argument:?kind.sh $1: name an image}" ;;

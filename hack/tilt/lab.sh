@@ -9,7 +9,7 @@
 #   compile             build the operator
 #   operator FLAGS...   run it with the account of the chart
 #   samples NAME        apply a Cinder for this target, and wait until it is Ready
-#   target NAME, stop NAME, start NAME, rotate NAME, upgrade RELEASE: as in hack/kind.sh
+#   target NAME, stop NAME, start NAME, rotate NAME, upgrade RELEASE, rollout: as in hack/kind.sh
 #
 #   LAB_DIR=DIR         where the lab lives (default _output/tilt/lab)
 
@@ -58,7 +58,7 @@ ready() {
 }
 
 case "${1:-}/$#" in
-  compile/1 | clusters/3 | hub/2 | target/2 | rotate/2 | upgrade/2 | operator/*) "$@" ;;
+  compile/1 | clusters/3 | hub/2 | target/2 | rotate/2 | upgrade/2 | rollout/1 | operator/*) "$@" ;;
   samples/2)
     # Simulated pods mount nothing. Without this object, the operator blames the missing driver for each pod that is not ready yet.
     echo '{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: nfs.csi.k8s.io}, spec: {attachRequired: false, volumeLifecycleModes: [Ephemeral]}}' |

@@ -137,6 +137,20 @@ upgrade() {
   done
 }
 
+# rollout: restarts the Cinders in two waves, with edge-1 as the canary.
+rollout() {
+  local cinders cinder
+  on hub label secret edge-1 --namespace "${registrations}" --overwrite stage=canary
+  on hub apply --server-side -f "${root}/config/samples/development/rollout.yaml"
+  # A change waits only if the operator knows the rollout.
+  on hub wait cinderrollout/samples --namespace "${registrations}" --for=jsonpath='{.status.phase}' --timeout 1m
+  cinders=$(on hub get cinders --namespace openstack -o name)
+  for cinder in ${cinders}; do
+    on hub patch "${cinder}" --namespace openstack --type merge --patch "{\"spec\":{\"podAnnotations\":{\"restarted-at\":\"$(date +%s)\"}}}"
+  done
+  echo "Watch it on the hub: kubectl get cinderrollouts --namespace ${registrations} --watch"
+}
+
 # compile: builds _output/tilt/cinder-operator.
 compile() {
   local folder="${root}/_output/tilt"

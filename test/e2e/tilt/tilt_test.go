@@ -182,9 +182,33 @@ func (c checkout) testLab(t *testing.T, l *harness.Lab) {
 			t.Errorf("%s has the release %s and the tag %s, want 2026.2", cinder.Name, cinder.Status.InstalledRelease, cinder.Spec.Image.Tag)
 		}
 	}
+
+	c.click(t, "restart the samples in waves")
+	expectWaves(t, l, first, second)
+
 	// Tilt applies the samples again after an edit of them, and at each start.
 	if out, err := c.try(t, "hack/tilt/lab.sh", "samples", "edge-1"); err != nil {
 		t.Errorf("apply the samples after the upgrade: %v\n%s", err, out)
+	}
+}
+
+// expectWaves waits until the rollout of the button has updated the canary, and then the other Cinder.
+func expectWaves(t *testing.T, l *harness.Lab, canary, other *v1alpha1.Cinder) {
+	t.Helper()
+	rollout := &v1alpha1.CinderRollout{}
+	harness.Eventually(t, 2*harness.ReadyTimeout, "the rollout has updated both Cinders", func(ctx context.Context) error {
+		err := l.Hub.Client.Get(ctx, client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "samples"}, rollout)
+		if err == nil && rollout.Status.Updated != 2 {
+			err = fmt.Errorf("its status is %+v", rollout.Status)
+		}
+		return err
+	})
+	of := map[string]v1alpha1.RolloutCinderStatus{}
+	for _, cinder := range rollout.Status.Cinders {
+		of[cinder.Name] = cinder
+	}
+	if first, second := of[canary.Name], of[other.Name]; first.Wave != "canary" || second.Wave != "rest" || second.Since.Before(&first.Since) {
+		t.Errorf("the rollout has the Cinders %+v, want %s in the wave canary before %s", rollout.Status.Cinders, canary.Name, other.Name)
 	}
 }
 
