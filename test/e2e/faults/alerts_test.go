@@ -43,7 +43,18 @@ func TestEachAlertFires(t *testing.T) {
 	lab.Register(t, "healthy", edge)
 	cinder := harness.Cinder(ns, "cinder", "healthy")
 	_, backups := lab.Deploy(t, cinder)
-	lab.WaitReady(t, harness.ReadyTimeout, cinder)
+	createNamespace(t, "alerts-window", edge)
+	waiting := harness.Cinder("alerts-window", "waiting", "healthy")
+	backendOfWaiting, backupsOfWaiting := lab.Deploy(t, waiting)
+	for _, obj := range []client.Object{cinder, backendOfWaiting, backupsOfWaiting, waiting} {
+		lab.WaitReady(t, harness.ReadyTimeout, obj)
+	}
+	harness.Change(t, hub, waiting, func(c *v1alpha1.Cinder) {
+		c.Spec.PodAnnotations = map[string]string{"example.org/changed": "true"}
+		inSixMonths := fmt.Sprintf("0 0 1 %d *", time.Now().AddDate(0, 6, 0).Month())
+		c.Spec.Maintenance = &v1alpha1.MaintenanceSpec{Windows: []v1alpha1.MaintenanceWindow{{Schedule: inSixMonths, Duration: "1h"}}}
+	})
+	lab.WaitFor(t, harness.ReadyTimeout, waiting, harness.Want{Type: v1alpha1.ConditionUpToDate, Reason: v1alpha1.ReasonWaitingForWindow})
 	prometheus := lab.StartPrometheus(t, op, quickAlertRules(t))
 	noAlert := func(ctx context.Context) error {
 		all, err := prometheus.Alerts(ctx)
@@ -55,7 +66,7 @@ func TestEachAlertFires(t *testing.T) {
 		return err
 	}
 	harness.Eventually(t, time.Minute, "no alert fires after the first scrapes", noAlert)
-	harness.Consistently(t, 4*time.Second, "no alert fires for a healthy fleet", noAlert)
+	harness.Consistently(t, 4*time.Second, "no alert fires for a healthy fleet with a waiting change", noAlert)
 
 	op.Stop(t)
 	edge.Report(t, ns, "down=backup", "full", "stuck", "stranded")
@@ -86,6 +97,15 @@ func TestEachAlertFires(t *testing.T) {
 	}}})
 	lab.Register(t, "orphans", lab.Targets["edge-2"])
 
+	// A rollout stops if a selector is invalid.
+	createTemporary(t, hub, &v1alpha1.CinderRollout{
+		ObjectMeta: metav1.ObjectMeta{Name: "invalid", Namespace: harness.ClustersNamespace},
+		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{"unused"}, Waves: []v1alpha1.RolloutWave{
+			{Name: "canary", ClusterSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"no label": "true"}}},
+		}},
+	})
+	harness.Change(t, hub, waiting, func(c *v1alpha1.Cinder) { c.Spec.Maintenance.Windows[0].Schedule = "at night" })
+
 	rejectStatusOfBackups(t, backups)
 	hub.Create(t, harness.BackupBackend(unready, "refused"))
 	failPurge(t, edge, cinder)
@@ -109,6 +129,8 @@ func TestEachAlertFires(t *testing.T) {
 		{"CinderVolumesStranded", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderBackendDetachStuck", "namespace", ns, "name", "backend"},
 		{"CinderDeletionStuck", "namespace", ns, "cinder", "held"},
+		{"CinderRolloutStopped", "rollout", "invalid"},
+		{"CinderMaintenanceWindowInvalid", "cinder", "waiting"},
 		{"CinderOperatorNoLeader", "namespace", harness.SystemNamespace},
 		{"CinderOperatorReconcileErrors", "controller", "cinderbackupbackend"},
 		{"CinderCRDsOutdated"},

@@ -72,6 +72,9 @@ func TestEveryPanelOfTheDashboardsHasData(t *testing.T) {
 				if !hasNumber(value) {
 					t.Errorf("dashboard %s: query %s of the panel %q has no data: %s", d.UID, q.RefID, p.Title, value)
 				}
+				if shown := strings.Contains(value.String(), v1alpha1.ReasonWaitingForWave); shown != (p.Title == "Pending changes") {
+					t.Errorf("dashboard %s: only \"Pending changes\" must show the waiting change, but the panel %q has %s", d.UID, p.Title, value)
+				}
 				data[fmt.Sprint(p.ID, q.RefID)] = value
 			}
 		}
@@ -82,7 +85,7 @@ func TestEveryPanelOfTheDashboardsHasData(t *testing.T) {
 }
 
 // startTroubledFleet starts a fleet with data for all panels, and a Prometheus server for it:
-//   - Frankfurt has a ready Cinder with troubled storage, and one whose Service already exists.
+//   - Frankfurt has a ready Cinder with troubled storage and a change that waits for its wave, and one whose Service already exists.
 //   - Oslo loses its connection twice.
 //   - Milan never responds.
 //   - The Cinder on the hub is in an upgrade.
@@ -128,6 +131,15 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 	lab.WaitFor(t, harness.ReadyTimeout, upgraded, harness.Want{Type: v1alpha1.ConditionDatabaseReady, Reason: v1alpha1.ReasonMigrateInProgress})
 	// The detach of this backend waits for the end of the upgrade.
 	lab.Hub.Delete(t, held.DeepCopy())
+
+	rollout := &v1alpha1.CinderRollout{
+		ObjectMeta: metav1.ObjectMeta{Name: "production", Namespace: harness.ClustersNamespace},
+		Spec:       v1alpha1.CinderRolloutSpec{Namespaces: []string{ns}, SettleTime: "1h", Waves: []v1alpha1.RolloutWave{{Name: "regions"}}},
+	}
+	createTemporary(t, lab.Hub, rollout)
+	lab.WaitReady(t, harness.ReadyTimeout, rollout)
+	harness.Change(t, lab.Hub, healthy, func(c *v1alpha1.Cinder) { c.Spec.PodAnnotations = map[string]string{"example.org/changed": "true"} })
+	lab.WaitFor(t, harness.ReadyTimeout, healthy, harness.Want{Type: v1alpha1.ConditionUpToDate, Reason: v1alpha1.ReasonWaitingForWave})
 
 	t.Cleanup(func() { lab.Run(t, "start", oslo.Name) })
 	for _, want := range []struct {
