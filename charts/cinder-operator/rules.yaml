@@ -427,7 +427,7 @@ groups:
         CinderRollout {{ $labels.rollout }} has stopped
         {{- with printf "cinder_operator_rollout_phase{phase='Stopped', wave!='', rollout='%s'}" $labels.rollout | query }} in wave {{ . | first | label "wave" }}{{ end }}.
         The other Cinders {{ if eq $labels.rollout "operator-update" }}keep the pods of the previous operator{{ else }}do not get their changes{{ end }}
-        until you resume it. Next: kubectl cinder rollout status {{ $labels.rollout }}
+        until you act. Next: kubectl cinder rollout status {{ $labels.rollout }}
       runbook_url: docs/runbooks/CinderRolloutStopped.md
   # All other reasons of UpToDate are intended, or have alerts of their own.
   - alert: CinderMaintenanceWindowInvalid

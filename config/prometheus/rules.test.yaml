@@ -503,10 +503,10 @@ tests:
     - exp_labels: {severity: warning, rollout: production}
       exp_annotations:
         summary: CinderRollout production has stopped
-        description: "CinderRollout production has stopped in wave canary. The other Cinders do not get their changes until you resume it. Next: kubectl cinder rollout status production"
+        description: "CinderRollout production has stopped in wave canary. The other Cinders do not get their changes until you act. Next: kubectl cinder rollout status production"
         runbook_url: docs/runbooks/CinderRolloutStopped.md
     - exp_labels: {severity: warning, rollout: operator-update}
       exp_annotations:
         summary: CinderRollout operator-update has stopped
-        description: "CinderRollout operator-update has stopped. The other Cinders keep the pods of the previous operator until you resume it. Next: kubectl cinder rollout status operator-update"
+        description: "CinderRollout operator-update has stopped. The other Cinders keep the pods of the previous operator until you act. Next: kubectl cinder rollout status operator-update"
         runbook_url: docs/runbooks/CinderRolloutStopped.md

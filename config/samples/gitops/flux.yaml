@@ -43,3 +43,15 @@ spec:
   wait: true
   # While a Cinder is not Ready, the next commit can wait this long.
   timeout: 5m
+  # A new backend is not Ready while its change waits, perhaps for days. Its Cinder reports whether its service works.
+  healthCheckExprs:
+  - apiVersion: cinder.openstack.c5c3.io/v1alpha1
+    kind: CinderBackend
+    current: >-
+      status.observedGeneration == metadata.generation &&
+      status.conditions.exists(c, c.type == 'CredentialsReady' && c.status == 'True')
+  - apiVersion: cinder.openstack.c5c3.io/v1alpha1
+    kind: CinderBackupBackend
+    current: >-
+      status.observedGeneration == metadata.generation &&
+      status.conditions.exists(c, c.type == 'CredentialsReady' && c.status == 'True')

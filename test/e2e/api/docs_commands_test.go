@@ -129,6 +129,15 @@ func removeOthers(t *testing.T, cinder *v1alpha1.Cinder, backend *v1alpha1.Cinde
 			t.Fatal(err)
 		}
 	}
+	rollouts := &v1alpha1.CinderRolloutList{}
+	if err := lab.Hub.Client.List(t.Context(), rollouts); err != nil {
+		t.Fatal(err)
+	}
+	for i := range rollouts.Items {
+		if rollouts.Items[i].Name != v1alpha1.OperatorUpdateRollout {
+			gone = append(gone, &rollouts.Items[i])
+		}
+	}
 	for i := range backups.Items {
 		gone = append(gone, &backups.Items[i])
 	}
@@ -139,6 +148,7 @@ func removeOthers(t *testing.T, cinder *v1alpha1.Cinder, backend *v1alpha1.Cinde
 	}
 	for i := range cinders.Items {
 		if client.ObjectKeyFromObject(&cinders.Items[i]) != client.ObjectKeyFromObject(cinder) {
+			harness.Change(t, lab.Hub, &cinders.Items[i], func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = nil })
 			gone = append(gone, &cinders.Items[i])
 		}
 	}

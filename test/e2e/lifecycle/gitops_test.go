@@ -13,6 +13,7 @@ import (
 	"text/template"
 
 	kstatus "github.com/fluxcd/cli-utils/pkg/kstatus/status"
+	"github.com/google/cel-go/cel"
 	lua "github.com/yuin/gopher-lua"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -87,10 +88,13 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: g.namespace, Name: name} }
 	canary, region := &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-1")}, &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-2")}
 	first, second := &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-1")}, &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-2")}
+	// With a backup service, a new backend waits.
+	backups, added := harness.BackupBackend(region, "backups"), harness.Backend(region, "added")
 	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}}
 
+	lab.Hub.Create(t, backups)
 	g.push()
-	g.expect("Progressing", canary, first, rollout)
+	g.expect("Progressing", canary, first, backups, rollout)
 
 	lab.StartOperator(t)
 	t.Cleanup(func() {
@@ -98,11 +102,14 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 		for _, cinder := range []*v1alpha1.Cinder{canary, region} {
 			hubKubectl(t, "patch", "cinder", cinder.Name, "-n", g.namespace, "--type=merge", "-p", `{"spec":{"deletionProtection":false}}`)
 		}
-		for _, obj := range []client.Object{canary, region, first, second} {
+		for _, obj := range []client.Object{canary, region, first, second, backups, added} {
 			lab.Remove(t, obj)
 		}
 	})
-	g.expect("Healthy", first, second, canary, region, rollout)
+	for _, obj := range []client.Object{first, second, backups} {
+		lab.WaitReady(t, harness.ReadyTimeout, obj)
+	}
+	g.expect("Healthy", first, backups, canary, region, rollout)
 
 	// Pods with this annotation never start.
 	const held = "  podAnnotations: {" + holdAnnotation + ": 'true'}\n"
@@ -112,7 +119,9 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	for _, cinder := range []*v1alpha1.Cinder{canary, region} {
 		lab.WaitFor(t, harness.ReadyTimeout, cinder, harness.Want{Type: v1alpha1.ConditionUpToDate, Reason: v1alpha1.ReasonWaitingForWave})
 	}
-	g.expect("Healthy", first, second, canary, region, rollout)
+	lab.Hub.Create(t, added)
+	g.expect("Healthy", first, second, added, canary, region, rollout)
+	lab.WaitFor(t, harness.ReadyTimeout, added, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse})
 
 	g.edit("rollout/rollout.yaml", "settleTime: 5m", "settleTime: 0s\n  progressDeadline: 1s")
 	g.push()
@@ -181,11 +190,56 @@ func (g *gitOps) push() {
 func (g *gitOps) expect(health string, objs ...client.Object) {
 	g.Helper()
 	for _, obj := range objs {
-		result, err := kstatus.Compute(g.expectArgoCD(health, obj))
-		if err != nil || (result.Status == kstatus.CurrentStatus) != (health == "Healthy") {
-			g.Errorf("%s is %s for Argo CD, but for Flux %+v (%v)", obj.GetName(), health, result, err)
+		if ready, err := g.readyForFlux(g.expectArgoCD(health, obj)); err != nil || ready != (health == "Healthy") {
+			g.Errorf("%s is %s for Argo CD, but Flux takes it for ready: %t (%v)", obj.GetName(), health, ready, err)
 		}
 	}
+}
+
+// readyForFlux evaluates the expression that the Flux sample has for the kind. For other kinds, it asks Flux's library.
+func (g *gitOps) readyForFlux(obj *unstructured.Unstructured) (bool, error) {
+	text, err := os.ReadFile(filepath.Join(g.dir, "flux.yaml"))
+	if err != nil {
+		return false, err
+	}
+	var sites struct {
+		Spec struct {
+			HealthCheckExprs []struct{ APIVersion, Kind, Current string }
+		}
+	}
+	documents := strings.Split(string(text), "\n---\n")
+	if err := yaml.Unmarshal([]byte(documents[len(documents)-1]), &sites); err != nil {
+		return false, err
+	}
+	for _, check := range sites.Spec.HealthCheckExprs {
+		if check.APIVersion == obj.GetAPIVersion() && check.Kind == obj.GetKind() {
+			return evaluate(check.Current, obj)
+		}
+	}
+	result, err := kstatus.Compute(obj)
+	return err == nil && result.Status == kstatus.CurrentStatus, err
+}
+
+// evaluate reports whether a CEL expression is true for an object.
+func evaluate(expression string, obj *unstructured.Unstructured) (bool, error) {
+	env, err := cel.NewEnv()
+	if err != nil {
+		return false, err
+	}
+	parsed, issues := env.Parse(expression)
+	if err := issues.Err(); err != nil {
+		return false, err
+	}
+	program, err := env.Program(parsed)
+	if err != nil {
+		return false, err
+	}
+	result, _, err := program.Eval(obj.Object)
+	if err != nil {
+		return false, err
+	}
+	isTrue, _ := result.Value().(bool)
+	return isTrue, nil
 }
 
 // expectArgoCD waits until Argo CD shows this health, and returns the object of that moment.

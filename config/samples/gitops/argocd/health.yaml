@@ -19,7 +19,8 @@ data:
     if ready.status == "False" and obj.kind == "CinderRollout" then
       return {status = "Degraded", message = ready.message}
     end
-    if ready.status ~= "True" then
+    -- A new backend is not Ready while its change waits. Its Cinder reports whether its service works.
+    if (conditions.CredentialsReady or ready).status ~= "True" then
       return {status = "Progressing", message = ready.message}
     end
     if change ~= nil and change.status == "False" then
