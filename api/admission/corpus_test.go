@@ -144,6 +144,7 @@ func list(errs field.ErrorList) string {
 // beyondSchemas lists the corrected manifests that the schemas accept and only admission refuses.
 var beyondSchemas = map[string]string{
 	"invalid-cinder-schema/129-extra-config-value-type.yaml": "spec.extraConfig[no_such_section][key]: no such option in the cinder 2026.1 option catalog",
+	"invalid-cinder-schema/190-maintenance-too-long.yaml":    "spec.maintenance.windows[0].timeZone: unknown time zone",
 	"invalid-cinderbackend-schema/06-cinder-too-long.yaml":   "metadata.name: name and cinderRef.name must together be at most 47 characters",
 }
 

@@ -154,6 +154,19 @@ func TestChange_AnUpgradeThatHasBegunNeedsNoWindow(t *testing.T) {
 	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
 }
 
+func TestChange_AnAbortInTwoStepsDoesNotWait(t *testing.T) {
+	f := withClosedWindow(t)
+	f.bump()
+	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
+	f.applyNow(f.get().Status.Change.ID)
+	f.toPhase(v1alpha1.UpgradePhaseRollingUpdate)
+	f.awaitImage("cinder-scheduler", newImage)
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.OpenStackRelease = "2026.1" })
+	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonUpgradeHeld)
+	f.update(toRelease("2026.1"))
+	f.awaitImage("cinder-scheduler", oldImage)
+}
+
 func TestChange_TheRepairOfAFailedChangeDoesNotWait(t *testing.T) {
 	f := withClosedWindow(t)
 	f.update(labelled("bad"))
@@ -319,7 +332,9 @@ func TestOperatorUpdate_KeepsPodsUntilTheyMustRestart(t *testing.T) {
 	f.awaitImage("cinder-volume-nfs-a", "registry.example.org/cinder:2026.1")
 
 	// A change of the spec takes only its own service along.
-	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Threads: new(int32(2))}} })
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Threads: new(int32(2))}}
+	})
 	f.rollUntil(func(cr *v1alpha1.Cinder) error {
 		if !cr.Status.Change.Waits() {
 			return errors.New("no change waits")

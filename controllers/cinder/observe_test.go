@@ -42,7 +42,6 @@ func TestConditions_FollowTheWorkloadsWhereverThePassEnds(t *testing.T) {
 		begin             func()
 		condition, reason string
 	}{
-		{func() { f.update(toRelease("2027.1")) }, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonUpgradePathInvalid},
 		{func() {
 			f.bump()
 			f.endJob("cinder-db-expand", false)

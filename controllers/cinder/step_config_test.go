@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // mountedConfig returns the ConfigMap that the migration Job mounts.
@@ -201,9 +202,8 @@ func TestConfig_FirstInstallWaitsForAValidConfiguration(t *testing.T) {
 		f.readySQL(sqlKinds...)
 		f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForConfig)
 		f.absent(&batchv1.Job{}, "cinder-db-sync")
-		// The first pod needs its scripts. The name of their ConfigMap is fixed, so that a new
-		// version restarts no pod.
-		f.awaitChild(&corev1.ConfigMap{}, "cinder-scripts")
+		// The first pod needs its scripts.
+		f.awaitChild(&corev1.ConfigMap{}, scripts.ConfigMap(f.get()).Name)
 		var list corev1.ConfigMapList
 		if err := f.children.List(f.Context(), &list, client.InNamespace(f.ns)); err != nil {
 			f.Fatal(err)

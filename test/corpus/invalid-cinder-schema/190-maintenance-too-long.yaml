@@ -5,7 +5,7 @@
 # expect: spec.maintenance.windows[0].timeZone: may not be more than 64 bytes
 # expect: spec.maintenance.windows[0].duration: may not be more than 20 bytes
 # expect: spec.maintenance.waitForIdle: may not be more than 20 bytes
-# valid: {spec: {maintenance: {waitForIdle: 1000h10000m100000s, windows: [{schedule: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, timeZone: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, duration: 1000h10000m100000s}]}}}
+# valid: {spec: {maintenance: {waitForIdle: 1000h10000m100000s, windows: [{schedule: "0 2 * * 6                                                                                                                       ", timeZone: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, duration: 1000h10000m100000s}]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

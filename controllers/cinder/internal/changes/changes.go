@@ -134,7 +134,7 @@ func idOf(revision string, since metav1.Time) string {
 func (r *run) advance(c, last *change, s situation) {
 	p, cr := r.p, r.p.Cinder
 	s.now, s.maintenance, s.idleSince, s.report = p.Now(), cr.Spec.Maintenance, c.IdleSince.Time, r.LastReport(cr)
-	s.urgent = r.Installing || cr.Status.UpgradePhase != "" || last.mayHaveFailed() ||
+	s.urgent = s.urgent || r.Installing || cr.Status.UpgradePhase != "" || last.mayHaveFailed() ||
 		slices.ContainsFunc(strings.Split(cr.Annotations[v1alpha1.AnnotationApplyNow], ","), func(id string) bool { return strings.TrimSpace(id) == c.ID })
 	d := decide(s)
 	c.State, c.why, c.IdleSince = d.state, d.why, metav1.NewTime(d.idleSince.Truncate(time.Second))

@@ -68,7 +68,9 @@ func (r *run) chooseSpecs(ctx context.Context) choice {
 	if verdict.Rollout != "" && verdict.Message == "" {
 		verdict = r.Rollouts.Change(ctx, cr, c.ID)
 	}
-	r.advance(c, last, situation{held: r.hold.Message, checking: r.hold.Pending(), verdict: verdict})
+	// A user who aborts an upgrade in two steps leaves specs in the record that cannot be served.
+	aborting := r.Specs != nil && cr.Status.InstalledRelease != "" && !installs(&applied.Cinder, cr.Status.InstalledRelease)
+	r.advance(c, last, situation{held: r.hold.Message, checking: r.hold.Pending(), verdict: verdict, urgent: aborting})
 	r.Change = c
 	switch {
 	case !c.waits():
@@ -130,7 +132,7 @@ func (r *run) appliedSpecs(ctx context.Context, wanted restarts.Specs, canWait b
 	if r.Specs != nil && r.hold.Message == "" || status.InstalledRelease == "" || status.UpgradePhase != "" {
 		return applied, true, false
 	}
-	known = spec.OpenStackRelease == status.InstalledRelease && spec.Image.ReleaseMismatch(spec.OpenStackRelease) == ""
+	known = installs(spec, status.InstalledRelease)
 	image, ok := database.InstalledImage(ctx, p)
 	if ok && image.ReleaseMismatch(status.InstalledRelease) == "" && (!known || r.Specs == nil && image.Reference() != spec.Image.Reference()) {
 		spec.OpenStackRelease, spec.Image, known = status.InstalledRelease, image, true
@@ -142,6 +144,11 @@ func (r *run) appliedSpecs(ctx context.Context, wanted restarts.Specs, canWait b
 		known = false
 	}
 	return applied, known, !canWait && status.ObservedGeneration > 0 && status.ObservedGeneration != cr.Generation
+}
+
+// installs reports whether the release and the image of a spec are those of a release.
+func installs(spec *v1alpha1.CinderSpec, release string) bool {
+	return spec.OpenStackRelease == release && spec.Image.ReleaseMismatch(release) == ""
 }
 
 // awaitsBackend reports whether a service runs whose backend may not have reached a rebuilt hub yet.

@@ -54,8 +54,9 @@ func HoldOf(p *pass.Pass) Hold {
 
 // Report shows the hold in DatabaseReady after the steps, unless they have found another problem.
 func (h Hold) Report(p *pass.Pass) {
-	switch typ := v1alpha1.ConditionDatabaseReady; {
-	case h.reason == "", !p.Reported(typ), !meta.IsStatusConditionTrue(*p.Conditions(), typ):
+	const typ = v1alpha1.ConditionDatabaseReady
+	switch c := meta.FindStatusCondition(*p.Conditions(), typ); {
+	case h.reason == "", !p.Reported(typ), c.Reason != v1alpha1.ReasonDatabaseSynced && c.Reason != v1alpha1.ReasonDBSyncInProgress:
 	case h.Pending():
 		p.SetUnknown(typ, h.reason, h.Message)
 	case h.reason == v1alpha1.ReasonStaleServices:
