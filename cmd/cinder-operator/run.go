@@ -25,7 +25,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	build "c5c3.io/cinder-operator/cmd/internal/version"
 	"c5c3.io/cinder-operator/controllers/annotations"
 	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/controllers/rollout"
@@ -122,6 +121,10 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		return fmt.Errorf("set up the manager: %w", err)
 	}
 
+	buildID, err := programDigest()
+	if err != nil {
+		return err
+	}
 	var gate rollout.Gate
 	if namespace := rolloutNamespace(o, h); namespace != "" {
 		opts := rollout.Options{Namespace: namespace, Recorder: recorder, Registerer: crmetrics.Registry}
@@ -147,7 +150,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		WithoutTargetClusters:  o.ClustersNamespace == "",
 		OperatorNamespace:      h.namespace,
 		Rollouts:               gate,
-		Version:                build.Of(version),
+		Version:                buildID,
 	}); err != nil {
 		return missingKinds(err)
 	}
