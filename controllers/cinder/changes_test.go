@@ -23,6 +23,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
+	"c5c3.io/cinder-operator/projection"
 )
 
 const appliedRecord = "cinder-applied"
@@ -374,5 +375,24 @@ func TestOperatorUpdate_HoldsNoCredential(t *testing.T) {
 			})
 			f.awaitUpToDate()
 		})
+	}
+}
+
+// An operator without a record may have applied other specs in between.
+func TestOperatorUpdate_AfterARollbackIgnoresTheRecord(t *testing.T) {
+	f := withClosedWindow(t)
+	f.pause()
+	f.createdByAnEarlierOperator("cinder-backup")
+	scripts := &corev1.ConfigMap{}
+	f.awaitChild(scripts, "cinder-scripts")
+	delete(scripts.Labels, projection.LabelRevisionBase)
+	if err := f.children.Update(t.Context(), scripts); err != nil {
+		t.Fatal(err)
+	}
+	f.update(labelled("a"))
+	f.resume()
+	f.awaitWaitingUpdate("api", "backup", "scheduler", "volume-nfs-a")
+	if c := f.get().Status.Change; c != nil {
+		t.Errorf("the operator has compared the specs with its old record: %+v", c)
 	}
 }

@@ -68,6 +68,9 @@ func (c *Reconciler) Run(ctx context.Context, p *pass.Pass, steps func()) error 
 	if err := r.load(ctx); err != nil {
 		return err
 	}
+	if err := r.forgetIfOutdated(ctx, deployments); err != nil {
+		return err
+	}
 	r.hold = database.HoldOf(p)
 	r.Installing = r.Installing || r.stored == nil && len(deployments) == 0
 	choice := r.chooseSpecs(ctx)

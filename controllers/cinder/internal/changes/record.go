@@ -8,7 +8,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,6 +20,8 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/restarts"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/projection"
 )
 
 const (
@@ -88,6 +92,24 @@ func (r *run) load(ctx context.Context) error {
 	}
 	r.record = record{}
 	return nil
+}
+
+// forgetIfOutdated drops the record if an operator that keeps none has served the Cinder since, as after a
+// rollback. Such an operator mounts the scripts without a digest, and removes our label from their ConfigMap.
+func (r *run) forgetIfOutdated(ctx context.Context, deployments []appsv1.Deployment) error {
+	name := render.ScriptsName(r.p.Cinder.Name)
+	if r.stored == nil || !slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return workload.MountedScripts(d.Spec.Template) == name }) {
+		return nil
+	}
+	cached, live := &corev1.ConfigMap{}, &corev1.ConfigMap{}
+	if err := r.p.Scope.Get(ctx, name, cached); err != nil || cached.Labels[projection.LabelRevisionBase] != "" {
+		return client.IgnoreNotFound(err)
+	}
+	found, err := r.p.GetLive(ctx, name, live)
+	if found && live.Labels[projection.LabelRevisionBase] == "" {
+		r.record = record{Rollout: r.Rollout, RolloutOf: r.RolloutOf}
+	}
+	return err
 }
 
 // store writes the record if it has changed.
