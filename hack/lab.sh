@@ -67,7 +67,8 @@ prepare_hub() {
   # instead of waiting.
   eventually 60 on hub wait --for=condition=Established --timeout=10s crd \
     cinders.cinder.openstack.c5c3.io cinderbackends.cinder.openstack.c5c3.io \
-    cinderbackupbackends.cinder.openstack.c5c3.io targetclusters.cinder.openstack.c5c3.io
+    cinderbackupbackends.cinder.openstack.c5c3.io cinderrollouts.cinder.openstack.c5c3.io \
+    targetclusters.cinder.openstack.c5c3.io
   apply hub config/deletion-protection
   local namespace
   for namespace in "${OPERATOR_NAMESPACE}" "${CLUSTERS_NAMESPACE}" openstack; do

@@ -46,7 +46,10 @@ func TestTheReferenceHasEveryField(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, kind := range []any{CinderSpec{}, CinderStatus{}, CinderBackendSpec{}, CinderBackendStatus{}, CinderBackupBackendSpec{}, CinderBackupBackendStatus{}, TargetClusterStatus{}} {
+	for _, kind := range []any{
+		CinderSpec{}, CinderStatus{}, CinderBackendSpec{}, CinderBackendStatus{}, CinderBackupBackendSpec{}, CinderBackupBackendStatus{},
+		CinderRolloutSpec{}, CinderRolloutStatus{}, TargetClusterStatus{},
+	} {
 		inReference(t, string(page), reflect.TypeOf(kind))
 	}
 }
@@ -85,6 +88,9 @@ func describe(t *testing.T, path string, s apiextensionsv1.JSONSchemaProps) int 
 	var values []string
 	if s.Default != nil && !strings.Contains(s.Description, "is accepted for compatibility and ignored") {
 		values = append(values, strings.Trim(string(s.Default.Raw), `"`))
+	}
+	if len(s.XValidations) == 1 && strings.HasPrefix(s.XValidations[0].Message, "must be a duration") {
+		s.MaxLength = nil // no valid duration is longer
 	}
 	for _, limit := range []*int64{s.MaxItems, s.MaxProperties, s.MaxLength} {
 		// VerticalPodAutoscalers support two resources, which have their own fields. The usual

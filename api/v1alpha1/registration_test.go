@@ -15,7 +15,7 @@ func TestSchemeKnowsEveryKindAndItsList(t *testing.T) {
 	if err := AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
-	for _, kind := range []string{KindCinder, KindCinderBackend, KindCinderBackupBackend, KindTargetCluster} {
+	for _, kind := range []string{KindCinder, KindCinderBackend, KindCinderBackupBackend, KindCinderRollout, KindTargetCluster} {
 		for _, name := range []string{kind, kind + "List"} {
 			if !scheme.Recognizes(GroupVersion.WithKind(name)) {
 				t.Errorf("the scheme does not know %s", name)

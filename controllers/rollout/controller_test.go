@@ -123,7 +123,7 @@ func (h *hub) drain() (names string) {
 func newHub(t *testing.T) (*hub, *envtest.Environment) {
 	h := &hub{T: t}
 	h.must(apiservers.Frugal())
-	env := &envtest.Environment{CRDDirectoryPaths: []string{crdPrefix + "cinders.yaml"}, ErrorIfCRDPathMissing: true}
+	env := &envtest.Environment{CRDDirectoryPaths: []string{crdPrefix + "cinders.yaml"}, ErrorIfCRDPathMissing: true, ControlPlaneStartTimeout: 2 * time.Minute}
 	config, err := env.Start()
 	h.must(err)
 	t.Cleanup(func() { h.must(env.Stop()) })
@@ -231,7 +231,7 @@ cinder_operator_rollout_phase{phase="Progressing",rollout="production",wave="all
 	h.eventually("the stop has an event", func() bool {
 		select {
 		case event := <-h.events.Events:
-			return strings.HasPrefix(event, "Warning ProgressUnknown ")
+			return strings.HasPrefix(event, "Warning RolloutStopped ")
 		default:
 			return false
 		}

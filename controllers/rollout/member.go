@@ -84,7 +84,9 @@ func (m *member) setsImage() bool {
 // runsImage reports whether the Cinder has got the image of its spec.
 func (m *member) runsImage() bool {
 	c := m.cinder
-	return c.Status.ObservedGeneration == c.Generation && c.Status.InstalledRelease != "" && !(m.change.Waits() && m.setsImage())
+	// The status of a Cinder that is away may lack the change of its last edit.
+	current := m.away == whyNone && c.Status.ObservedGeneration == c.Generation
+	return current && c.Status.InstalledRelease != "" && (!m.change.Waits() || !m.setsImage())
 }
 
 func (m *member) condition(typ string) metav1.Condition {

@@ -13,8 +13,12 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// announce records an event when the rollout reaches another wave, needs an administrator, or has ended. Its
-// reason is that of Ready.
+const (
+	eventProgressed = "RolloutProgressed"
+	eventStopped    = "RolloutStopped"
+)
+
+// announce records an event when the rollout reaches another wave, needs an administrator, or has ended.
 func (c *controller) announce(old *v1alpha1.CinderRolloutStatus, r *v1alpha1.CinderRollout) {
 	s := &r.Status
 	ready := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionReady)
@@ -26,11 +30,11 @@ func (c *controller) announce(old *v1alpha1.CinderRolloutStatus, r *v1alpha1.Cin
 	if ready == nil || samePhase && old.Wave == s.Wave && old.StopID == s.StopID {
 		return
 	}
-	kind := corev1.EventTypeNormal
+	kind, reason := corev1.EventTypeNormal, eventProgressed
 	if s.Phase == v1alpha1.RolloutStopped {
-		kind = corev1.EventTypeWarning
+		kind, reason = corev1.EventTypeWarning, eventStopped
 	}
-	c.Recorder.Eventf(r, nil, kind, ready.Reason, "Release", "%s", ready.Message)
+	c.Recorder.Eventf(r, nil, kind, reason, "Release", "%s", ready.Message)
 	c.log.Info("the rollout has another phase or wave", "rollout", r.Name, "phase", s.Phase, "wave", s.Wave, "message", ready.Message)
 }
 

@@ -86,7 +86,7 @@ func compare(raw []byte) ([]Definition, error) {
 		return nil, fmt.Errorf("read the schema of %s: %w", v1alpha1.GroupVersion, err)
 	}
 	out := []Definition{}
-	for _, object := range []any{v1alpha1.Cinder{}, v1alpha1.CinderBackend{}, v1alpha1.CinderBackupBackend{}, v1alpha1.TargetCluster{}} {
+	for _, object := range []any{v1alpha1.Cinder{}, v1alpha1.CinderBackend{}, v1alpha1.CinderBackupBackend{}, v1alpha1.CinderRollout{}, v1alpha1.TargetCluster{}} {
 		t := reflect.TypeOf(object)
 		for _, s := range doc.Components.Schemas {
 			if len(s.Kinds) != 1 || s.Kinds[0].Kind != t.Name() {

@@ -19,8 +19,8 @@ import (
 func definitions(t *testing.T) map[string]map[string]any {
 	t.Helper()
 	files, err := filepath.Glob("../../config/crd/*.yaml")
-	if err != nil || len(files) != 4 {
-		t.Fatalf("%d files (%v), want 4", len(files), err)
+	if err != nil || len(files) != 5 {
+		t.Fatalf("%d files (%v), want 5", len(files), err)
 	}
 	out := map[string]map[string]any{}
 	for _, name := range files {
@@ -78,8 +78,8 @@ func TestChecker(t *testing.T) {
 	missing := func() map[string][]string {
 		t.Helper()
 		found, err := c.Check()
-		if err != nil || len(found) != 4 {
-			t.Fatalf("%d CRDs (%v), want 4", len(found), err)
+		if err != nil || len(found) != 5 {
+			t.Fatalf("%d CRDs (%v), want 5", len(found), err)
 		}
 		out := map[string][]string{}
 		for _, d := range found {

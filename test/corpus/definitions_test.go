@@ -67,6 +67,11 @@ func TestCRDs_HaveTheirNamesVersionsAndColumns(t *testing.T) {
 			{"Service", ".status.service", false},
 			{"Reason", ".status.reason", true}, {"Message", ready("message"), true},
 		},
+		v1alpha1.KindCinderRollout: {
+			{"Phase", ".status.phase", false}, {"Wave", ".status.wave", false}, {"Waiting", ".status.waiting", false}, {"Updating", ".status.updating", false},
+			{"Updated", ".status.updated", false}, {"Failed", ".status.failed", false}, {"Skipped", ".status.skipped", false},
+			{"Age", ".metadata.creationTimestamp", false}, {"Message", ready("message"), true},
+		},
 		v1alpha1.KindTargetCluster: {
 			{"Ready", ready("status"), false}, {"Source", ".status.source", false}, {"Version", ".status.kubernetesVersion", false},
 			{"Cinders", ".status.cinders", false}, {"Reason", ready("reason"), false}, {"Admits", ".status.admits", false},

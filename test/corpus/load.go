@@ -136,7 +136,7 @@ func Rejections(t testing.TB, folders string) []Request {
 func base(m Manifest) string {
 	spec, _ := m.Object.Object["spec"].(map[string]any)
 	switch {
-	case m.Kind() == "cinder":
+	case m.Kind() == "cinder", m.Kind() == "cinderrollout":
 		return m.Folder() + "/base.yaml"
 	case spec["type"] == "RBD":
 		return m.Folder() + "/base-rbd.yaml"

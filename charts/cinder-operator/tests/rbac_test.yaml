@@ -30,6 +30,15 @@ tests:
   asserts:
   - containsDocument: {kind: Role, apiVersion: rbac.authorization.k8s.io/v1, name: cinder-operator-clusters, any: true}
     not: true
+- it: has rights on rollouts only in the namespace of the registrations
+  asserts:
+  - containsDocument: {kind: Role, apiVersion: rbac.authorization.k8s.io/v1, name: cinder-operator-rollouts, namespace: c5c3-clusters, any: true}
+  - notExists: {path: "rules[?(@.resources[0] == 'cinderrollouts')]"}
+    documentSelector: {path: "$[?(@.kind == 'ClusterRole')].metadata.name", value: cinder-operator}
+- it: has its rollouts in its own namespace when target clusters are off
+  set: {watchNamespace: openstack, clusters.namespace: ""}
+  asserts:
+  - containsDocument: {kind: Role, apiVersion: rbac.authorization.k8s.io/v1, name: cinder-operator-rollouts, namespace: c5c3-system, any: true}
 - it: may keep the certificate of the metrics where there are no webhooks
   set: {webhooks.enabled: false}
   asserts:

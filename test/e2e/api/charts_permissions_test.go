@@ -24,11 +24,13 @@ import (
 // excused are the permissions that the audit logs of this test may lack. Each has the reason why
 // the chart grants it.
 var excused = map[string]string{
-	"cinder.openstack.c5c3.io/cinders get":               cacheIsBehind,
-	"cinder.openstack.c5c3.io/cinderbackupbackends get":  cacheIsBehind,
-	"cinder.openstack.c5c3.io/cinders/finalizers update": "an API server with the admission plugin OwnerReferencesPermissionEnforcement checks it",
-	"cinder.openstack.c5c3.io/targetclusters update":     "another registration with the same name becomes the owner of the TargetCluster",
-	"cinder.openstack.c5c3.io/targetclusters delete":     "the garbage collector may delete it first",
+	"cinder.openstack.c5c3.io/cinders get":                  cacheIsBehind,
+	"cinder.openstack.c5c3.io/cinderbackupbackends get":     cacheIsBehind,
+	"cinder.openstack.c5c3.io/cinders/finalizers update":    "an API server with the admission plugin OwnerReferencesPermissionEnforcement checks it",
+	"cinder.openstack.c5c3.io/targetclusters update":        "another registration with the same name becomes the owner of the TargetCluster",
+	"cinder.openstack.c5c3.io/targetclusters delete":        "the garbage collector may delete it first",
+	"cinder.openstack.c5c3.io/cinderrollouts create":        ownRollout,
+	"cinder.openstack.c5c3.io/cinderrollouts/status update": ownRollout,
 	"/events patch":                                    "the operator repeats an event",
 	"apps/replicasets list":                            "the operator looks for old revisions",
 	"authentication.k8s.io/tokenreviews create":        readsMetrics,
@@ -37,6 +39,7 @@ var excused = map[string]string{
 
 const (
 	cacheIsBehind = "the operator reads the object from the API server only if its cached copy may be outdated or missing"
+	ownRollout    = "the operator of an earlier test may have created operator-update"
 	readsMetrics  = "TestCharts/PrometheusReadsProtectedMetrics checks it"
 )
 

@@ -68,8 +68,8 @@ func (tr Trace) Check(t testing.TB, want Trace) {
 	}
 	for what, writes := range tr.Touched {
 		// The operator writes a TargetCluster when a connection breaks or recovers. A run without
-		// kills may have no such write.
-		if want.Touched[what] == nil && !strings.Contains(what, "targetclusters") {
+		// kills may have no such write. It writes its own CinderRollout soon after its first start.
+		if want.Touched[what] == nil && !strings.Contains(what, "targetclusters") && !strings.Contains(what, "cinderrollouts") {
 			t.Errorf("%s was written, without kills it was not: %q", what, writes)
 		}
 	}

@@ -144,6 +144,8 @@ func Conditions(obj client.Object) []metav1.Condition {
 		return o.Status.Conditions
 	case *v1alpha1.CinderBackupBackend:
 		return o.Status.Conditions
+	case *v1alpha1.CinderRollout:
+		return o.Status.Conditions
 	case *v1alpha1.TargetCluster:
 		return o.Status.Conditions
 	}

@@ -1,0 +1,9 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec: Required value
+# valid: {spec: {namespaces: ["*"]}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderRollout
+metadata:
+  name: production
