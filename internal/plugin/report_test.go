@@ -82,7 +82,7 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 	c := harness.Cinder(ns, "cinder", "edge-1")
 	c.Annotations = map[string]string{"kubectl.kubernetes.io/last-applied-configuration": markers["last applied configuration"]}
 	c.Spec.KeystoneEndpoint = "https://keystone.example.org/v3"
-	c.Spec.ServiceUser = &v1alpha1.ServiceUserSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "service-user"}}
+	c.Spec.ServiceUser = &v1alpha1.ServiceUserSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "service-user", Key: "password"}}
 	c.Spec.Database.SecretRef.Name, c.Spec.Messaging.SecretRef.Name = "database", "bus"
 	c.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"san_password": markers["option in extraConfig"]}}
 	c.Spec.PolicyOverrides = &v1alpha1.PolicySpec{ConfigMapRef: &v1alpha1.ConfigMapRefSpec{Name: "policy"}}
@@ -162,6 +162,9 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 		if !strings.Contains(files[name], want) {
 			t.Errorf("%s does not say %q:\n%.2000s", name, want, files[name])
 		}
+	}
+	if secrets := files["target/secrets.yaml"]; !strings.Contains(secrets, "applied.json: '***'") {
+		t.Errorf("want only the key of the applied specs:\n%s", secrets)
 	}
 	if names := strings.Join(slices.Collect(maps.Keys(files)), " "); !strings.Contains(names, "target/logs/cinder-reporter-") {
 		t.Errorf("the log of the reporter is not among %s", names)

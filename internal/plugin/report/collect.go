@@ -5,6 +5,7 @@ package report
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -84,10 +85,28 @@ func (c *collector) readSecrets(ctx context.Context) {
 	for _, namespace := range slices.Compact(namespaces) {
 		c.hubSecretsKnown = read(c.hub, namespace) && c.hubSecretsKnown
 	}
+	all = slices.DeleteFunc(all, c.readAppliedSpecs)
 	c.secrets = append(c.secrets, redact.InAnySecret(all, []string{
 		"cinder", "openstack", "service", "admin", "rabbitmq", "mariadb", "true", "false",
 		c.s.Cinder.Name, c.s.Cinder.Namespace, c.s.Cinder.Spec.Database.Database, c.s.ClusterName(),
 	})...)
+}
+
+// readAppliedSpecs reports whether a Secret has the applied specs of a Cinder, and notes the credentials in their
+// options. The rules for other Secrets would take the name in "key: password" for a credential, and without
+// this word the redaction would not find the passwords in other files.
+func (c *collector) readAppliedSpecs(secret corev1.Secret) bool {
+	if secret.Name != render.AppliedName(secret.Labels[projection.LabelOwnerName]) {
+		return false
+	}
+	for _, text := range secret.Data {
+		var specs map[string]any
+		if json.Unmarshal(text, &specs) != nil {
+			return false
+		}
+		c.secrets = append(c.secrets, redact.InObject(specs)...)
+	}
+	return true
 }
 
 func (c *collector) versions() {
