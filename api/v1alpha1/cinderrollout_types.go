@@ -219,6 +219,10 @@ type RolloutCinderStatus struct {
 	// reason says why the Cinder waits, has failed or is skipped.
 	// +optional
 	Reason string `json:"reason,omitempty"`
+
+	// needsApproval is true if status.approvalID stands for the change of this Cinder.
+	// +optional
+	NeedsApproval bool `json:"needsApproval,omitempty"`
 }
 
 // CinderRolloutStatus is the progress of the current changes, or of the last ones.

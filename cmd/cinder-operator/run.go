@@ -127,7 +127,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	}
 	var gate rollout.Gate
 	if namespace := rolloutNamespace(o, h); namespace != "" {
-		opts := rollout.Options{Namespace: namespace, Recorder: recorder, Registerer: crmetrics.Registry}
+		opts := rollout.Options{Namespace: namespace, Recorder: recorder, Registerer: crmetrics.Registry, KeepAnnotations: annotations.KeepOnRollout}
 		if o.ClustersNamespace != "" {
 			opts.Labelled = func(tc *v1alpha1.TargetCluster) bool { return targetcluster.Labelled(registry, tc) }
 		}

@@ -256,6 +256,10 @@ spec:
                     namespace:
                       description: namespace is the namespace of the Cinder.
                       type: string
+                    needsApproval:
+                      description: needsApproval is true if status.approvalID stands
+                        for the change of this Cinder.
+                      type: boolean
                     reason:
                       description: reason says why the Cinder waits, has failed or
                         is skipped.

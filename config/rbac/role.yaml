@@ -141,6 +141,7 @@ rules:
   verbs:
   - create
   - list
+  - patch
   - watch
 - apiGroups:
   - cinder.openstack.c5c3.io

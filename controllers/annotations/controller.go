@@ -9,8 +9,10 @@ import (
 	"fmt"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -23,6 +25,7 @@ import (
 )
 
 // +kubebuilder:rbac:groups=cinder.openstack.c5c3.io,resources=cinders;cinderbackends,verbs=get;list;watch;patch
+// +kubebuilder:rbac:roleName=cinder-operator-rollouts,groups=cinder.openstack.c5c3.io,resources=cinderrollouts,verbs=patch
 
 // SetupWithManager adds the controller to the manager of the hub.
 func SetupWithManager(mgr manager.Manager) error {
@@ -66,17 +69,31 @@ func (r *reconciler) share(ctx context.Context, kind string, key client.ObjectKe
 	if err := r.reader.Get(ctx, key, stored); err != nil {
 		return err
 	}
+	return keep(ctx, r.client, gvk, stored)
+}
+
+// KeepOnRollout does for a CinderRollout what the controller does for other kinds. The controller cannot watch
+// CinderRollouts: it would not start while the hub lacks their CRD or their role. r must have its managed fields.
+func KeepOnRollout(ctx context.Context, c client.Client, r *v1alpha1.CinderRollout) error {
+	// After a conflict, the caller gets the newer object.
+	if err := keep(ctx, c, v1alpha1.GroupVersion.WithKind(v1alpha1.KindCinderRollout), r); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+		return fmt.Errorf("become a field manager of the annotations of CinderRollout %s: %w", client.ObjectKeyFromObject(r), err)
+	}
+	return nil
+}
+
+func keep(ctx context.Context, c client.Client, gvk schema.GroupVersionKind, stored metav1.Object) error {
 	annotations, err := toApply(stored)
 	if err != nil || annotations == nil {
 		return err
 	}
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(gvk)
-	obj.SetNamespace(key.Namespace)
-	obj.SetName(key.Name)
+	obj.SetNamespace(stored.GetNamespace())
+	obj.SetName(stored.GetName())
 	obj.SetAnnotations(annotations)
 	// Without these preconditions, the apply could bring back a removed annotation or a deleted object.
-	obj.SetUID(stored.UID)
-	obj.SetResourceVersion(stored.ResourceVersion)
-	return r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(obj), client.FieldOwner(fieldManager))
+	obj.SetUID(stored.GetUID())
+	obj.SetResourceVersion(stored.GetResourceVersion())
+	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(obj), client.FieldOwner(fieldManager))
 }

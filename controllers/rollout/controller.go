@@ -28,7 +28,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// The operator cannot edit or delete a rollout.
+// This controller cannot edit or delete a rollout.
 //
 // +kubebuilder:rbac:roleName=cinder-operator-rollouts,groups=cinder.openstack.c5c3.io,resources=cinderrollouts,verbs=list;watch;create
 // +kubebuilder:rbac:roleName=cinder-operator-rollouts,groups=cinder.openstack.c5c3.io,resources=cinderrollouts/status,verbs=update
@@ -53,6 +53,8 @@ type Options struct {
 	// Labelled reports whether a TargetCluster has the labels of its registration. It is nil if the hub has no
 	// TargetClusters. It is asked again only after a false.
 	Labelled func(*v1alpha1.TargetCluster) bool
+	// KeepAnnotations keeps Flux from removing the annotations of a rollout. It may be nil.
+	KeepAnnotations func(context.Context, client.Client, *v1alpha1.CinderRollout) error
 	// Retry is the time after which a failed request is repeated. Defaults to 5 seconds.
 	Retry time.Duration
 }
@@ -218,9 +220,20 @@ func (c *controller) pass(ctx context.Context) (next time.Time, err error) {
 		if !due.IsZero() && (next.IsZero() || due.Before(next)) {
 			next = due
 		}
-		errs = append(errs, c.write(ctx, in.rollout, status))
+		errs = append(errs, c.keepAnnotations(ctx, in.rollout), c.write(ctx, in.rollout, status))
 	}
 	return next, errors.Join(errs...)
+}
+
+// keepAnnotations comes before the write of the status. Only the first of two writes succeeds, and the status
+// of a busy rollout changes in every pass.
+func (c *controller) keepAnnotations(ctx context.Context, r *v1alpha1.CinderRollout) error {
+	if c.KeepAnnotations == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	return c.KeepAnnotations(ctx, c.hub, r)
 }
 
 // ensureOperatorUpdate creates the rollout operator-update if the hub has none. It keeps a suspension.
@@ -248,7 +261,7 @@ func (c *controller) write(ctx context.Context, old *v1alpha1.CinderRollout, sta
 		return nil
 	}
 	r := old.DeepCopy()
-	r.Status = status
+	r.Status, r.ManagedFields = status, nil
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	switch err := c.hub.Status().Update(ctx, r); {

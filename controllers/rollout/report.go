@@ -90,7 +90,7 @@ func (d *decision) entry(m *member) (v1alpha1.RolloutCinderStatus, bool) {
 	case m.recorded && m.State != past:
 		entry.State, entry.Since, entry.Reason = stateNames[m.State], metav1.NewTime(m.since()), reasons[m.Why]
 		if m.change != nil {
-			entry.Change = m.change.ID
+			entry.Change, entry.NeedsApproval = m.change.ID, m.has(named)
 		}
 	case edited:
 		entry.State, entry.Since, entry.Reason = v1alpha1.RolloutCinderSkipped, m.condition(v1alpha1.ConditionReady).LastTransitionTime, reasons[m.away]

@@ -28,7 +28,6 @@ type stored struct {
 }
 
 func newStored(r *v1alpha1.CinderRollout) *stored {
-	r.ManagedFields = nil
 	records, _ := decode(r.Status.Record) // without records, nothing is released
 	return &stored{r, records}
 }

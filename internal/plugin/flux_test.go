@@ -77,7 +77,11 @@ func TestFlux_KeepsThePauseOfThePlugin(t *testing.T) {
 func TestFlux_KeepsTheAnnotationsOfKubectlThatTheOperatorReads(t *testing.T) {
 	lab.StartOperator(t)
 	cinder := harness.Cinder(lab.Namespace(t, "flux-kubectl"), "cinder", "edge-1")
+	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "from-git"}}
+	rollout.Spec.Namespaces = []string{cinder.Namespace}
 	for inGit, keys := range map[client.Object][]string{
+		rollout: {v1alpha1.AnnotationSuspended, v1alpha1.AnnotationApprove, v1alpha1.AnnotationResume},
+
 		cinder: {v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster, v1alpha1.AnnotationAbandonChildren, v1alpha1.AnnotationApplyNow},
 
 		harness.Backend(cinder, "nfs"): {v1alpha1.AnnotationDetachWithVolumes, v1alpha1.AnnotationAbandonChildren},

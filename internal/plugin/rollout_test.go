@@ -134,7 +134,7 @@ func TestRolloutApprove(t *testing.T) {
 
 	status := inPhase(v1alpha1.RolloutWaitingForApproval, "wave europe needs an approval")
 	status.Cinders = stoppedIn(ns).Cinders
-	status.Waves = []v1alpha1.RolloutWaveStatus{{Name: "europe", RolloutCounts: v1alpha1.RolloutCounts{Waiting: 300, Skipped: 1}}}
+	status.Cinders[2].NeedsApproval, status.Cinders[3].NeedsApproval, status.Waiting = true, true, 300
 	setRollout(t, r, status)
 	golden(t, "rollout/approve-dry-run.txt", run(t, append(approve, "--dry-run")...).both())
 	expect(t, run(t, append(approve, "--id", "approval-0")...), cli.ExitFailed, "asks for the approval approval-1")
@@ -179,6 +179,53 @@ func TestRolloutSuspendAndResume(t *testing.T) {
 	expect(t, got, cli.ExitOK, "the image does not exist")
 }
 
+func TestRolloutStatus_AnotherRolloutSuspendsTheOperatorUpdate(t *testing.T) {
+	ns := lab.Namespace(t, "rollout-held")
+	newRollout(t, ns, inPhase(v1alpha1.RolloutIdle, ""))
+	expect(t, run(t, "rollout", "suspend", "production", "-n", ns, "--wait=false"), cli.ExitOK, "is suspended")
+	update := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: v1alpha1.OperatorUpdateRollout}}
+	update.Spec.Namespaces = []string{"*"}
+	lab.Hub.Create(t, update)
+	t.Cleanup(func() { lab.Remove(t, update) })
+	setRollout(t, update, inPhase(v1alpha1.RolloutSuspended, ""))
+	const next = "Next: kubectl cinder rollout resume production"
+	expect(t, run(t, "rollout", "status", update.Name, "-n", ns, "--wait", "--timeout", "30s"), 3, next)
+	expect(t, run(t, "rollout", "resume", update.Name, "-n", ns), cli.ExitFailed, next)
+}
+
+func TestRolloutAndApplyNow_WithTheOperator(t *testing.T) {
+	edge := lab.Targets["edge-1"]
+	ns := lab.Namespace(t, "rollout-operator", edge)
+	r := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "live"}}
+	r.Spec = v1alpha1.CinderRolloutSpec{Namespaces: []string{ns}, SettleTime: "0s", Waves: []v1alpha1.RolloutWave{{Name: "all", Approval: v1alpha1.ApprovalRequired}}}
+	lab.Hub.Create(t, r)
+	t.Cleanup(func() { lab.Remove(t, r) })
+	lab.StartOperator(t, harness.QuickProbes()...)
+	lab.Register(t, "edge-1", edge)
+	cinder := harness.Cinder(ns, "cinder", "edge-1")
+	lab.Deploy(t, cinder)
+	lab.WaitReady(t, harness.ReadyTimeout, cinder)
+	edit := func(value string) {
+		lab.Run(t, "kubectl", harness.HubName, "--", "patch", "cinder", "cinder", "-n", ns, "--type=merge", "-p", `{"spec":{"extraConfig":{"DEFAULT":{"quota_volumes":"`+value+`"}}}}`)
+	}
+
+	edit("11")
+	harness.Eventually(t, time.Minute, "the rollout needs an approval", func(context.Context) error {
+		if got := run(t, "rollout", "status", "live", "--wait", "--timeout", "1m"); got.Code != 3 {
+			return errors.New(got.both())
+		}
+		return nil
+	})
+	expect(t, run(t, "rollout", "approve", "live"), cli.ExitOK, "spec.extraConfig")
+	expect(t, run(t, "rollout", "status", "live", "--wait", "--timeout", "3m"), cli.ExitOK, "[##########]")
+
+	expect(t, run(t, "rollout", "suspend", "live"), cli.ExitOK, "is suspended")
+	edit("12")
+	expect(t, run(t, "apply-now", "cinder", "-n", ns), cli.ExitOK, "restarts: api")
+	expect(t, run(t, "status", "cinder", "-n", ns, "--wait", "--timeout", "3m"), cli.ExitOK, "UpToDate is True")
+	expect(t, run(t, "rollout", "resume", "live"), cli.ExitOK, "is resumed")
+}
+
 func waiting(id string, state v1alpha1.ChangeState) *v1alpha1.ChangeStatus {
 	return &v1alpha1.ChangeStatus{ID: id, State: state, Since: metav1.Now(), Changed: []string{"spec.image"}, Restarts: []string{"api", "volume-nfs"}}
 }
@@ -213,7 +260,9 @@ func TestStatus_AWaitingChangeIsNoFault(t *testing.T) {
 	golden(t, "status/change-json.txt", run(t, "status", "waits", "-n", ns, "-o", "json").Out)
 	expect(t, run(t, "status", "waits", "-n", ns, "--wait"), cli.ExitOK, "is ready, but its change is not applied: it waits for a maintenance window, until ")
 	expect(t, run(t, "status", "runs", "-n", ns, "--wait", "--timeout", "2s"), cli.ExitFailed, "2s")
-	if got := run(t, "health").Out; strings.Count(got, ns+"/") != 1 || !strings.Contains(got, "Warning: Cinder "+ns+"/invalid has an invalid maintenance window: the words") {
+	lab.Run(t, "kubectl", harness.HubName, "--", "patch", "cinder", "invalid", "-n", ns, "--type=merge", "-p",
+		`{"spec":{"maintenance":{"windows":[{"schedule":"at night","duration":"1h"}]}}}`)
+	if got := run(t, "health").Out; strings.Contains(got, ns+"/waits") || !strings.Contains(got, "Warning: Cinder "+ns+"/invalid has an invalid maintenance window") {
 		t.Errorf("health says:\n%s", got)
 	}
 }

@@ -124,6 +124,7 @@
   verbs:
   - create
   - list
+  - patch
   - watch
 - apiGroups:
   - cinder.openstack.c5c3.io

@@ -188,6 +188,9 @@ func notBegun(cinder *v1alpha1.Cinder, chosen []inspect.Change) (string, error) 
 				change.Kind, change.ID, cinder.Namespace, cinder.Name, cinder.Name, cinder.Namespace)
 		case now.Deferred():
 			return "the operator has not begun the " + string(change.Kind) + cli.Unconfirmed, nil
+		case now.State == v1alpha1.ChangeUpgradeHeld:
+			// Each upgrade has this state while the operator looks for stale services.
+			return blocked(cinder, now).Error(), nil
 		case now.Waits():
 			return "", fmt.Errorf("%w. It begins when that is over, unless you remove the annotation %s", blocked(cinder, now), v1alpha1.AnnotationApplyNow)
 		}

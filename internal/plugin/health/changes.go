@@ -6,27 +6,23 @@ package health
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 )
 
-// checkWindows reports an invalid maintenance window. A change that waits for a valid one is no finding.
+// checkWindows reports an invalid maintenance window, also before a change waits for it.
 func (c *checker) checkWindows(cinder *v1alpha1.Cinder) {
-	message := fmt.Sprintf("Cinder %s/%s has an invalid maintenance window", cinder.Namespace, cinder.Name)
-	upToDate := meta.FindStatusCondition(cinder.Status.Conditions, v1alpha1.ConditionUpToDate)
-	if upToDate != nil && upToDate.Reason == v1alpha1.ReasonInvalidWindow {
-		message += ": " + upToDate.Message
-	} else if !slices.ContainsFunc(inspect.Changes(cinder), func(change inspect.Change) bool { return change.State == v1alpha1.ChangeInvalidWindow }) {
-		return
+	if _, errs := admission.NextWindow(cinder.Spec.Maintenance, c.now); len(errs) > 0 {
+		c.add(Finding{
+			Level: Warning, Check: "Maintenance", Namespace: cinder.Namespace, Name: cinder.Name,
+			Message: fmt.Sprintf("Cinder %s/%s has an invalid maintenance window, so no change begins: %v", cinder.Namespace, cinder.Name, errs[0]),
+			Next:    fmt.Sprintf("kubectl edit cinder -n %s %s", cinder.Namespace, cinder.Name),
+		})
 	}
-	c.add(Finding{
-		Level: Warning, Check: "Maintenance", Namespace: cinder.Namespace, Name: cinder.Name, Message: message,
-		Next: fmt.Sprintf("kubectl edit cinder -n %s %s", cinder.Namespace, cinder.Name),
-	})
 }
 
 // checkRollouts reports stopped rollouts. They are warnings, because a failed Cinder has a finding of its own.

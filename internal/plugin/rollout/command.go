@@ -41,6 +41,8 @@ type subject struct {
 	env *cli.Env
 	hub *cli.Cluster
 	*v1alpha1.CinderRollout
+	// heldBy names another rollout whose suspension also suspends this one.
+	heldBy string
 }
 
 func open(ctx context.Context, env *cli.Env, name string) (*subject, error) {
@@ -62,8 +64,28 @@ func (s *subject) refresh(ctx context.Context) error {
 	case err != nil:
 		return readError("read CinderRollout "+client.ObjectKeyFromObject(s).String(), err)
 	}
-	s.CinderRollout = now
+	all := &v1alpha1.CinderRolloutList{}
+	if now.Name == v1alpha1.OperatorUpdateRollout && now.Status.Phase == v1alpha1.RolloutSuspended {
+		if err := s.hub.List(ctx, all, client.InNamespace(s.Namespace)); err != nil {
+			return readError("list the CinderRollouts in namespace "+s.Namespace, err)
+		}
+	}
+	s.CinderRollout, s.heldBy = now, heldBy(now, all.Items)
 	return nil
+}
+
+// heldBy returns the name of a suspended rollout that holds r. An update of the operator follows the waves
+// of the other rollouts, and their suspensions.
+func heldBy(r *v1alpha1.CinderRollout, all []v1alpha1.CinderRollout) string {
+	if r.Name != v1alpha1.OperatorUpdateRollout || r.Status.Phase != v1alpha1.RolloutSuspended || suspended(r) {
+		return ""
+	}
+	for i := range all {
+		if all[i].Name != r.Name && suspended(&all[i]) {
+			return all[i].Name
+		}
+	}
+	return ""
 }
 
 func readError(what string, err error) error {
@@ -77,15 +99,21 @@ func readError(what string, err error) error {
 }
 
 // command returns a command line of "kubectl cinder rollout" for this rollout.
-func (s *subject) command(verb string) string {
-	command := "kubectl cinder rollout " + verb + " " + s.Name
+func (s *subject) command(verb string) string { return s.commandFor(verb, s.Name) }
+
+func (s *subject) commandFor(verb, name string) string {
+	command := "kubectl cinder rollout " + verb + " " + name
 	if s.Namespace != clusters.DefaultClustersNamespace {
 		command += " -n " + s.Namespace
 	}
 	return command
 }
 
-func (s *subject) suspended() bool { return s.Annotations[v1alpha1.AnnotationSuspended] == "true" }
+func suspended(r *v1alpha1.CinderRollout) bool {
+	return r.Annotations[v1alpha1.AnnotationSuspended] == "true"
+}
+
+func (s *subject) suspended() bool { return suspended(s.CinderRollout) }
 
 // answered reports whether an annotation has the ID that the status asks for.
 func (s *subject) answered(annotation, id string) bool {
@@ -98,10 +126,10 @@ func (s *subject) stale() bool {
 	case status.ObservedGeneration != s.Generation:
 		return true
 	case status.Phase == v1alpha1.RolloutSuspended:
-		return !s.suspended()
+		return !s.suspended() && s.heldBy == ""
 	case status.Phase == v1alpha1.RolloutStopped:
 		return s.answered(v1alpha1.AnnotationResume, status.StopID)
 	default:
-		return s.suspended() || status.Phase == v1alpha1.RolloutWaitingForApproval && s.answered(v1alpha1.AnnotationApprove, status.ApprovalID)
+		return s.suspended() || s.answered(v1alpha1.AnnotationApprove, status.ApprovalID)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -44,8 +45,8 @@ func control(env *cli.Env, cmd *cobra.Command, done string, decide func(context.
 		}
 		fmt.Fprintf(env.Out, "CinderRollout %s is %s.\n", s.Name, done)
 		next := s.command("status")
-		if s.suspended() {
-			next = s.command("resume")
+		if s.suspended() || s.heldBy != "" {
+			next = s.commandFor("resume", cmp.Or(s.heldBy, s.Name))
 		}
 		fmt.Fprintf(env.Out, "Next: %s\n", env.Command(next, ""))
 		return nil
@@ -55,7 +56,10 @@ func control(env *cli.Env, cmd *cobra.Command, done string, decide func(context.
 
 // confirm waits until the operator has read the annotations.
 func (s *subject) confirm(ctx context.Context, w cli.Waiting, annotations map[string]string) error {
-	wave := s.Status.Wave
+	asked := s.toApprove()
+	stillAsked := func(c v1alpha1.RolloutCinderStatus) bool {
+		return slices.ContainsFunc(asked, func(a v1alpha1.RolloutCinderStatus) bool { return a.UID == c.UID })
+	}
 	return output.NewProgress(s.env.ErrOut).Wait(ctx, w.Timeout, "the operator", func(ctx context.Context) (string, error) {
 		if err := s.refresh(ctx); err != nil {
 			return "", err
@@ -68,8 +72,8 @@ func (s *subject) confirm(ctx context.Context, w cli.Waiting, annotations map[st
 		switch {
 		case s.stale():
 			return "the operator has not confirmed it" + cli.Unconfirmed, nil
-		case annotations[v1alpha1.AnnotationApprove] != "" && s.Status.Phase == v1alpha1.RolloutWaitingForApproval && s.Status.Wave == wave:
-			return "", fmt.Errorf("wave %s of CinderRollout %s has other changes by now. Review them: %s --dry-run", wave, s.Name, s.command("approve"))
+		case annotations[v1alpha1.AnnotationApprove] != "" && slices.ContainsFunc(s.toApprove(), stillAsked):
+			return "", fmt.Errorf("CinderRollout %s has other changes by now, which need a new approval. Review them: %s --dry-run", s.Name, s.command("approve"))
 		case annotations[v1alpha1.AnnotationSuspended] != "true" && inspect.RolloutStopped(s.CinderRollout):
 			return "", fmt.Errorf("CinderRollout %s is stopped: %s. See: %s", s.Name, s.message(), s.command("status"))
 		}
@@ -81,7 +85,7 @@ func newApproveCommand(env *cli.Env) *cobra.Command {
 	dryRun, id := false, ""
 	cmd := &cobra.Command{
 		Use:   "approve NAME",
-		Short: "Approve the waiting changes of the current wave",
+		Short: "Approve the changes that wait for an approval",
 		Long: `approve lists the changes that wait for an approval, and approves them. The approval does not
 cover later waves, or changes that arrive later.
 
@@ -94,19 +98,15 @@ the changes are others by then.`,
 	return control(env, cmd, "approved", func(ctx context.Context, s *subject) (map[string]string, error) {
 		current := s.Status.ApprovalID
 		switch {
-		case current == "" || s.Status.Phase != v1alpha1.RolloutWaitingForApproval:
+		case current == "":
 			return nil, s.nothingTo("approve")
 		case cmd.Flags().Changed("id") && id != current:
 			return nil, fmt.Errorf("CinderRollout %s asks for the approval %s, not %q. Review the changes: %s --dry-run", s.Name, current, id, s.command("approve"))
 		}
-		fmt.Fprintf(env.Out, "Wave %s of CinderRollout %s has these changes:\n\n", s.Status.Wave, s.Name)
-		changes := s.changesOfWave(ctx)
-		changes.Print(env.Out, output.NewPainter(env.Out))
-		for _, wave := range s.Status.Waves {
-			// The status of a large rollout does not list all Cinders.
-			if more := int(wave.Waiting+wave.Skipped) - len(changes.Rows); wave.Name == s.Status.Wave && more > 0 {
-				fmt.Fprintf(env.Out, "... and %d more. \"kubectl cinder status -A\" lists all Cinders.\n", more)
-			}
+		fmt.Fprintf(env.Out, "CinderRollout %s asks to approve these changes:\n\n", s.Name)
+		s.changeTable(ctx).Print(env.Out, output.NewPainter(env.Out))
+		if n := s.Status.RolloutCounts; int(n.Waiting+n.Updating+n.Failed+n.Skipped) > len(s.Status.Cinders) {
+			fmt.Fprintf(env.Out, "There may be more: the status lists only %d Cinders. \"kubectl cinder status -A\" lists all.\n", len(s.Status.Cinders))
 		}
 		fmt.Fprintln(env.Out)
 		if dryRun {
@@ -117,8 +117,12 @@ the changes are others by then.`,
 	})
 }
 
-// changesOfWave lists the changes of the current wave that have not begun.
-func (s *subject) changesOfWave(ctx context.Context) *output.Table {
+func (s *subject) toApprove() []v1alpha1.RolloutCinderStatus {
+	return slices.DeleteFunc(slices.Clone(s.Status.Cinders), func(c v1alpha1.RolloutCinderStatus) bool { return !c.NeedsApproval })
+}
+
+// changeTable lists the changes that need an approval.
+func (s *subject) changeTable(ctx context.Context) *output.Table {
 	cinders := map[client.ObjectKey]*v1alpha1.Cinder{}
 	list := &v1alpha1.CinderList{}
 	if err := s.hub.List(ctx, list); err != nil {
@@ -127,21 +131,18 @@ func (s *subject) changesOfWave(ctx context.Context) *output.Table {
 	for i := range list.Items {
 		cinders[client.ObjectKeyFromObject(&list.Items[i])] = &list.Items[i]
 	}
-	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "CLUSTER", "STATE", "CHANGE", "CHANGED", "RESTARTS"}}
-	for _, entry := range s.Status.Cinders {
-		if entry.Wave != s.Status.Wave || entry.State != v1alpha1.RolloutCinderWaiting && entry.State != v1alpha1.RolloutCinderSkipped {
-			continue
-		}
-		cluster, changed, restarts := unknown, unknown, unknown
+	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "WAVE", "CLUSTER", "IMAGE", "CHANGED", "RESTARTS", "REASON"}}
+	for _, entry := range s.toApprove() {
+		cluster, image, changed, restarts := unknown, unknown, unknown, unknown
 		if c := cinders[client.ObjectKey{Namespace: entry.Namespace, Name: entry.Name}]; c != nil {
 			cluster = cmp.Or(inspect.ClusterName(c), "<hub>")
 			for _, change := range inspect.Changes(c) {
 				if change.ID == entry.Change {
-					changed, restarts = strings.Join(change.Changed, ","), strings.Join(change.Restarts, ",")
+					image, changed, restarts = c.Spec.Image.Reference(), strings.Join(change.Changed, ","), strings.Join(change.Restarts, ",")
 				}
 			}
 		}
-		t.Add(entry.Namespace, entry.Name, cluster, entry.State, entry.Change, changed, restarts)
+		t.Add(entry.Namespace, entry.Name, entry.Wave, cluster, oneLine(image), changed, restarts, cmp.Or(oneLine(entry.Reason), "-"))
 	}
 	return t
 }
@@ -168,7 +169,7 @@ The same change then reaches the other Cinders, so revert a bad change first. A 
 stops the rollout again.`,
 	}, "resumed", func(_ context.Context, s *subject) (map[string]string, error) {
 		annotations := map[string]string{}
-		if s.suspended() || s.Status.Phase == v1alpha1.RolloutSuspended {
+		if s.suspended() {
 			annotations[v1alpha1.AnnotationSuspended] = ""
 		}
 		// Behind the phase Suspended, the user may not have seen the failures.

@@ -100,7 +100,7 @@ func list(ctx context.Context, env *cli.Env, format output.Format) error {
 	summaries := []summary{}
 	t := &output.Table{Header: slices.Concat([]string{"NAME", "PHASE", "WAVE"}, countHeader, []string{"MESSAGE"})}
 	for i := range rollouts.Items {
-		s := &subject{env: env, hub: hub, CinderRollout: &rollouts.Items[i]}
+		s := &subject{env: env, hub: hub, CinderRollout: &rollouts.Items[i], heldBy: heldBy(&rollouts.Items[i], rollouts.Items)}
 		summaries = append(summaries, s.summary())
 		t.Add(slices.Concat([]any{s.Name, output.Cell{Text: s.phase(), Style: s.style()}, cmp.Or(s.Status.Wave, "-")}, countCells(s.Status.RolloutCounts), []any{s.message()})...)
 	}

@@ -34,7 +34,7 @@ func (s *subject) next() string {
 	case s.stale():
 		return "kubectl cinder health"
 	case s.Status.Phase == v1alpha1.RolloutSuspended:
-		return s.command("resume")
+		return s.commandFor("resume", cmp.Or(s.heldBy, s.Name))
 	case s.Status.Phase == v1alpha1.RolloutWaitingForApproval:
 		return s.command("approve")
 	case stopped && s.Status.StopID == "":
@@ -43,6 +43,8 @@ func (s *subject) next() string {
 		return fmt.Sprintf("kubectl cinder status %s -n %s", s.Status.Cinders[failed].Name, s.Status.Cinders[failed].Namespace)
 	case stopped:
 		return s.command("resume")
+	case s.Status.ApprovalID != "":
+		return s.command("approve")
 	}
 	return ""
 }

@@ -157,18 +157,11 @@ func (t *treeBuilder) condition(parent *output.Node, subject string, c *metav1.C
 // changes adds the changes that wait or are in progress. They are no faults.
 func (t *treeBuilder) changes(parent *output.Node) {
 	c := t.s.Cinder
-	// The condition describes one change: the first one that has its reason.
-	upToDate := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionUpToDate)
+	if upToDate := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionUpToDate); upToDate != nil && upToDate.Status == metav1.ConditionFalse {
+		parent.Add(output.Plain, "%s is False (%s): %s", upToDate.Type, upToDate.Reason, t.message(upToDate.Message))
+	}
 	for _, change := range inspect.Changes(c) {
-		style := output.Plain
-		if change.State == v1alpha1.ChangeInvalidWindow {
-			style = output.Warn
-		}
-		node := parent.Add(style, "The %s %s is %s old (%s)", change.Kind, change.ID, t.env.Age(change.Since), change.State)
-		if upToDate != nil && change.Waits() && upToDate.Reason == string(change.State) {
-			node.Add(style, "Why: %s", t.message(upToDate.Message))
-			upToDate = nil
-		}
+		node := parent.Add(output.Plain, "The %s %s is %s old (%s)", change.Kind, change.ID, t.env.Age(change.Since), change.State)
 		if len(change.Changed) > 0 {
 			node.Add(output.Plain, "Changed: %s", strings.Join(change.Changed, ", "))
 		}
