@@ -65,6 +65,7 @@ func (l *Lab) prepareHub() error {
 func (c *Cluster) waitForKinds(ctx context.Context) error {
 	for _, list := range []client.ObjectList{
 		&v1alpha1.CinderList{}, &v1alpha1.CinderBackendList{}, &v1alpha1.CinderBackupBackendList{}, &v1alpha1.TargetClusterList{},
+		&v1alpha1.CinderRolloutList{},
 	} {
 		var last error
 		err := wait.PollUntilContextCancel(ctx, pollInterval, true, func(ctx context.Context) (bool, error) {

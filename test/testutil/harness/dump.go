@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -50,6 +51,14 @@ func normalize(o client.Object) (string, error) {
 		return "", fmt.Errorf("convert %T %s: %w", o, o.GetName(), err)
 	}
 	delete(u, "status")
+	if secret, ok := o.(*corev1.Secret); ok && secret.Name == render.AppliedName(secret.Labels[projection.LabelOwnerName]) {
+		// The rest of the record has the times of the changes.
+		var record struct{ Specs, Templates, Installing any }
+		if err := json.Unmarshal(secret.Data["applied.json"], &record); err != nil {
+			return "", fmt.Errorf("read Secret %s: %w", secret.Name, err)
+		}
+		u["data"] = record
+	}
 	for _, field := range []string{"uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"} {
 		unstructured.RemoveNestedField(u, "metadata", field)
 	}
@@ -91,7 +100,8 @@ func normalize(o client.Object) (string, error) {
 	return string(b), err
 }
 
-// StatusOf returns the status of a custom resource as JSON, without the transition times.
+// StatusOf returns the status of a custom resource as JSON, without the transition times. It omits
+// an applied change, because its ID follows from its time.
 func StatusOf(obj client.Object) (string, error) {
 	u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
 	if err != nil {
@@ -109,6 +119,9 @@ func StatusOf(obj client.Object) (string, error) {
 	status, _, err := unstructured.NestedMap(u, "status")
 	if err != nil {
 		return "", err
+	}
+	if c, ok := obj.(*v1alpha1.Cinder); ok && c.Status.Change != nil && c.Status.Change.State == v1alpha1.ChangeApplied {
+		delete(status, "change")
 	}
 	if status != nil {
 		status["conditions"] = conditions
