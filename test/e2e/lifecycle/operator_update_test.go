@@ -35,13 +35,15 @@ const (
 )
 
 // operatorUpdate is a fleet on a lab of its own, because the charts install the CRDs. The fleet has
-// a Cinder on the hub and one on the target, each with its backends.
+// three Cinders on the hub and three on the target, each with its backends.
 type operatorUpdate struct {
 	*testing.T
 	lab     *harness.Lab
 	edge    *harness.Cluster
-	cinders map[*harness.Cluster]*v1alpha1.Cinder
-	// all contains the Cinders and their backends.
+	cinders []*v1alpha1.Cinder
+	// unready is one of the Cinders. Its API fails from the start.
+	unready *v1alpha1.Cinder
+	// all contains the other Cinders, and all backends.
 	all []client.Object
 	// restarts is true if the changelog announces restarts since the release.
 	restarts bool
@@ -63,7 +65,7 @@ func updateFrom(t *testing.T, name string) {
 	release := released(t, name)
 	u := &operatorUpdate{
 		T: t, restarts: announcesRestarts(t, name),
-		lab: harness.Start(t, harness.Options{Targets: 1, Bare: true}), cinders: map[*harness.Cluster]*v1alpha1.Cinder{},
+		lab: harness.Start(t, harness.Options{Targets: 1, Bare: true}),
 	}
 	u.edge = u.lab.Targets[target]
 	u.installRelease(filepath.Join(release, "source", "charts"))
@@ -85,11 +87,16 @@ func updateFrom(t *testing.T, name string) {
 	} {
 		t.Log(step.name)
 		step.prepare()
+		followRollout := func() {}
+		if step.binary == current && u.restarts {
+			followRollout = u.prepareRollout()
+		}
 		u.lab.UseOperator(step.binary)
 		// As in a rollout, the new operator waits for the lease of the old one.
 		next := u.startOperator()
 		running.Stop(t)
 		running = next
+		followRollout()
 		u.waitForReconciliation()
 		if step.binary == current {
 			for _, cinder := range u.cinders {
@@ -153,23 +160,46 @@ func (u *operatorUpdate) startOperator() *harness.Operator {
 func (u *operatorUpdate) deploy() {
 	u.Helper()
 	const cephKey = "ceph-client-cinder"
-	for registration, cluster := range map[string]*harness.Cluster{"": u.lab.Hub, target: u.edge} {
-		cluster.Ensure(u, &corev1.Secret{
+	u.lab.Run(u, "health", target, "--pods", "app.kubernetes.io/instance=broken,app.kubernetes.io/component=api", "503")
+	u.unready = harness.Cinder(updateNamespace, "broken", target)
+	u.cinders = []*v1alpha1.Cinder{
+		harness.Cinder(updateNamespace, "hub-a", ""), harness.Cinder(updateNamespace, "edge-a", target),
+		harness.Cinder(updateNamespace, "hub-b", ""), harness.Cinder(updateNamespace, "edge-b", target),
+		harness.Cinder(updateNamespace, "hub-c", ""), u.unready,
+	}
+	for _, cinder := range u.cinders {
+		nfs, backup := u.lab.Deploy(u, cinder)
+		if u.all = append(u.all, nfs, backup); cinder != u.unready {
+			u.all = append(u.all, cinder)
+		}
+	}
+	for _, cinder := range u.cinders[:2] {
+		u.clusterOf(cinder).Ensure(u, &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: updateNamespace, Name: cephKey}, StringData: map[string]string{"userKey": "ZGVtb25zdHJhdGlvbg=="},
 		})
-		cinder := harness.Cinder(updateNamespace, "cinder-"+cluster.Name, registration)
 		rbd := harness.Backend(cinder, cinder.Name+"-rbd")
-		nfs, backup := u.lab.Deploy(u, cinder)
 		rbd.Spec.Type, rbd.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 		rbd.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{
 			Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.11"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"},
 			KeySecretRef: v1alpha1.SecretNameRefSpec{Name: cephKey},
 		}}
 		u.lab.Hub.Create(u, rbd)
-		u.cinders[cluster] = cinder
-		u.all = append(u.all, cinder, nfs, rbd, backup)
+		u.all = append(u.all, rbd)
 	}
 	u.waitReady()
+	u.lab.WaitFor(u, harness.ReadyTimeout, u.unready,
+		harness.Want{Type: v1alpha1.ConditionCinderAPIReady, Reason: v1alpha1.ReasonAPIUnhealthy},
+		harness.Want{Type: v1alpha1.ConditionDeploymentReady, Status: metav1.ConditionTrue},
+		harness.Want{Type: v1alpha1.ConditionSchedulerReady, Status: metav1.ConditionTrue},
+		harness.Want{Type: v1alpha1.ConditionVolumeServicesReady, Status: metav1.ConditionTrue},
+		harness.Want{Type: v1alpha1.ConditionBackupServiceReady, Reason: v1alpha1.ReasonBackupServiceReady})
+}
+
+func (u *operatorUpdate) clusterOf(c *v1alpha1.Cinder) *harness.Cluster {
+	if c.Spec.TargetClusterRef == nil {
+		return u.lab.Hub
+	}
+	return u.edge
 }
 
 func (u *operatorUpdate) waitReady() {
@@ -201,7 +231,7 @@ func (u *operatorUpdate) waitForReconciliation() {
 func (u *operatorUpdate) state() map[string]string {
 	u.Helper()
 	out := map[string]string{}
-	for cluster := range u.cinders {
+	for _, cluster := range []*harness.Cluster{u.lab.Hub, u.edge} {
 		for _, list := range append(harness.ChildLists(), &corev1.PodList{}) {
 			if err := cluster.Client.List(u.Context(), list, client.InNamespace(updateNamespace)); err != nil {
 				u.Fatal(err)

@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/harness"
+)
+
+// updatesAtOnce is the default limit of the rollout operator-update.
+const updatesAtOnce = 3
+
+// runningPod is the component of a pod, with the content of the ConfigMaps that it mounts.
+type runningPod struct {
+	Component string
+	Files     map[string]map[string]string
+}
+
+// prepareRollout notes what runs before the new operator starts. The function that it returns
+// follows the rollout of that operator to its end. It shortens times, and changes no other default.
+func (u *operatorUpdate) prepareRollout() (follow func()) {
+	u.Helper()
+	before := map[*v1alpha1.Cinder]map[types.UID]runningPod{}
+	for _, c := range u.cinders {
+		before[c] = u.runningPods(c)
+	}
+	history := harness.Record[*v1alpha1.Cinder](u, u.lab.Hub, &v1alpha1.CinderList{})
+	release := u.holdNewPods()
+	return func() {
+		r := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}}
+		waitFor := func(what string, phase v1alpha1.RolloutPhase, counts v1alpha1.RolloutCounts) {
+			u.Helper()
+			u.Logf("the rollout %s", what)
+			u.lab.WaitRollout(u, r, what, func(s *v1alpha1.CinderRolloutStatus) bool { return s.Phase == phase && s.RolloutCounts == counts })
+		}
+		expectUntouched := func() (waiting []*v1alpha1.Cinder) {
+			u.Helper()
+			for _, c := range u.cinders {
+				if harness.RolloutState(&r.Status, c) != v1alpha1.RolloutCinderWaiting {
+					continue
+				}
+				u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonWaitingForWave))
+				if diff := cmp.Diff(before[c], u.runningPods(c)); diff != "" {
+					u.Fatalf("the pods of Cinder %s changed while its update waits (-before +now):\n%s", c.Name, diff)
+				}
+				if c != u.unready {
+					u.lab.WaitReady(u, harness.ReadyTimeout, c)
+					waiting = append(waiting, c)
+				}
+			}
+			return waiting
+		}
+
+		waitFor("begins with one Cinder", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updating: 1, Waiting: 5})
+		expectUntouched()
+		defaults := *r.Spec.DeepCopy()
+		harness.Change(u, u.lab.Hub, r, func(r *v1alpha1.CinderRollout) { r.Spec.ProgressDeadline = "1s" })
+		waitFor("stops at the first failure", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
+		harness.Change(u, u.lab.Hub, r, func(r *v1alpha1.CinderRollout) {
+			r.Spec.ProgressDeadline, r.Spec.Waves[0].Soak = defaults.ProgressDeadline, "1s"
+		})
+		release()
+
+		changed := expectUntouched()[0]
+		before[changed] = u.restartAPI(changed, before[changed])
+		u.waitReady()
+		waitFor("is still stopped", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
+		expectUntouched()
+
+		release = u.holdNewPods()
+		u.plugin("rollout", "resume", r.Name)
+		waitFor("goes on with a few Cinders", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updated: 1, Updating: updatesAtOnce, Waiting: 2})
+		expectUntouched()
+		release()
+		waitFor("ends without a failure", v1alpha1.RolloutIdle, v1alpha1.RolloutCounts{Updated: 6})
+		for _, c := range u.cinders {
+			u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpToDate))
+			for uid, pod := range u.runningPods(c) {
+				if _, old := before[c][uid]; old && c != changed {
+					u.Errorf("the pod %s of Cinder %s has not restarted", pod.Component, c.Name)
+				}
+			}
+		}
+		if meta.IsStatusConditionTrue(u.unready.Status.Conditions, v1alpha1.ConditionReady) {
+			u.Errorf("Cinder %s is Ready, so the test has no unready Cinder", u.unready.Name)
+		}
+		history.Replay(u, oneAndThenAFew)
+	}
+}
+
+// oneAndThenAFew checks one moment of an update.
+func oneAndThenAFew(_ *v1alpha1.Cinder, all map[client.ObjectKey]*v1alpha1.Cinder) error {
+	limit, updating := 1, []string(nil)
+	for _, c := range all {
+		switch update := c.Status.OperatorUpdate; {
+		case update == nil:
+		case update.State == v1alpha1.ChangeApplied:
+			limit = updatesAtOnce
+		case update.State == v1alpha1.ChangeInProgress:
+			updating = append(updating, c.Name)
+		}
+	}
+	if len(updating) > limit {
+		return fmt.Errorf("%v restart at once, want at most %d", updating, limit)
+	}
+	return nil
+}
+
+// holdNewPods keeps the new pods of all services from starting.
+func (u *operatorUpdate) holdNewPods() (release func()) {
+	u.Helper()
+	services := fmt.Sprintf(`request.namespace == %q && 'pod-template-hash' in object.metadata.labels &&
+		object.metadata.labels['app.kubernetes.io/component'] != 'reporter'`, updateNamespace)
+	onHub, onEdge := u.lab.Hub.HoldNewPods(u, services), u.edge.HoldNewPods(u, services)
+	return func() {
+		onHub()
+		onEdge()
+	}
+}
+
+func (u *operatorUpdate) runningPods(c *v1alpha1.Cinder) map[types.UID]runningPod {
+	u.Helper()
+	cluster, out := u.clusterOf(c), map[types.UID]runningPod{}
+	for uid, pod := range cluster.ServicePods(u, c) {
+		out[uid] = runningPod{pod.Labels["app.kubernetes.io/component"], map[string]map[string]string{}}
+		for _, volume := range pod.Spec.Volumes {
+			if volume.ConfigMap != nil {
+				files := &corev1.ConfigMap{}
+				cluster.Get(u, client.ObjectKey{Namespace: pod.Namespace, Name: volume.ConfigMap.Name}, files)
+				out[uid].Files[files.Name] = files.Data
+			}
+		}
+	}
+	return out
+}
+
+// restartAPI changes a field that restarts only the API, and returns the pods after that.
+func (u *operatorUpdate) restartAPI(c *v1alpha1.Cinder, before map[types.UID]runningPod) (now map[types.UID]runningPod) {
+	u.Helper()
+	harness.Change(u, u.lab.Hub, c, func(c *v1alpha1.Cinder) {
+		c.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Threads: new(int32(7))}}
+	})
+	harness.Eventually(u, harness.ReadyTimeout, "the change of Cinder "+c.Name, harness.Seldom(func(context.Context) error {
+		if u.lab.Hub.Get(u, client.ObjectKeyFromObject(c), c); c.Status.Change == nil || c.Status.Change.State != v1alpha1.ChangeApplied {
+			return fmt.Errorf("the change is %+v", c.Status.Change)
+		}
+		return nil
+	}))
+	now = u.runningPods(c)
+	for uid, pod := range before {
+		if _, runs := now[uid]; runs == (pod.Component == "api") {
+			u.Errorf("after a change of the API of Cinder %s, the pod %s runs: %t; the pods are %v", c.Name, pod.Component, runs, slices.Collect(maps.Keys(now)))
+		}
+	}
+	return now
+}
+
+// plugin builds kubectl cinder, and runs it on the hub.
+func (u *operatorUpdate) plugin(args ...string) {
+	u.Helper()
+	program := filepath.Join(u.TempDir(), "kubectl-cinder")
+	for _, command := range [][]string{{"go", "build", "-ldflags=-w", "-o", program, "./cmd/kubectl-cinder"}, append([]string{program}, args...)} {
+		cmd := exec.CommandContext(u.Context(), command[0], command[1:]...)
+		cmd.Dir, cmd.Env = u.lab.Root(), append(os.Environ(), "KUBECONFIG="+u.lab.Hub.Kubeconfig)
+		if out, err := cmd.CombinedOutput(); err != nil {
+			u.Fatalf("%v: %v\n%s", command, err, out)
+		}
+	}
+}
