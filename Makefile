@@ -131,7 +131,7 @@ PACKAGES ?=
 
 # Each package is in one tier. A package that is not named here is in that of make test.
 # The longest packages are first, so that none of them is left to run alone.
-E2E_PACKAGES := ./test/e2e/clusters ./test/e2e/lifecycle ./test/e2e/faults ./test/e2e/api ./test/e2e/admission \
+E2E_PACKAGES := ./test/e2e/clusters ./test/e2e/lifecycle ./test/e2e/faults ./test/e2e/api ./test/e2e/rollouts ./test/e2e/admission \
   ./internal/plugin ./test/e2e/tilt ./internal/plugin/cli ./test/e2e/... ./test/testutil/... ./test/image ./config/prometheus
 TEST_PACKAGES = $(call without,./controllers/cinder ./clusters ./...,$(E2E_PACKAGES) ./hack/verify)
 WITHOUT_GOROUTINES := ./api/catalog ./api/v1alpha1 ./config/... ./hack/... ./internal/render/... \
