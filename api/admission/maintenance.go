@@ -5,6 +5,7 @@ package admission
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"time"
 	_ "time/tzdata"
@@ -90,7 +91,14 @@ func parseSchedule(text string) (*cron.SpecSchedule, error) {
 func (c *check) maintenance(spec *v1alpha1.CinderSpec) {
 	_, errs := NextWindow(spec.Maintenance, time.Now())
 	c.errs = append(c.errs, errs...)
-	if m := spec.Maintenance; m != nil && m.WaitForIdle.Or(0) > 0 && !spec.ReporterEnabled() {
+	m := spec.Maintenance
+	if m == nil || m.WaitForIdle.Or(0) == 0 {
+		return
+	}
+	if !spec.ReporterEnabled() {
 		c.warn("spec.maintenance.waitForIdle: without the reporter, running work is unknown, so each change waits for the whole %s", m.WaitForIdle)
+	}
+	if len(m.Windows) > 0 && !slices.ContainsFunc(m.Windows, func(w v1alpha1.MaintenanceWindow) bool { return w.Duration.Or(0) > m.WaitForIdle.Or(0) }) {
+		c.warn("spec.maintenance.waitForIdle: no window is longer than %s, so a change never begins while Cinder is busy; shorten this wait", m.WaitForIdle)
 	}
 }

@@ -212,6 +212,43 @@ func TestChange_OfBackendsWaits(t *testing.T) {
 	f.awaitForeground("cinder-backup")
 }
 
+func TestChange_OfASecretNameActsWhenTheOldSecretIsGone(t *testing.T) {
+	f := withClosedWindow(t)
+	was := f.dbPasswordOf("cinder-backup")
+	f.secret("db-2", map[string]string{"username": "cinder", "password": "rotated"})
+	f.update(func(cr *v1alpha1.Cinder) { labelled("a")(cr); cr.Spec.Database.SecretRef.Name = "db-2" })
+	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow, "spec.database, spec.podLabels")
+	f.deleteChild(&corev1.Secret{}, "db")
+	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow, "the change of spec.podLabels will")
+	f.awaitReady()
+	f.awaitPodLabel("cinder-backup", "")
+	if f.dbPasswordOf("cinder-backup") == was {
+		t.Error("the pods keep the old password")
+	}
+}
+
+func TestChange_KeepsTheBackupServiceWhoseKeyWasDeletedWithItsTarget(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.keySecret("key")
+	f.cinder(closedWindow)
+	target := f.rbdBackup("ceph", "backup", "key")
+	f.backend("nfs-a")
+	f.endJob("cinder-db-sync", true)
+	f.awaitReady()
+	before := f.generations()
+	if err := f.hub.Delete(t.Context(), target); err != nil {
+		t.Fatal(err)
+	}
+	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
+	f.deleteChild(&corev1.Secret{}, "key")
+	f.awaitSays(v1alpha1.ConditionBackupBackendReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackupBackend, "does not exist")
+	if d := f.deployment("cinder-backup"); d.DeletionTimestamp != nil || d.Generation != before[d.Name] {
+		t.Errorf("the backup Deployment has changed: %+v", d.ObjectMeta)
+	}
+}
+
 func TestChange_WaitsForRunningWork(t *testing.T) {
 	f := withClosedWindow(t)
 	before := f.generations()
@@ -376,6 +413,22 @@ func TestOperatorUpdate_HoldsNoCredential(t *testing.T) {
 			f.awaitUpToDate()
 		})
 	}
+}
+
+func TestOperatorUpdate_WaitsBesideAChangeThatNeverEnds(t *testing.T) {
+	f := withClosedWindow(t)
+	f.update(func(cr *v1alpha1.Cinder) { labelled("a")(cr); openWindow(cr) })
+	f.awaitPodLabel("cinder", "a")
+	f.update(closedWindow)
+	f.pause()
+	f.createdByAnEarlierOperator("cinder-backup")
+	f.resume()
+	f.eventually("the update to wait", func(context.Context) error {
+		if s := f.get().Status; !s.OperatorUpdate.Waits() || s.Change.State != v1alpha1.ChangeInProgress {
+			return fmt.Errorf("the change is %+v, and the update %+v", s.Change, s.OperatorUpdate)
+		}
+		return nil
+	})
 }
 
 // An operator without a record may have applied other specs in between.

@@ -75,8 +75,12 @@ func applyAPIDeployment(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, 
 	if p.Cinder.Spec.Autoscaling == nil && boundsErr == nil {
 		return p.ApplyService(ctx, workload.API(p.Cinder, facts))
 	}
-	if kept, err := p.Keep(ctx, workload.API(p.Cinder, facts)); kept != nil || err != nil {
-		return kept, err
+	switch kept, err := p.Keep(ctx, workload.API(p.Cinder, facts)); {
+	case err != nil:
+		return nil, err
+	case kept != nil:
+		facts.LiveReplicas = kept.Spec.Replicas
+		return p.ApplyKept(ctx, workload.API(p.Cinder, facts), kept)
 	}
 	return pass.ApplyFrom(ctx, p, func(live *appsv1.Deployment) *appsv1.Deployment {
 		facts := facts

@@ -110,7 +110,7 @@ func (s Specs) Changed(after Specs) []string {
 	return append(names, differences(v1alpha1.KindCinderBackupBackend+"/", s.BackupBackends, after.BackupBackends)...)
 }
 
-func fieldsOf(spec v1alpha1.CinderSpec) (fields map[string]any) {
+func fieldsOf(spec any) (fields map[string]any) {
 	text, _ := json.Marshal(spec) //nolint:errchkjson // see Revision
 	_ = json.Unmarshal(text, &fields)
 	return fields

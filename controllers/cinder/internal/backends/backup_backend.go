@@ -44,7 +44,7 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 	switch {
 	case pass.EndsPass(projectErr):
 		return ctrl.Result{}, projectErr
-	case projectErr != nil:
+	case projectErr != nil, fault != "" && p.Facts.BackupChangeWaits:
 		// It keeps its last configuration, as after a failed read of its credentials.
 		choice.unknown = append(choice.unknown, choice.target)
 		holdErr = freezeBackup(ctx, p, []*v1alpha1.CinderBackupBackend{choice.target})

@@ -169,8 +169,10 @@ func (r *run) finishChanges() {
 	r.Installing = r.Installing && !works
 	rolling := slices.Contains(slices.Collect(maps.Values(p.Facts.RolledOut)), false)
 	for _, c := range []*change{r.Change, r.Update} {
-		switch {
-		case !c.inProgress(), !done:
+		if !c.inProgress() || !done {
+			continue
+		}
+		switch c.Written = true; {
 		case rolling:
 			// Before Kubernetes 1.35, no event tells that the last old pod is gone.
 			p.PollAfter(p.Intervals.DeploymentPolling)

@@ -56,6 +56,8 @@ type change struct {
 	// WasAvailable says that the services were available when the change began. If they are not now, the
 	// change may be the cause.
 	WasAvailable bool `json:"wasAvailable,omitempty"`
+	// Written says that all Deployments have got the change.
+	Written bool `json:"written,omitempty"`
 
 	// why says what the change waits for.
 	why string
@@ -117,7 +119,8 @@ func (r *run) store(ctx context.Context) error {
 	p, rec := r.p, r.record
 	text, err := json.Marshal(rec)
 	if len(text) > maxRecord {
-		rec.Specs = nil
+		// Without the templates, each pass compares them, and so holds the changes of the pods.
+		rec.Specs, rec.Templates = nil, nil
 		text, err = json.Marshal(rec)
 	}
 	if err != nil || bytes.Equal(text, r.stored) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -44,6 +45,9 @@ func (r *run) chooseSpecs(ctx context.Context) choice {
 	wanted, verdict := wantedSpecs(p), r.followRollout(ctx)
 	canWait := cr.Spec.Maintenance != nil || verdict.Rollout != ""
 	applied, known, outdated := r.appliedSpecs(ctx, wanted, canWait)
+	if r.Change.waits() {
+		applied = applied.WithRenamedInputs(wanted, func(secret bool, name string) bool { return isGone(ctx, p, secret, name) })
+	}
 	if r.lacksBackends(applied) {
 		return choice{specs: &applied, incomplete: true}
 	}
@@ -91,6 +95,17 @@ func (r *run) chooseSpecs(ctx context.Context) choice {
 	applied = applied.WithHarmlessBackends(cr, wanted)
 	c.Changed, r.Specs = applied.Changed(wanted), &applied
 	return choice{specs: &applied}
+}
+
+// isGone is false after a failed read, which the step that needs the object reports.
+func isGone(ctx context.Context, p *pass.Pass, secret bool, name string) bool {
+	key := client.ObjectKey{Namespace: p.Cinder.Namespace, Name: name}
+	if secret {
+		_, err := p.Target.Inputs().Secret(ctx, key)
+		return apierrors.IsNotFound(err)
+	}
+	_, err := p.Target.Inputs().ConfigMap(ctx, key)
+	return apierrors.IsNotFound(err)
 }
 
 // followRollout returns a verdict that names the rollout of the Cinder, and notes it in the record. The verdict has
@@ -215,6 +230,8 @@ func serve(p *pass.Pass, specs restarts.Specs) {
 			return live.Name == b.Name && equality.Semantic.DeepEqual(live.Spec, b.Spec)
 		}); i >= 0 {
 			b = p.BackupBackends[i]
+		} else {
+			p.Facts.BackupChangeWaits = true
 		}
 		backups = append(backups, b)
 	}

@@ -56,7 +56,8 @@ func (r *run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*app
 func (r *run) mustKeep(ctx context.Context, t *template, intent, live *appsv1.Deployment) (bool, error) {
 	p := r.p
 	released := r.Update.inProgress() && r.Update.Revision == r.Version
-	if released || r.Installing || r.Change.inProgress() && slices.Contains(r.Change.Restarts, intent.Labels[render.LabelComponent]) {
+	restarts := r.Change.inProgress() && !r.Change.Written && slices.Contains(r.Change.Restarts, intent.Labels[render.LabelComponent])
+	if released || restarts || r.Installing {
 		return false, nil
 	}
 	if err := p.Scope.Get(ctx, intent.Name, live); err != nil || !live.DeletionTimestamp.IsZero() {
@@ -111,8 +112,8 @@ func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplat
 	return true, nil
 }
 
-// sameCredentials reports whether the old Secret or ConfigMap exists, and differs from the new one only in files that
-// the operator renders.
+// sameCredentials reports whether the old Secret or ConfigMap exists, and has the keys, passwords and certificate
+// authorities of the new one.
 func sameCredentials(ctx context.Context, p *pass.Pass, old, next client.Object) (bool, error) {
 	if old.GetName() == next.GetName() {
 		return true, nil
@@ -124,8 +125,8 @@ func sameCredentials(ctx context.Context, p *pass.Pass, old, next client.Object)
 	if apierrors.IsNotFound(err) {
 		_, err = p.GetLive(ctx, next.GetName(), next) // this pass has created it
 	}
-	is := credentialsOf(next)
-	for key, was := range credentialsOf(old) {
+	is := credentialsOf(p, next)
+	for key, was := range credentialsOf(p, old) {
 		if value, ok := is[key]; ok && value != was {
 			return false, err
 		}
@@ -133,15 +134,18 @@ func sameCredentials(ctx context.Context, p *pass.Pass, old, next client.Object)
 	return true, err
 }
 
-func credentialsOf(obj client.Object) map[string]string {
+func credentialsOf(p *pass.Pass, obj client.Object) map[string]string {
 	files := map[string]string{}
 	switch obj := obj.(type) {
 	case *corev1.ConfigMap:
 		files[render.KeyCABundle] = obj.Data[render.KeyCABundle]
 	case *corev1.Secret:
-		for key, value := range obj.Data {
-			if key != render.KeyBackendConf && key != render.KeyVolumeConf && key != render.KeyBackupConf {
-				files[key] = string(value)
+		files[render.KeySecretConf] = string(obj.Data[render.KeySecretConf])
+		for _, b := range p.Facts.AllStorage() {
+			for _, f := range b.Pod.Files {
+				if value, ok := obj.Data[f.Key]; ok && f.Secret {
+					files[f.Key] = string(value)
+				}
 			}
 		}
 	}

@@ -56,10 +56,17 @@ func decide(s situation) decision {
 		}
 		until := since.Add(s.maintenance.WaitForIdle.Or(0))
 		if why := runningWork(s.report, since, s.now); why != "" && s.now.Before(until) {
-			return decision{v1alpha1.ChangeWaitingForIdle, why + "; this wait ends at " + format(until), until, since}
+			if why += "; this wait ends at " + format(until); !opens.IsZero() {
+				why += ", or begins again in the next window"
+			}
+			return decision{v1alpha1.ChangeWaitingForIdle, why, until, since}
 		}
 	}
-	if s.held != "" {
+	switch {
+	case s.held != "" && s.verdict.Rollout != "":
+		// A rollout would skip a held Cinder, and go on without its canary.
+		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.held}
+	case s.held != "":
 		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.held}
 	}
 	return decision{state: v1alpha1.ChangeInProgress}

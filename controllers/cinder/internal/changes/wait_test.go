@@ -49,8 +49,11 @@ func TestDecide(t *testing.T) {
 		"an urgent change is held too":           {steps{urgent, held}, v1alpha1.ChangeUpgradeHeld, time.Time{}},
 		"a running check shows after the window": {steps{closed, checking}, v1alpha1.ChangeWaitingForWindow, ago(-120)},
 		"a running check holds the start":        {steps{urgent, checking}, v1alpha1.ChangeUpgradeHeld, time.Time{}},
-		"a backup runs":                          {steps{idleSince(10), work(ago(1), backup)}, v1alpha1.ChangeWaitingForIdle, ago(-170)},
-		"no work runs":                           {steps{idleSince(10), work(ago(1))}, v1alpha1.ChangeInProgress, time.Time{}},
+		"a running check keeps its place in a wave": {
+			steps{checking, func(s *situation) { s.verdict.Rollout = "production" }}, v1alpha1.ChangeWaitingForWave, time.Time{},
+		},
+		"a backup runs": {steps{idleSince(10), work(ago(1), backup)}, v1alpha1.ChangeWaitingForIdle, ago(-170)},
+		"no work runs":  {steps{idleSince(10), work(ago(1))}, v1alpha1.ChangeInProgress, time.Time{}},
 		"stuck work does not count": {
 			steps{idleSince(10), work(ago(1), report.State{Kind: "backup", State: "creating", Count: 1, Stuck: 1})}, v1alpha1.ChangeInProgress, time.Time{},
 		},

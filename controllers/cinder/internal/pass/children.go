@@ -13,8 +13,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -42,17 +42,23 @@ func ApplyFrom[T client.Object](ctx context.Context, p *Pass, intent func(live T
 	return projection.ApplyFrom(ctx, p.Scope, intent)
 }
 
-// ApplyService applies the Deployment of a service. While it keeps its pod template, only the number of
-// replicas causes a write.
+// ApplyService applies the Deployment of a service, which may keep its pod template.
 func (p *Pass) ApplyService(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
 	switch kept, err := p.Keep(ctx, intent); {
 	case err != nil:
 		return nil, err
-	case kept == nil:
-	case ptr.Equal(kept.Spec.Replicas, intent.Spec.Replicas):
+	case kept != nil:
+		return p.ApplyKept(ctx, intent, kept)
+	}
+	return Apply(ctx, p, intent)
+}
+
+// ApplyKept applies all of a Deployment but its pod template. It avoids a needless write, which would make the
+// service unready for a moment.
+func (p *Pass) ApplyKept(ctx context.Context, intent, kept *appsv1.Deployment) (*appsv1.Deployment, error) {
+	intent.Spec.Template = kept.Spec.Template
+	if equality.Semantic.DeepDerivative(intent.Spec, kept.Spec) && equality.Semantic.DeepDerivative(intent.Labels, kept.Labels) {
 		return kept, nil
-	default:
-		intent.Spec.Template = kept.Spec.Template
 	}
 	return Apply(ctx, p, intent)
 }

@@ -28,6 +28,8 @@ type Facts struct {
 	BackendsUnknown bool
 	// VolumeBackends are the CinderBackends that are not detached yet, sorted by name.
 	VolumeBackends []Backend
+	// BackupChangeWaits says that the backup target is served with an earlier spec, so its service must not stop.
+	BackupChangeWaits bool
 	// FrozenBackup says that a read or a write failed, so the backup Deployment stays as it is.
 	FrozenBackup bool
 
