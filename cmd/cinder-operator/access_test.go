@@ -118,6 +118,9 @@ func TestOperatorAccount_CannotExtendItsPermissions(t *testing.T) {
 		{"create", "", "serviceaccounts/token", "c5c3-system", false},
 		{"delete", "", "namespaces", "", false},
 		{"delete", "cinder.openstack.c5c3.io", "cinders", "openstack", false},
+		{"list", "cinder.openstack.c5c3.io", "cinderrollouts", "c5c3-clusters", true},
+		{"list", "cinder.openstack.c5c3.io", "cinderrollouts", "openstack", false},
+		{"delete", "cinder.openstack.c5c3.io", "cinderrollouts", "c5c3-clusters", false},
 		{"*", "*", "*", "", false},
 	} {
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{

@@ -34,7 +34,7 @@ func TestCRDReport(t *testing.T) {
 		t.Helper()
 		err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, 30*time.Second, true, func(context.Context) (bool, error) {
 			r.look()
-			return testutil.CollectAndCount(r.missing) == 4 && testutil.ToFloat64(r.missing.WithLabelValues(crd)) == want, nil
+			return testutil.CollectAndCount(r.missing) == 5 && testutil.ToFloat64(r.missing.WithLabelValues(crd)) == want, nil
 		})
 		if err != nil {
 			t.Fatalf("the CRD lacks %v fields, want %v; the log says:\n%s", testutil.ToFloat64(r.missing.WithLabelValues(crd)), want, log)
