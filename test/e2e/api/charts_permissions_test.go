@@ -30,6 +30,7 @@ var excused = map[string]string{
 	"cinder.openstack.c5c3.io/targetclusters update":        "another registration with the same name becomes the owner of the TargetCluster",
 	"cinder.openstack.c5c3.io/targetclusters delete":        "the garbage collector may delete it first",
 	"cinder.openstack.c5c3.io/cinderrollouts create":        ownRollout,
+	"cinder.openstack.c5c3.io/cinderrollouts patch":         "the operator keeps Flux from removing an annotation that kubectl has set",
 	"cinder.openstack.c5c3.io/cinderrollouts/status update": ownRollout,
 	"/events patch":                                    "the operator repeats an event",
 	"apps/replicasets list":                            "the operator looks for old revisions",
