@@ -12,7 +12,7 @@ import (
 func TestWithRenamedInputs(t *testing.T) {
 	specs := func(secret, host string) Specs {
 		s := Specs{Backends: map[string]v1alpha1.CinderBackendSpec{"ceph": {RBD: &v1alpha1.RBDBackendSpec{}}}}
-		s.Backends["ceph"].RBD.KeySecretRef.Name, s.Backends["ceph"].RBD.Pool = secret, v1alpha1.CephName(host)
+		s.Backends["ceph"].RBD.KeySecretRef.Name, s.Backends["ceph"].RBD.Pool = secret, host
 		s.Cinder.Database = v1alpha1.DatabaseSpec{Host: host, SecretRef: v1alpha1.SecretRefSpec{Name: secret}}
 		return s
 	}
