@@ -97,7 +97,7 @@ func (f *fixture) restartsAfterABackup(t *testing.T, operator *harness.Operator,
 	}
 	// The change follows the start of the backup at once, so the hub still has this report.
 	f.waitStatus(t, "available", parent.resource)
-	harness.Eventually(t, namedWithin, "the hub has a report without a running backup", reported(0))
+	harness.Eventually(t, timeout, "the hub has a report without a running backup", reported(0))
 	before := f.pods(t)
 	b, release := f.holdBackup(t, parent)
 	volumePod, backupPod := f.restartStoragePods(t, b.source.backend)
@@ -107,7 +107,7 @@ func (f *fixture) restartsAfterABackup(t *testing.T, operator *harness.Operator,
 		{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue},
 	}
 	f.expectSince(t, time.Now(), time.Minute, waits...)
-	harness.Eventually(t, namedWithin, "the hub has a report with the backup", reported(1))
+	harness.Eventually(t, timeout, "the hub has a report with the backup", reported(1))
 	f.lab.HoldsFor(t, 12*time.Second, f.cinder, waits...)
 	want := []string{render.VolumeComponent(b.source.backend), render.ComponentBackup}
 	if change := f.status(t).Change; !change.Waits() || !slices.Equal(change.Restarts, want) {

@@ -15,6 +15,7 @@ import (
 	"github.com/gophercloud/gophercloud/v2"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/noauth"
 	corev1 "k8s.io/api/core/v1"
+	quantity "k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/rest"
@@ -49,6 +50,7 @@ func newSmallCinder(t *testing.T) (*fixture, *harness.Operator) {
 	expectLabIgnoresProxy(t, lab)
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
 	f.cinder.Spec.Database.Host = databaseIP
+	f.cinder.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}} // it starts sooner
 	runServices(t, lab.Hub, f.cinder)
 	f.exportFolder = f.cinder.Namespace // as in harness.Backend
 	for _, dir := range []string{f.export(smallBackend), lab.Path("exports", "nfs.example.org", smallBackups)} {
@@ -149,6 +151,8 @@ func runService(t *testing.T, on *harness.Cluster, name, ip string, port int32, 
 	pod := &corev1.Pod{ObjectMeta: object, Spec: corev1.PodSpec{
 		Containers: []corev1.Container{{
 			Name: name, Image: "registry.example.org/lab/node:1", Command: []string{"bash", "-c", command},
+			// Without a request, a server starves on a busy machine. The reporter then pauses for minutes.
+			Resources:    corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: quantity.MustParse("250m")}},
 			VolumeMounts: []corev1.VolumeMount{{Name: "services", MountPath: "/etc/lab"}, {Name: "data", MountPath: "/data"}},
 			ReadinessProbe: &corev1.Probe{PeriodSeconds: 1, ProbeHandler: corev1.ProbeHandler{
 				TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(port)},
