@@ -52,7 +52,8 @@ func open(ctx context.Context, env *cli.Env, name string) (*subject, error) {
 	}
 	s := &subject{env: env, hub: hub, CinderRollout: &v1alpha1.CinderRollout{}}
 	s.Namespace, s.Name = env.RolloutNamespace(), name
-	return s, s.refresh(ctx)
+	err = s.refresh(ctx)
+	return s, err
 }
 
 // refresh reads the rollout again. After an error, the last state stays.
