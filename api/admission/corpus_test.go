@@ -17,7 +17,7 @@ import (
 )
 
 // schemaCorpora have one manifest for each rule of the schemas, with its field and message.
-// TargetCluster has no webhooks.
+// TargetCluster and CinderRollout have no webhooks.
 const schemaCorpora = "invalid-cinder*-schema"
 
 // unrepresentable lists violations that a decoded object cannot have, because missing fields become
@@ -80,10 +80,10 @@ func decodeAsServer(manifest corpus.Manifest, into any) error {
 	return json.Unmarshal(content, into)
 }
 
-// ofTheSpec returns one request for each case, except the cases of the status.
+// ofTheSpec returns one request for each case, except the cases of the status and of CinderRollout.
 func ofTheSpec(requests []corpus.Request) []corpus.Request {
 	return slices.DeleteFunc(requests, func(r corpus.Request) bool {
-		return r.Verb == corpus.UpdateStatus || r.Verb == corpus.Update && !r.Transition
+		return r.Kind() == "cinderrollout" || r.Verb == corpus.UpdateStatus || r.Verb == corpus.Update && !r.Transition
 	})
 }
 
