@@ -254,6 +254,17 @@ func TestDecide_Failures(t *testing.T) {
 			f.want(progressing, "b1")
 			f.wantCounts(counts{Waiting: 1, Updating: 1, Updated: 1, Skipped: 1})
 		}},
+		{"one slow health check does not excuse the canary", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 b1", "bad")
+			f.wait(settle - time.Second)
+			f.health("a1", isFalse, isTrue)
+			f.cinder("a1").Status.Reason = v1alpha1.ReasonHealthCheckTimeout
+			f.wait(time.Second)
+			f.want(progressing, "a1")
+			f.begin("a1")
+			f.wait(day)
+			f.want(stopped, "")
+		}},
 		{"a fix passes the stop, and its success ends it", "a1 b1", func(f *fleet, a, _ *v1alpha1.RolloutWave) {
 			a.Soak = "10m"
 			f.change("a1 b1", "bad")

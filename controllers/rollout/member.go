@@ -117,11 +117,13 @@ func (m *member) healthy() bool {
 }
 
 // unhealthyBefore reports whether the Cinder could not show that a change is good. A report that is missing
-// for a moment does not count: after an update of the operator, all reporters restart at once.
+// for a moment does not count: after an update of the operator, all reporters restart at once. Nor does one
+// failed health check, or it would excuse a canary that the change breaks.
 func (m *member) unhealthyBefore(now time.Time) bool {
 	up := m.servicesUp()
 	silent := up.Status == metav1.ConditionUnknown && !up.LastTransitionTime.IsZero() && now.Sub(up.LastTransitionTime.Time) > silenceTime
-	return m.ready() == metav1.ConditionFalse || up.Status == metav1.ConditionFalse || silent
+	at, broken := m.brokenAt()
+	return broken && !now.Before(at) || silent
 }
 
 // brokenAt returns the time from which the Cinder counts as broken, and false if no condition is False.
