@@ -46,6 +46,8 @@ type decision struct {
 	invalid error
 	// newFailure and repaired say what has happened since the last status.
 	newFailure, repaired bool
+	// crowded says that a healthy Cinder waited for a slot in the last status.
+	crowded bool
 	// current is the first wave for which later waves wait, and approving the wave of status.approvalID.
 	current, approving *wave
 	// newest is the time of the newest waiting change.
@@ -64,6 +66,7 @@ func decide(in *input) (v1alpha1.CinderRolloutStatus, time.Time) {
 	}
 	d.obeyAnnotations()
 	d.beginRun()
+	d.crowded = slices.ContainsFunc(d.members, func(m *member) bool { return m.Why == whySlot && !m.has(unhealthy) })
 	for _, m := range d.members {
 		d.advance(m)
 	}

@@ -123,6 +123,31 @@ func TestDecide_Order(t *testing.T) {
 			f.finish("a1")
 			f.want(progressing, "b1")
 		}},
+		{"a canary whose status lacks its last edit does not run the new image", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			c := f.cinder("a1")
+			c.Status.Schema = &v1alpha1.SchemaStatus{Image: c.Spec.Image.Reference(), Release: c.Status.InstalledRelease}
+			f.change("b1", "new")
+			f.wait(settle)
+			c.Spec.Image.Tag = "new"
+			f.want(approving, "")
+			c.Status.Schema.Release = "2026.2" // after an aborted upgrade, no image migrates the schema
+			f.want(progressing, "b1")
+		}},
+		{"an unhealthy canary vouches for no image, and an approval ends the wait", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.cinder("a1").Spec.Image.Tag = "new"
+			f.health("a1", isFalse, isFalse)
+			f.change("b1", "new")
+			f.wait(settle)
+			f.want(approving, "")
+			f.approve()
+			f.want(progressing, "b1")
+		}},
+		{"another image with the same tag needs an approval", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.cinder("b1").Spec.Image.Repository = "registry.example.org/patched"
+			f.change("b1", "old")
+			f.wait(settle)
+			f.want(approving, "")
+		}},
 		{"a tenant's own image holds nobody, and needs an approval", "a1 b1 r1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("b1", "mine")
 			f.change("r1", "")
@@ -290,6 +315,54 @@ func TestDecide_Failures(t *testing.T) {
 			f.cinder("a2").Status.Change, f.cinder("a2").Spec.Image.Tag = nil, "old"
 			f.want(approving, "")
 		}},
+		{"a later wave does not clear the image that has stopped the rollout", "a1 a2 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.failCanary("a1 a2 b1")
+			f.change("a1", "old")
+			f.finish("a1")
+			f.finish("b1")
+			f.want(approving, "")
+		}},
+		{"a revert before the deadline is no proof", "a1 a2 a3", func(f *fleet, a, _ *v1alpha1.RolloutWave) {
+			a.MaxConcurrent = atOnce("3")
+			f.change("a1 a2 a3", "")
+			f.wait(settle)
+			f.begin("a1")
+			f.change("a1", "")
+			f.finish("a1")
+			f.want(progressing, "a2")
+		}},
+		{"a pause does not save a broken canary from its deadline", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 b1", "bad")
+			f.wait(settle)
+			f.begin("a1")
+			f.cinder("a1").Status.Paused = true
+			f.want(progressing, "")
+			f.wait(defaultProgressDeadline)
+			f.want(stopped, "")
+			f.resume()
+			f.want(progressing, "b1")
+		}},
+		{"only the first edit of a running change gets a new deadline", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 b1", "bad")
+			f.wait(settle)
+			for range 3 {
+				f.change("a1", "bad")
+				f.begin("a1")
+				f.want(progressing, "")
+				f.wait(50 * time.Minute)
+			}
+			f.want(stopped, "")
+		}},
+		{"an abort in two steps is a repair", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.failCanary("a1 b1")
+			f.change("a1 b1", "old")
+			f.set("a1", v1alpha1.ChangeUpgradeHeld)
+			f.want(stopped, "")
+			f.cinder("a1").Status.Change, f.cinder("b1").Status.Change = nil, nil
+			f.want(stopped, "")
+			f.health("a1", isTrue, isTrue)
+			f.want(idle, "")
+		}},
 		{"a change that began without a release counts", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("a1 b1", "bad")
 			f.want(settling, "")
@@ -371,7 +444,6 @@ func TestDecide_Skipping(t *testing.T) {
 			f.change("a1 a2", "new")
 			f.wait(settle)
 			f.set("a1", v1alpha1.ChangeWaitingForIdle)
-			f.wait(2 * time.Hour)
 			f.want(progressing, "a1")
 			f.set("a1", v1alpha1.ChangeWaitingForWindow)
 			f.want(progressing, "a2")
@@ -389,6 +461,27 @@ func TestDecide_Skipping(t *testing.T) {
 			f.want(progressing, "b1")
 			f.finish("b1")
 			f.want(idle, "a1")
+		}},
+		{"running work keeps a slot that another Cinder needs only until the deadline", "a1 a2 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 a2 b1", "new")
+			f.wait(settle)
+			f.set("a1", v1alpha1.ChangeWaitingForIdle)
+			f.wait(defaultProgressDeadline)
+			f.want(progressing, "a2")
+			f.set("a2", v1alpha1.ChangeWaitingForIdle)
+			f.wait(day)
+			f.want(progressing, "a2")
+		}},
+		{"an edit does not extend the wait for running work", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("b1", "")
+			for range 2 {
+				f.change("a1", "")
+				f.wait(settle)
+				f.want(progressing, "a1")
+				f.set("a1", v1alpha1.ChangeWaitingForIdle)
+				f.wait(longestWait / 2)
+			}
+			f.want(progressing, "b1")
 		}},
 		{"a Cinder without a TargetCluster is in no wave", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			labels := f.clusters["a1"]

@@ -5,6 +5,7 @@ package rollout
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -72,8 +73,11 @@ func (m *member) failing() bool {
 	return m.recorded && !m.has(accepted) && (m.State == failed || m.has(repair) && m.State != updated && m.State != past)
 }
 
-// image identifies the image of the spec without its repository, because sites have mirrors.
-func (m *member) image() string { return cmp.Or(m.cinder.Spec.Image.Digest, m.cinder.Spec.Image.Tag) }
+// image identifies the image of the spec without the registry and the path, because sites have mirrors.
+func (m *member) image() string {
+	image := m.cinder.Spec.Image
+	return cmp.Or(image.Digest, path.Base(image.Repository)+":"+image.Tag)
+}
 
 func (m *member) setsImage() bool {
 	return m.change != nil && slices.ContainsFunc(m.change.Changed, func(field string) bool {
@@ -81,12 +85,15 @@ func (m *member) setsImage() bool {
 	})
 }
 
-// runsImage reports whether the Cinder has got the image of its spec.
+// runsImage reports whether the Cinder is healthy with the image of its spec.
 func (m *member) runsImage() bool {
 	c := m.cinder
-	// The status of a Cinder that is away may lack the change of its last edit.
-	current := m.away == whyNone && c.Status.ObservedGeneration == c.Generation
-	return current && c.Status.InstalledRelease != "" && (!m.change.Waits() || !m.setsImage())
+	// status.change may lack the last edit if the Cinder is away, or if its pass has ended early. The schema
+	// has the image that it really got, except after an aborted upgrade.
+	if s := c.Status.Schema; s != nil && s.Release == c.Status.InstalledRelease && s.Image != c.Spec.Image.Reference() {
+		return false
+	}
+	return m.away == whyNone && m.healthy() && (!m.change.Waits() || !m.setsImage())
 }
 
 func (m *member) condition(typ string) metav1.Condition {

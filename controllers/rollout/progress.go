@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"time"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -25,10 +26,6 @@ func (d *decision) advance(m *member) {
 	case !m.has(follows) || m.State == updated || m.State == past:
 		m.record, m.recorded = record{Cinder: m.Cinder}, false
 		return
-	case m.has(repair) && !m.has(begun):
-		// The fix was reverted while it waited, so the failure remains.
-		m.mark(begun, true)
-		m.set(failed, whySoak, d.now)
 	}
 	if m.change.Waits() {
 		d.advanceWaiting(m)
@@ -51,7 +48,11 @@ func (d *decision) startOver(m *member) {
 		next.Flags = old.Flags & (unhealthy | follows | repair | accepted | late)
 		next.mark(follows, old.has(follows) || old.has(begun) && !old.has(unhealthy))
 		next.mark(repair, old.has(repair) || old.State == failed)
-		if !old.has(begun) {
+		switch {
+		case old.has(begun) && old.State == updating && old.has(follows|unhealthy) && !m.change.Waits():
+			// The first fix gets the whole deadline. Further edits must not put it off for ever.
+			next.State, next.Since, next.Flags = updating, old.Since, next.Flags|begun|released
+		case !old.has(begun):
 			// Edits must not extend the time for which later waves wait.
 			next.Turn = old.Turn
 			if old.has(unsettled) || old.State == skipped {
@@ -68,11 +69,14 @@ func (d *decision) advanceWaiting(m *member) {
 		m.mark(unhealthy, m.unhealthyBefore(d.now))
 	}
 	if m.State == updating && m.mayBegin() && !d.halts(m) {
-		patience := m.wave.deadline
+		end := m.since().Add(m.wave.deadline)
 		if m.in(v1alpha1.ChangeWaitingForIdle) || m.Why == whyIdle {
-			patience, m.Why = longestWait, whyIdle
+			m.Why, m.Turn = whyIdle, cmp.Or(m.Turn, m.Since)
+			if !d.crowded {
+				end = m.turnEnd()
+			}
 		}
-		if !d.reached(m.since().Add(patience)) || !d.warm(m.wave) {
+		if !d.reached(end) || !d.warm(m.wave) {
 			return
 		}
 		m.mark(late, true)
@@ -84,7 +88,7 @@ func (d *decision) advanceWaiting(m *member) {
 		m.set(skipped, m.away, d.now)
 	case m.has(late):
 		m.set(skipped, whyLate, d.now)
-	case m.in(v1alpha1.ChangeWaitingForWindow) && m.Turn != 0 && d.reached(time.Unix(int64(m.Turn), 0).Add(longestWait)):
+	case m.in(v1alpha1.ChangeWaitingForWindow) && m.Turn != 0 && d.reached(m.turnEnd()):
 		m.set(skipped, whyLongWindow, d.now)
 	default:
 		m.set(waiting, whyNone, d.now)
@@ -93,6 +97,8 @@ func (d *decision) advanceWaiting(m *member) {
 		}
 	}
 }
+
+func (m *member) turnEnd() time.Time { return time.Unix(int64(m.Turn), 0).Add(longestWait) }
 
 // mayBegin reports whether the Cinder would use a release.
 func (m *member) mayBegin() bool {
@@ -117,6 +123,8 @@ func (d *decision) advanceBegun(m *member) {
 			return
 		}
 		m.set(soaking, whyNone, d.now)
+	case m.away == whyPaused && m.State == updating && !m.has(unhealthy):
+		// The deadline runs on: whoever pauses a broken canary does not want its change to spread.
 	case m.away != whyNone:
 		m.set(skipped, m.away, d.now)
 		return

@@ -24,7 +24,7 @@ type record struct {
 	Wave uint16
 	// Since is the time of the State, in Unix seconds.
 	Since uint32
-	// Turn is the time since which later waves wait for its window, or zero.
+	// Turn is the time since which later waves wait for its window or its running work, or zero.
 	Turn uint32
 }
 

@@ -18,7 +18,7 @@ const settleLimit = 3
 
 // evidence is what the Cinders of this run have shown, and what they are trying.
 type evidence struct {
-	// proven says that a change has succeeded, and provenImages has the images that did.
+	// proven says that a change has succeeded, and provenImages has the images that did up to this wave.
 	proven       bool
 	provenImages map[string]bool
 	// trying has the images of the Cinders that change or soak.
@@ -38,10 +38,7 @@ func (d *decision) evidence() *evidence {
 			e.trying[m.image()] = true
 		case m.is(updated) && !m.has(unhealthy):
 			// A revert says nothing about the changes that wait elsewhere.
-			e.proven = e.proven || !m.has(repair)
-			if m.runsImage() {
-				e.provenImages[m.image()] = true
-			}
+			e.proven = e.proven || !m.has(follows)
 		}
 	}
 	e.quiet = len(e.trying) == 0 && !slices.ContainsFunc(d.members, func(m *member) bool { return m.is(waiting) && m.mayBegin() })
@@ -84,6 +81,11 @@ func (d *decision) release() {
 	}
 	var toApprove []*member
 	for _, w := range d.waves {
+		for _, m := range w.members {
+			if m.is(updated) && !m.has(unhealthy) && m.runsImage() {
+				e.provenImages[m.image()] = true
+			}
+		}
 		behind := d.current != nil
 		holds, unapproved := d.releaseWave(w, behind, e)
 		if holds && !behind {
@@ -93,11 +95,11 @@ func (d *decision) release() {
 			d.approving, toApprove = w, unapproved
 		}
 		for _, m := range w.members {
-			if d.expectedBack(m) {
+			if d.expectedBack(m) || m.failing() {
 				e.earlier = true
 			} else if m.away == whyNone && !m.is(skipped) {
 				e.earlier = true
-				if m.runsImage() && !m.failing() {
+				if m.runsImage() {
 					e.earlierImages[m.image()] = true
 				}
 			}
@@ -154,7 +156,7 @@ func (d *decision) releaseWave(w *wave, behind bool, e *evidence) (holds bool, u
 				candidates = append(candidates, m)
 			case whyWindow:
 				m.Turn = cmp.Or(m.Turn, unix(d.now))
-				d.reached(time.Unix(int64(m.Turn), 0).Add(longestWait))
+				d.reached(m.turnEnd())
 			case approval:
 				unapproved = append(unapproved, m)
 			}
