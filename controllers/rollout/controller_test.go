@@ -7,9 +7,11 @@ import (
 	"context"
 	"errors"
 	"io"
+	"net/http"
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -150,6 +152,37 @@ func newHub(t *testing.T) (*hub, *envtest.Environment) {
 	return h, env
 }
 
+type roundTripper func(*http.Request) (*http.Response, error)
+
+func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// loseKind sends the second to the fourth read of rollouts to a path that the API server does not know, as if
+// it had just started. The result receives while the fourth read waits.
+func (h *hub) loseKind() <-chan struct{} {
+	var reads atomic.Int32
+	lost := make(chan struct{})
+	h.operator.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			if r.Method != http.MethodGet || !strings.HasSuffix(r.URL.Path, "/cinderrollouts") {
+				return next.RoundTrip(r)
+			}
+			n := reads.Add(1)
+			if n >= 2 && n <= 4 {
+				r = r.Clone(r.Context())
+				r.URL.Path = strings.Replace(r.URL.Path, "/v1alpha1/", "/v0/", 1)
+			}
+			if n == 4 {
+				select {
+				case lost <- struct{}{}:
+				case <-h.Context().Done():
+				}
+			}
+			return next.RoundTrip(r)
+		})
+	})
+	return lost
+}
+
 func TestController(t *testing.T) {
 	h, env := newHub(t)
 	ctx := t.Context()
@@ -207,9 +240,11 @@ cinder_operator_rollout_phase{phase="Idle",rollout="operator-update",wave=""} 1
 cinder_operator_rollout_phase{phase="Progressing",rollout="production",wave="all"} 1
 `), "cinder_operator_rollout_phase"))
 
-	t.Log("the next leader finds the same release")
+	t.Log("the next leader finds the same release, also while the API server does not find the kind")
 	h.stop()
+	lost := h.loseKind()
 	h.start()
+	<-lost
 	if !h.gate.Change(ctx, a, "change").Released || h.gate.Change(ctx, b, "change").Released || h.gate.Change(ctx, a, "another").Released {
 		t.Error("after a restart, the released change is not the only one")
 	}

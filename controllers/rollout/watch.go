@@ -21,23 +21,31 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// watchTime is the time after which a watch is replaced, so that a dead connection is noticed.
-const watchTime = 10 * time.Minute
+const (
+	// watchTime is the time after which a watch is replaced, so that a dead connection is noticed.
+	watchTime = 10 * time.Minute
+	// goneAfter is how many requests in a row must miss the kind before known rollouts count as deleted,
+	// which releases their changes. An API server that has just started can miss it too.
+	goneAfter = 60
+)
 
 type cinderQueue = workqueue.TypedRateLimitingInterface[mcreconcile.Request]
 
 // follow keeps the snapshot current. The manager's cache cannot do that: it does not start while the hub lacks
 // a kind, or while the operator may not read it, and both are normal during an update of the operator.
 func (c *controller) follow(ctx context.Context) {
-	logged := ""
+	logged, misses := "", 0
 	for {
 		err := c.listAndWatch(ctx)
 		if ctx.Err() != nil {
 			return
 		}
 		old := c.snapshot.Load()
+		if misses++; !meta.IsNoMatchError(err) && !apierrors.IsNotFound(err) {
+			misses = 0
+		}
 		switch {
-		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
+		case misses >= goneAfter, misses > 0 && (old == nil || len(old.sorted) == 0):
 			c.publish(ctx, &snapshot{problem: "the hub has no CustomResourceDefinition for CinderRollouts; an administrator must apply the CRDs of this version of the operator"})
 		case apierrors.IsForbidden(err) && (old == nil || old.problem != ""):
 			c.publish(ctx, &snapshot{unknown: true, problem: fmt.Sprintf(
