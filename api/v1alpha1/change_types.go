@@ -13,7 +13,7 @@ import (
 // 1h30m.
 //
 // +kubebuilder:validation:MaxLength=20
-// +kubebuilder:validation:XValidation:rule=`self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')`,message="must be a duration in hours, minutes and seconds, such as 4h, 90m or 1h30m"
+// +kubebuilder:validation:XValidation:rule=`size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')`,message="must be a duration in hours, minutes and seconds, such as 4h, 90m or 1h30m"
 type Duration string
 
 // Or returns the duration, or the default if it is not set.

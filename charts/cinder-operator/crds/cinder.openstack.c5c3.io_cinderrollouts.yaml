@@ -95,7 +95,7 @@ spec:
                 x-kubernetes-validations:
                 - message: must be a duration in hours, minutes and seconds, such
                     as 4h, 90m or 1h30m
-                  rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                  rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
               settleTime:
                 description: |-
                   settleTime is how long no new change must arrive before a wave begins, because
@@ -105,7 +105,7 @@ spec:
                 x-kubernetes-validations:
                 - message: must be a duration in hours, minutes and seconds, such
                     as 4h, 90m or 1h30m
-                  rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                  rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
               waves:
                 description: |-
                   waves run one after the other. A Cinder belongs to the first wave that selects it.
@@ -218,7 +218,7 @@ spec:
                       x-kubernetes-validations:
                       - message: must be a duration in hours, minutes and seconds,
                           such as 4h, 90m or 1h30m
-                        rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                        rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
                   required:
                   - name
                   type: object

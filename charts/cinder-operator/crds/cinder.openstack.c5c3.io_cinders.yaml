@@ -3123,7 +3123,7 @@ spec:
                     x-kubernetes-validations:
                     - message: must be a duration in hours, minutes and seconds, such
                         as 4h, 90m or 1h30m
-                      rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                      rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
                   windows:
                     description: |-
                       windows are the times at which such a change may begin. A change that has begun
@@ -3139,7 +3139,7 @@ spec:
                           x-kubernetes-validations:
                           - message: must be a duration in hours, minutes and seconds,
                               such as 4h, 90m or 1h30m
-                            rule: self != '' && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                            rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
                         schedule:
                           description: |-
                             schedule says when the window opens, as a cron expression with five fields, such

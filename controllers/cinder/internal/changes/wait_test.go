@@ -14,13 +14,13 @@ import (
 
 func TestDecide(t *testing.T) {
 	now := time.Date(2026, 7, 4, 3, 0, 0, 0, time.UTC)
-	ago := func(minutes time.Duration) time.Time { return now.Add(-minutes * time.Minute) }
+	ago := func(minutes int) time.Time { return now.Add(-time.Duration(minutes) * time.Minute) }
 	window := func(schedule string) func(*situation) {
 		return func(s *situation) {
 			s.maintenance.Windows = []v1alpha1.MaintenanceWindow{{Schedule: schedule, Duration: "2h"}}
 		}
 	}
-	idleSince := func(minutes time.Duration) func(*situation) {
+	idleSince := func(minutes int) func(*situation) {
 		return func(s *situation) { s.maintenance.WaitForIdle, s.idleSince = "3h", ago(minutes) }
 	}
 	work := func(read time.Time, states ...report.State) func(*situation) {
