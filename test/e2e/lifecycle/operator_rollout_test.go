@@ -6,11 +6,9 @@ package lifecycle
 import (
 	"context"
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -32,76 +30,99 @@ type runningPod struct {
 	Files     map[string]map[string]string
 }
 
-// prepareRollout notes what runs before the new operator starts. The function that it returns
-// follows the rollout of that operator to its end. It shortens times, and changes no other default.
-func (u *operatorUpdate) prepareRollout() (follow func()) {
+// updateRollout is the rollout operator-update, with the pods that ran before it.
+type updateRollout struct {
+	*operatorUpdate
+	rollout *v1alpha1.CinderRollout
+	before  map[*v1alpha1.Cinder]map[types.UID]runningPod
+}
+
+// beginRollout updates the operator, and waits until the first Cinder restarts. Its pods hang until
+// the caller releases them.
+func (u *operatorUpdate) beginRollout(update func()) (r *updateRollout, release func()) {
 	u.Helper()
-	before := map[*v1alpha1.Cinder]map[types.UID]runningPod{}
+	r = &updateRollout{
+		operatorUpdate: u, before: map[*v1alpha1.Cinder]map[types.UID]runningPod{},
+		rollout: &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}},
+	}
 	for _, c := range u.cinders {
-		before[c] = u.runningPods(c)
+		r.before[c] = u.runningPods(c)
 	}
+	release = u.holdNewPods()
+	update()
+	r.waitFor("begins with one Cinder", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updating: 1, Waiting: 5})
+	r.expectUntouched()
+	return r, release
+}
+
+// followRollout takes an update through a failure to its end. It shortens times, and changes no
+// other default.
+func (u *operatorUpdate) followRollout(update func()) {
 	history := harness.Record[*v1alpha1.Cinder](u, u.lab.Hub, &v1alpha1.CinderList{})
-	release := u.holdNewPods()
-	return func() {
-		r := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}}
-		waitFor := func(what string, phase v1alpha1.RolloutPhase, counts v1alpha1.RolloutCounts) {
-			u.Helper()
-			u.Logf("the rollout %s", what)
-			u.lab.WaitRollout(u, r, what, func(s *v1alpha1.CinderRolloutStatus) bool { return s.Phase == phase && s.RolloutCounts == counts })
-		}
-		expectUntouched := func() (waiting []*v1alpha1.Cinder) {
-			u.Helper()
-			for _, c := range u.cinders {
-				if harness.RolloutState(&r.Status, c) != v1alpha1.RolloutCinderWaiting {
-					continue
-				}
-				u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonWaitingForWave))
-				if diff := cmp.Diff(before[c], u.runningPods(c)); diff != "" {
-					u.Fatalf("the pods of Cinder %s changed while its update waits (-before +now):\n%s", c.Name, diff)
-				}
-				if c != u.unready {
-					u.lab.WaitReady(u, harness.ReadyTimeout, c)
-					waiting = append(waiting, c)
-				}
-			}
-			return waiting
-		}
+	r, release := u.beginRollout(update)
+	deadline := r.rollout.Spec.ProgressDeadline
+	harness.Change(u, u.lab.Hub, r.rollout, func(r *v1alpha1.CinderRollout) { r.Spec.ProgressDeadline = "1s" })
+	r.waitFor("stops at the first failure", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
+	harness.Change(u, u.lab.Hub, r.rollout, func(r *v1alpha1.CinderRollout) { r.Spec.ProgressDeadline, r.Spec.Waves[0].Soak = deadline, "1s" })
+	release()
 
-		waitFor("begins with one Cinder", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updating: 1, Waiting: 5})
-		expectUntouched()
-		defaults := *r.Spec.DeepCopy()
-		harness.Change(u, u.lab.Hub, r, func(r *v1alpha1.CinderRollout) { r.Spec.ProgressDeadline = "1s" })
-		waitFor("stops at the first failure", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
-		harness.Change(u, u.lab.Hub, r, func(r *v1alpha1.CinderRollout) {
-			r.Spec.ProgressDeadline, r.Spec.Waves[0].Soak = defaults.ProgressDeadline, "1s"
-		})
-		release()
+	changed := r.expectUntouched()[0]
+	r.before[changed] = u.restartAPI(changed, r.before[changed])
+	u.waitReady()
+	r.waitFor("is still stopped", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
+	r.expectUntouched()
 
-		changed := expectUntouched()[0]
-		before[changed] = u.restartAPI(changed, before[changed])
-		u.waitReady()
-		waitFor("is still stopped", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
-		expectUntouched()
-
-		release = u.holdNewPods()
-		u.plugin("rollout", "resume", r.Name)
-		waitFor("goes on with a few Cinders", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updated: 1, Updating: updatesAtOnce, Waiting: 2})
-		expectUntouched()
-		release()
-		waitFor("ends without a failure", v1alpha1.RolloutIdle, v1alpha1.RolloutCounts{Updated: 6})
-		for _, c := range u.cinders {
-			u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpToDate))
-			for uid, pod := range u.runningPods(c) {
-				if _, old := before[c][uid]; old && c != changed {
-					u.Errorf("the pod %s of Cinder %s has not restarted", pod.Component, c.Name)
-				}
+	release = u.holdNewPods()
+	u.plugin("rollout", "resume", r.rollout.Name)
+	r.waitFor("goes on with a few Cinders", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updated: 1, Updating: updatesAtOnce, Waiting: 2})
+	r.expectUntouched()
+	release()
+	r.waitFor("ends without a failure", v1alpha1.RolloutIdle, v1alpha1.RolloutCounts{Updated: 6})
+	for _, c := range u.cinders {
+		u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpToDate))
+		for uid, pod := range u.runningPods(c) {
+			if _, old := r.before[c][uid]; old && (c != changed || pod.Component != "api") {
+				u.Errorf("the pod %s of Cinder %s has not restarted", pod.Component, c.Name)
 			}
 		}
-		if meta.IsStatusConditionTrue(u.unready.Status.Conditions, v1alpha1.ConditionReady) {
-			u.Errorf("Cinder %s is Ready, so the test has no unready Cinder", u.unready.Name)
-		}
-		history.Replay(u, oneAndThenAFew)
 	}
+	if meta.IsStatusConditionTrue(u.unready.Status.Conditions, v1alpha1.ConditionReady) {
+		u.Errorf("Cinder %s is Ready, so the test has no unready Cinder", u.unready.Name)
+	}
+	history.Replay(u, oneAndThenAFew)
+}
+
+// abandonRollout rolls the operator back while the first Cinder hangs. The others keep their pods.
+func (u *operatorUpdate) abandonRollout(update, rollBack func()) {
+	r, release := u.beginRollout(update)
+	rollBack()
+	release()
+	u.waitForReconciliation()
+	r.expectUntouched()
+}
+
+func (r *updateRollout) waitFor(what string, phase v1alpha1.RolloutPhase, counts v1alpha1.RolloutCounts) {
+	r.Helper()
+	r.Logf("the rollout %s", what)
+	r.lab.WaitRollout(r, r.rollout, what, func(s *v1alpha1.CinderRolloutStatus) bool { return s.Phase == phase && s.RolloutCounts == counts })
+}
+
+// expectUntouched checks the Cinders that waited in the last status, and returns the Ready ones.
+func (r *updateRollout) expectUntouched() (ready []*v1alpha1.Cinder) {
+	r.Helper()
+	for _, c := range r.cinders {
+		if harness.RolloutState(&r.rollout.Status, c) != v1alpha1.RolloutCinderWaiting {
+			continue
+		}
+		if diff := cmp.Diff(r.before[c], r.runningPods(c)); diff != "" {
+			r.Fatalf("the pods of Cinder %s changed while its update waited (-before +now):\n%s", c.Name, diff)
+		}
+		if c != r.unready {
+			r.lab.WaitReady(r, harness.ReadyTimeout, c)
+			ready = append(ready, c)
+		}
+	}
+	return ready
 }
 
 // oneAndThenAFew checks one moment of an update.
@@ -165,7 +186,7 @@ func (u *operatorUpdate) restartAPI(c *v1alpha1.Cinder, before map[types.UID]run
 	now = u.runningPods(c)
 	for uid, pod := range before {
 		if _, runs := now[uid]; runs == (pod.Component == "api") {
-			u.Errorf("after a change of the API of Cinder %s, the pod %s runs: %t; the pods are %v", c.Name, pod.Component, runs, slices.Collect(maps.Keys(now)))
+			u.Errorf("after a change of the API of Cinder %s, the pod %s runs: %t", c.Name, pod.Component, runs)
 		}
 	}
 	return now

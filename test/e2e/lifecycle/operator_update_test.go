@@ -60,7 +60,8 @@ func TestOperator_UpdatesFromTheRelease(t *testing.T) {
 	}
 }
 
-// updateFrom installs a release, updates it to this tree, and rolls it back.
+// updateFrom installs a release, updates it to this tree, and rolls it back. If the update restarts
+// pods, it also rolls back a second update that has only begun.
 func updateFrom(t *testing.T, name string) {
 	release := released(t, name)
 	u := &operatorUpdate{
@@ -76,43 +77,51 @@ func updateFrom(t *testing.T, name string) {
 	u.deploy()
 	before := u.state()
 
-	for _, step := range []struct {
-		name, binary string
-		prepare      func()
-	}{
-		{"update", current, u.updateCharts},
-		{"roll back", filepath.Join(release, operatorName), func() {
-			u.helm(u.lab.Hub, "rollback", operatorName, "--wait", "--timeout", "2m")
-		}},
-	} {
-		t.Log(step.name)
-		step.prepare()
-		followRollout := func() {}
-		if step.binary == current && u.restarts {
-			followRollout = u.prepareRollout()
-		}
-		u.lab.UseOperator(step.binary)
+	replaceOperator := func(binary string) {
+		u.lab.UseOperator(binary)
 		// As in a rollout, the new operator waits for the lease of the old one.
 		next := u.startOperator()
 		running.Stop(t)
 		running = next
-		followRollout()
-		u.waitForReconciliation()
-		if step.binary == current {
-			for _, cinder := range u.cinders {
-				u.lab.WaitReported(t, cinder)
+	}
+	rollBack := func() {
+		t.Log("roll back")
+		u.helm(u.lab.Hub, "rollback", operatorName, "--wait", "--timeout", "2m")
+		replaceOperator(filepath.Join(release, operatorName))
+	}
+
+	u.updateCharts()
+	if u.restarts {
+		u.followRollout(func() { replaceOperator(current) })
+	} else {
+		replaceOperator(current)
+	}
+	u.waitForReconciliation()
+	for _, cinder := range u.cinders {
+		u.lab.WaitReported(t, cinder)
+	}
+	u.expectState(before)
+	rollBack()
+	u.waitForReconciliation()
+	u.expectState(before)
+
+	if u.restarts {
+		u.updateCharts()
+		u.abandonRollout(func() { replaceOperator(current) }, rollBack)
+	}
+}
+
+func (u *operatorUpdate) expectState(before map[string]string) {
+	u.Helper()
+	harness.Consistently(u, 3*time.Second, "the children stay", func(context.Context) error {
+		now := u.state()
+		for what, was := range before {
+			if now[what] != was {
+				return fmt.Errorf("%s was %s, and is %q", what, was, now[what])
 			}
 		}
-		harness.Consistently(t, 3*time.Second, step.name, func(context.Context) error {
-			now := u.state()
-			for what, was := range before {
-				if now[what] != was {
-					return fmt.Errorf("%s was %s, and is %q", what, was, now[what])
-				}
-			}
-			return nil
-		})
-	}
+		return nil
+	})
 }
 
 // installRelease installs the charts of the release.
@@ -130,6 +139,7 @@ func (u *operatorUpdate) installRelease(charts string) {
 // updateCharts follows the steps of docs/how-to/update-the-operator.md.
 func (u *operatorUpdate) updateCharts() {
 	u.Helper()
+	u.Log("update")
 	crds := filepath.Join(u.TempDir(), "crds.yaml")
 	if err := os.WriteFile(crds, []byte(u.lab.Hub.Helm(u, "show", "crds", u.lab.Chart(operatorName))), 0o600); err != nil {
 		u.Fatal(err)
@@ -187,12 +197,6 @@ func (u *operatorUpdate) deploy() {
 		u.all = append(u.all, rbd)
 	}
 	u.waitReady()
-	u.lab.WaitFor(u, harness.ReadyTimeout, u.unready,
-		harness.Want{Type: v1alpha1.ConditionCinderAPIReady, Reason: v1alpha1.ReasonAPIUnhealthy},
-		harness.Want{Type: v1alpha1.ConditionDeploymentReady, Status: metav1.ConditionTrue},
-		harness.Want{Type: v1alpha1.ConditionSchedulerReady, Status: metav1.ConditionTrue},
-		harness.Want{Type: v1alpha1.ConditionVolumeServicesReady, Status: metav1.ConditionTrue},
-		harness.Want{Type: v1alpha1.ConditionBackupServiceReady, Reason: v1alpha1.ReasonBackupServiceReady})
 }
 
 func (u *operatorUpdate) clusterOf(c *v1alpha1.Cinder) *harness.Cluster {
@@ -202,11 +206,22 @@ func (u *operatorUpdate) clusterOf(c *v1alpha1.Cinder) *harness.Cluster {
 	return u.edge
 }
 
+// waitReady waits until all resources are as ready as they can be.
 func (u *operatorUpdate) waitReady() {
 	u.Helper()
 	for _, obj := range u.all {
 		u.lab.WaitReady(u, harness.ReadyTimeout, obj)
 	}
+	harness.Eventually(u, harness.ReadyTimeout, "all but the API of Cinder "+u.unready.Name+" is ready", harness.Seldom(func(context.Context) error {
+		u.lab.Hub.Get(u, client.ObjectKeyFromObject(u.unready), u.unready)
+		for _, typ := range v1alpha1.CinderSubConditions() {
+			c := meta.FindStatusCondition(u.unready.Status.Conditions, typ)
+			if c == nil || c.ObservedGeneration != u.unready.Generation || (c.Status == metav1.ConditionTrue) == (typ == v1alpha1.ConditionCinderAPIReady) {
+				return fmt.Errorf("%s is %+v", typ, c)
+			}
+		}
+		return nil
+	}))
 }
 
 // waitForReconciliation changes a field that restarts no pods, and waits until the operator has
