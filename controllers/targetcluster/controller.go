@@ -119,7 +119,7 @@ func (r *reconciler) reconcile(ctx context.Context, key types.NamespacedName) (b
 	case !registered:
 		return false, nil
 	}
-	maps.DeleteFunc(wanted.Labels, func(key, _ string) bool { return !copied(key) })
+	mergeLabels(wanted, existing)
 	if n, err := r.CountCinders(ctx, key.Name); err == nil {
 		wanted.Status.Cinders = int32(min(n, 1<<30))
 	}
@@ -133,8 +133,8 @@ func (r *reconciler) reconcile(ctx context.Context, key types.NamespacedName) (b
 		write, what = func() error { return r.Client.Update(ctx, wanted) }, "update"
 	case !equality.Semantic.DeepEqual(existing.Status, wanted.Status):
 		write, what = func() error { return r.Client.Status().Update(ctx, wanted) }, "update the status of"
-	case !maps.Equal(existing.Labels, wanted.Labels):
-		// The labels come last: they never become equal if an admission policy adds one.
+	case !maps.Equal(existing.Labels, wanted.Labels), !maps.Equal(existing.Annotations, wanted.Annotations):
+		// The labels come last: they never become equal if an admission policy changes one.
 		write, what = func() error { return r.Client.Update(ctx, wanted) }, "update the labels of"
 	}
 	if err := write(); err != nil {

@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -178,12 +179,15 @@ func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if err := api.Patch(t.Context(), first.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"own":"kept"}}}`))); err != nil {
+		t.Fatal(err)
+	}
 	secret.Labels = map[string]string{v1alpha1.LabelKubeconfig: "true", "stage": "production"}
 	if err := api.Update(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
 	edited := await(t, "edge", func(tc *v1alpha1.TargetCluster, _ error) bool {
-		return maps.Equal(tc.Labels, map[string]string{"stage": "production"})
+		return maps.Equal(tc.Labels, map[string]string{"stage": "production", "own": "kept"})
 	})
 	if after, err := registry.Get(t.Context(), "edge"); err != nil || after != before {
 		t.Errorf("new labels replaced the connection (%v)", err)

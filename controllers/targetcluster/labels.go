@@ -4,8 +4,11 @@
 package targetcluster
 
 import (
+	"maps"
 	"slices"
 	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -24,6 +27,24 @@ func copied(key string) bool {
 	}
 	prefix, _, _ := strings.Cut(key, "/")
 	return !slices.ContainsFunc(ownerDomains, func(domain string) bool { return strings.HasSuffix("."+prefix, "."+domain) })
+}
+
+// annotationCopied lists the keys of the labels that come from the registration, separated by commas.
+const annotationCopied = v1alpha1.GroupName + "/copied-labels"
+
+// mergeLabels gets wanted with the labels of the registration. It adds the labels that others have set on the
+// existing TargetCluster.
+func mergeLabels(wanted, existing *v1alpha1.TargetCluster) {
+	maps.DeleteFunc(wanted.Labels, func(key, _ string) bool { return !copied(key) })
+	if delete(wanted.Annotations, annotationCopied); len(wanted.Labels) > 0 {
+		metav1.SetMetaDataAnnotation(&wanted.ObjectMeta, annotationCopied, strings.Join(slices.Sorted(maps.Keys(wanted.Labels)), ","))
+	}
+	earlier := strings.Split(existing.Annotations[annotationCopied], ",")
+	for key, value := range existing.Labels {
+		if _, ok := wanted.Labels[key]; !ok && !slices.Contains(earlier, key) {
+			metav1.SetMetaDataLabel(&wanted.ObjectMeta, key, value)
+		}
+	}
 }
 
 // Labelled reports whether tc has the labels of its registration. While the registry does not know the
