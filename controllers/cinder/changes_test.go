@@ -212,6 +212,19 @@ func TestChange_OfBackendsWaits(t *testing.T) {
 	f.awaitForeground("cinder-backup")
 }
 
+func TestChange_DeletingABackendThatWaitsRestartsNothing(t *testing.T) {
+	f := withClosedWindow(t)
+	before := f.generations()
+	b := f.heldBackend("nfs-c")
+	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow, "CinderBackend/nfs-c")
+	if err := f.hub.Delete(t.Context(), b); err != nil {
+		t.Fatal(err)
+	}
+	f.awaitReleased(b)
+	f.awaitUpToDate()
+	f.expectUntouched(before)
+}
+
 func TestChange_OfASecretNameActsWhenTheOldSecretIsGone(t *testing.T) {
 	f := withClosedWindow(t)
 	was := f.dbPasswordOf("cinder-backup")

@@ -52,6 +52,8 @@ type run struct {
 	// services are the components of the existing Deployments, by their names.
 	services map[string]string
 	hold     database.Hold
+	// released are the unattached backends whose deletion this pass has ended.
+	released []string
 }
 
 // Run runs the steps with the specs that may be applied. It leaves these specs in the pass, for the observers.
@@ -71,12 +73,18 @@ func (c *Reconciler) Run(ctx context.Context, p *pass.Pass, steps func()) error 
 	if err := r.forgetIfOutdated(ctx, deployments); err != nil {
 		return err
 	}
+	if err := r.releaseUnattached(ctx); err != nil {
+		return err
+	}
 	r.hold = database.HoldOf(p)
 	r.Installing = r.Installing || r.stored == nil && len(deployments) == 0
 	choice := r.chooseSpecs(ctx)
 	if choice.specs == nil {
 		r.report()
 		return nil
+	}
+	if !choice.incomplete {
+		r.noteUnattached(*choice.specs)
 	}
 	if choice.recordFirst {
 		// After a crash, the next pass must not take the pods back to the earlier specs.

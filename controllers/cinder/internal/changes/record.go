@@ -39,6 +39,8 @@ type record struct {
 	Installing bool    `json:"installing,omitempty"`
 	Change     *change `json:"change,omitempty"`
 	Update     *change `json:"operatorUpdate,omitempty"`
+	// Unattached are the new CinderBackends that wait with the change.
+	Unattached []string `json:"unattached,omitempty"`
 	// Rollout is the CinderRollout that the Cinder with the UID RolloutOf has followed.
 	Rollout   string    `json:"rollout,omitempty"`
 	RolloutOf types.UID `json:"rolloutOf,omitempty"`

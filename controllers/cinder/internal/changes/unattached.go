@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package changes
+
+import (
+	"context"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/restarts"
+)
+
+// noteUnattached records the backends that the steps do not get.
+func (r *run) noteUnattached(served restarts.Specs) {
+	r.Unattached = r.released
+	for _, b := range r.p.Backends {
+		if _, ok := served.Backends[b.Name]; !ok && b.DeletionTimestamp.IsZero() {
+			r.Unattached = append(r.Unattached, b.Name)
+		}
+	}
+}
+
+// releaseUnattached lets a deleted backend go that has never been attached. A detach would first start its
+// volume service, and restart the backup service for it.
+func (r *run) releaseUnattached(ctx context.Context) error {
+	p := r.p
+	var others []v1alpha1.CinderBackend
+	for _, b := range p.Backends {
+		if b.DeletionTimestamp.IsZero() || !slices.Contains(r.Unattached, b.Name) || r.services[render.VolumeName(p.Cinder.Name, b.Name)] != "" {
+			others = append(others, b)
+			continue
+		}
+		// The name stays in the record until the cache has the result.
+		err := p.PatchMetadata(ctx, &b, "finalizers", func(obj client.Object) { controllerutil.RemoveFinalizer(obj, v1alpha1.FinalizerServiceRemove) })
+		if client.IgnoreNotFound(err) != nil {
+			return err
+		}
+		r.released = append(r.released, b.Name)
+	}
+	p.Backends = others
+	return nil
+}
