@@ -62,7 +62,7 @@ func (c *check) window(path *field.Path, w v1alpha1.MaintenanceWindow, now time.
 	}
 	schedule, err := parseSchedule(w.Schedule)
 	if err != nil {
-		c.invalid(path.Child("schedule"), w.Schedule, `invalid cron expression: %v; "0 2 * * 6" means 02:00 on Saturdays`, err)
+		c.invalid(path.Child("schedule"), w.Schedule, `invalid cron expression: %v; "0 2 * * 6,0" means 02:00 on Saturdays and Sundays`, err)
 		return time.Time{}
 	}
 	schedule.Location = zone
@@ -92,7 +92,15 @@ func (c *check) maintenance(spec *v1alpha1.CinderSpec) {
 	_, errs := NextWindow(spec.Maintenance, time.Now())
 	c.errs = append(c.errs, errs...)
 	m := spec.Maintenance
-	if m == nil || m.WaitForIdle.Or(0) == 0 {
+	if m == nil {
+		return
+	}
+	for i, w := range m.Windows {
+		if days := strings.Fields(w.Schedule); len(days) == 5 && strings.Trim(days[2], "*?") != "" && strings.Trim(days[4], "*?") != "" {
+			c.warn("spec.maintenance.windows[%d].schedule: the window opens on these days of the month and also on these days of the week; set one of them to *", i)
+		}
+	}
+	if m.WaitForIdle.Or(0) == 0 {
 		return
 	}
 	if !spec.ReporterEnabled() {

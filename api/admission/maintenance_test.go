@@ -49,3 +49,16 @@ func TestNextWindow(t *testing.T) {
 		})
 	}
 }
+
+func TestMaintenance_Warns(t *testing.T) {
+	for want, m := range map[string]v1alpha1.MaintenanceSpec{
+		"also on these days of the week": {Windows: []v1alpha1.MaintenanceWindow{{Schedule: "0 2 1-7 * 6", Duration: "1h"}}},
+		"no window is longer than 2h":    {Windows: []v1alpha1.MaintenanceWindow{{Schedule: "@daily", Duration: "2h"}}, WaitForIdle: "2h"},
+		"without the reporter":           {WaitForIdle: "2h"},
+	} {
+		cinder := &v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{Maintenance: &m, Reporter: &v1alpha1.ReporterSpec{Enabled: new(false)}}}
+		if warnings, _ := admission.ValidateCinder(cinder, nil, admission.CinderFacts{}); !strings.Contains(strings.Join(warnings, "\n"), want) {
+			t.Errorf("no warning says %q: %q", want, warnings)
+		}
+	}
+}

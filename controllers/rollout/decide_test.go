@@ -522,6 +522,13 @@ func TestDecide_Rules(t *testing.T) {
 			f.want(idle, "")
 			f.wantMessage(`namespace "openstack" follows CinderRollout first`)
 		}},
+		{"it says what selects no Cinder", "b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.wait(settle)
+			f.wantMessage("wave a selects no Cinder")
+			f.rollout.Spec.Namespaces = []string{"typo"}
+			f.wait(settle)
+			f.wantMessage("spec.namespaces selects no Cinder")
+		}},
 		{"a wave can select by namespace", "a1 b1", func(f *fleet, a, _ *v1alpha1.RolloutWave) {
 			a.Namespaces = []string{"staging"}
 			f.change("a1 b1", "new")

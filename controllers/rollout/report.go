@@ -68,7 +68,7 @@ func (d *decision) report() {
 	var message string
 	s.Phase, message = d.phase()
 	ready := metav1.Condition{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: string(s.Phase), Message: message + d.lostNamespaces(),
+		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: string(s.Phase), Message: message + d.notes(),
 		ObservedGeneration: d.rollout.Generation, LastTransitionTime: metav1.NewTime(d.now.Truncate(time.Second)),
 	}
 	ready.Message = strings.ToValidUTF8(ready.Message[:min(len(ready.Message), maxMessage)], "")
@@ -139,6 +139,8 @@ func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
 		return v1alpha1.RolloutStopped, d.failures()
 	case isSuspended(d.rollout):
 		return v1alpha1.RolloutSuspended, "no change is released; to go on, run: " + command("resume", d.rollout)
+	case w == nil && d.status.Skipped > 0:
+		return v1alpha1.RolloutIdle, "no change waits for its wave, apart from those of skipped Cinders"
 	case w == nil:
 		return v1alpha1.RolloutIdle, "no change waits for its wave"
 	}
@@ -187,6 +189,9 @@ func (d *decision) failures() string {
 		return "a Cinder has failed, and is not in this rollout any more; to go on, run: " + resume
 	}
 	d.status.Wave = w.Name
+	if d.firstWave(func(m *member) bool { return m.failing() && m.State == failed }) == nil {
+		return "the failed Cinders have got a new change; the rollout goes on by itself when they have stayed healthy through the soak"
+	}
 	var found []string
 	for _, m := range d.members {
 		if !m.failing() {
@@ -201,22 +206,31 @@ func (d *decision) failures() string {
 	return fmt.Sprintf("%s; fix or revert the change, or go on with: %s", some(found), resume)
 }
 
-// lostNamespaces names the namespaces of the spec that follow another rollout.
-func (d *decision) lostNamespaces() string {
+// notes names what may be a mistake in the spec: namespaces that follow another rollout, and parts that select
+// no Cinder.
+func (d *decision) notes() string {
 	if d.operatorUpdate() {
 		return ""
 	}
-	var lost []string
+	var notes []string
 	for namespace, winner := range d.claims {
 		if winner != d.rollout.Name && (slices.Contains(d.rollout.Spec.Namespaces, namespace) || d.claims["*"] == d.rollout.Name) {
-			lost = append(lost, fmt.Sprintf("namespace %q follows CinderRollout %s instead", namespace, winner))
+			notes = append(notes, fmt.Sprintf("namespace %q follows CinderRollout %s instead", namespace, winner))
 		}
 	}
-	if lost == nil {
+	slices.Sort(notes)
+	if len(d.members) == 0 {
+		notes = append(notes, "spec.namespaces selects no Cinder")
+	}
+	for _, w := range d.waves {
+		if len(w.members) == 0 && len(d.members) > 0 && w.Name != v1alpha1.RestWave {
+			notes = append(notes, fmt.Sprintf("wave %s selects no Cinder", w.Name))
+		}
+	}
+	if notes == nil {
 		return ""
 	}
-	slices.Sort(lost)
-	return " (" + some(lost) + ")"
+	return " (" + some(notes) + ")"
 }
 
 func some(items []string) string {

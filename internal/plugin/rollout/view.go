@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/plugin/output"
 )
@@ -21,6 +22,9 @@ import (
 func (s *subject) phase() string { return cmp.Or(string(s.Status.Phase), v1alpha1.ReasonPending) }
 
 func (s *subject) message() string {
+	if s.Status.Phase == "" {
+		return "the operator has not read it. It reads only the namespace of the registrations, by default " + clusters.DefaultClustersNamespace
+	}
 	return oneLine(inspect.ReadyCondition(s, s.Status.Conditions).Message)
 }
 
@@ -41,6 +45,8 @@ func (s *subject) next() string {
 		return fmt.Sprintf("kubectl edit cinderrollout -n %s %s", s.Namespace, s.Name)
 	case failed >= 0:
 		return fmt.Sprintf("kubectl cinder status %s -n %s", s.Status.Cinders[failed].Name, s.Status.Cinders[failed].Namespace)
+	case stopped && s.Status.StopCause == v1alpha1.StopTooManyFailures && s.Status.Updating > 0:
+		return s.command("status") // a repair is under way
 	case stopped:
 		return s.command("resume")
 	case s.Status.ApprovalID != "":

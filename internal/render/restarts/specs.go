@@ -102,10 +102,13 @@ func (s Specs) Revision() string {
 
 // Changed names the fields of the Cinder and the backends that differ in after, apart from fields that never wait.
 func (s Specs) Changed(after Specs) []string {
-	var names []string
-	none := &v1alpha1.CinderSpec{}
-	was, is := fieldsOf(s.WithImmediate(none).Cinder), fieldsOf(after.WithImmediate(none).Cinder)
-	names = append(names, differences("spec.", was, is)...)
+	fields := func(s Specs) map[string]any {
+		// The webhooks add their defaults with the user's next edit.
+		c := &v1alpha1.Cinder{Spec: *s.Cinder.DeepCopy()}
+		admission.DefaultCinder(c)
+		return fieldsOf(Specs{Cinder: c.Spec}.WithImmediate(&v1alpha1.CinderSpec{}).Cinder)
+	}
+	names := differences("spec.", fields(s), fields(after))
 	names = append(names, differences(v1alpha1.KindCinderBackend+"/", s.Backends, after.Backends)...)
 	return append(names, differences(v1alpha1.KindCinderBackupBackend+"/", s.BackupBackends, after.BackupBackends)...)
 }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: maintenance-window
-# expect: spec.maintenance.windows[0].schedule: invalid cron expression: expected exactly 5 fields, found 2: [every night]; "0 2 * * 6" means 02:00 on Saturdays
+# expect: spec.maintenance.windows[0].schedule: invalid cron expression: expected exactly 5 fields, found 2: [every night]; "0 2 * * 6,0" means 02:00 on Saturdays and Sundays
 # expect: spec.maintenance.windows[1].timeZone: unknown time zone; use a name such as Europe/Berlin or UTC
 # expect: spec.maintenance.windows[2].duration: must be at least 1m, such as 4h or 90m
 # expect: spec.maintenance.windows[3].schedule: this day does not exist, so the window would never open
