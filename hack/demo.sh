@@ -129,8 +129,8 @@ for target in "${TARGETS[@]}"; do
   listed=$(conditions openstack "cinder/${cinder}")
   echo "${listed}"
   # Ready, the fourteen it is made of, ExtraConfigHealthy, and three from the report.
-  if [[ $(awk '$2 == "True"' <<<"${listed}" | wc -l) -ne 19 || $(wc -l <<<"${listed}") -ne 19 ]]; then
-    failures+=("not every one of the 19 conditions of ${cinder} is True")
+  if [[ $(awk '$2 == "True"' <<<"${listed}" | wc -l) -ne 20 || $(wc -l <<<"${listed}") -ne 20 ]]; then
+    failures+=("not every one of the 20 conditions of ${cinder} is True")
   fi
 
   for cluster in hub "${TARGETS[@]}"; do
