@@ -5,6 +5,7 @@ package cinder_test
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"testing"
 
@@ -61,6 +62,13 @@ func TestConditions_FollowTheWorkloadsWhereverThePassEnds(t *testing.T) {
 		f.awaitCondition(v1alpha1.ConditionDeploymentReady, metav1.ConditionTrue, v1alpha1.ReasonDeploymentReady)
 		f.awaitCondition(v1alpha1.ConditionCinderAPIReady, metav1.ConditionTrue, v1alpha1.ReasonAPIHealthy)
 		for _, w := range rollOrder {
+			// A pass may have read the first Deployments before their rollout, and the API after it.
+			f.eventually(w.condition, func(context.Context) error {
+				if conditions := f.get().Status.Conditions; !meta.IsStatusConditionTrue(conditions, w.condition) {
+					return errors.New(conditionsText(conditions))
+				}
+				return nil
+			})
 			if got := meta.FindStatusCondition(f.get().Status.Conditions, w.condition); got.Status != metav1.ConditionTrue || got.ObservedGeneration != applied {
 				t.Errorf("%s: the condition is %+v, want True for generation %d", c.reason, got, applied)
 			}
