@@ -6,6 +6,7 @@ package plugin
 import (
 	"context"
 	"fmt"
+	"sync"
 
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
@@ -50,12 +51,16 @@ list the objects that they could not read, and show the others.`,
 	return root
 }
 
-// Main runs one command line and returns the exit code.
-func Main(ctx context.Context, env *cli.Env, args []string) int {
-	// Log messages of the client libraries would only disturb the output of a command.
+// discardLogs drops the messages of the client libraries, which would disturb the output of a command. It acts
+// once, because klog must not get a logger while a client uses it.
+var discardLogs = sync.OnceFunc(func() {
 	log.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
+})
 
+// Main runs one command line and returns the exit code.
+func Main(ctx context.Context, env *cli.Env, args []string) int {
+	discardLogs()
 	root := NewCommand(env)
 	root.SetArgs(args)
 	err := root.ExecuteContext(ctx)

@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
@@ -107,14 +108,29 @@ func Remove(ctx context.Context, kubeconfig string, names ...string) error {
 		if err != nil && !apierrors.IsNotFound(err) {
 			return fmt.Errorf("delete %s %s: %w", kind, crd.GetName(), err)
 		}
-		err = kubeclient.Await(ctx, client.definitions, crd.GetName(), func(live *unstructured.Unstructured) (bool, error) {
-			return live == nil, nil
-		})
-		if err != nil {
+		if err := client.awaitEnd(ctx, crd.GetName()); err != nil {
 			return fmt.Errorf("await the end of %s %s: %w", kind, crd.GetName(), err)
 		}
 		return nil
 	})
+}
+
+// awaitEnd waits until a deleted definition is gone. After a conflict, the API server may not look at it again
+// before the next change, so a definition that stays gets a new annotation.
+func (c *clients) awaitEnd(ctx context.Context, name string) error {
+	for attempt := 1; ; attempt++ {
+		limited, cancel := context.WithTimeout(ctx, 10*time.Second)
+		err := kubeclient.Await(limited, c.definitions, name, func(live *unstructured.Unstructured) (bool, error) { return live == nil, nil })
+		stays := err != nil && limited.Err() != nil && ctx.Err() == nil
+		cancel()
+		if !stays {
+			return err
+		}
+		patch := fmt.Appendf(nil, `{"metadata":{"annotations":{"lab-deletion-attempt":"%d"}}}`, attempt)
+		if _, err := c.definitions.Patch(ctx, name, types.MergePatchType, patch, metav1.PatchOptions{}); err != nil && !apierrors.IsNotFound(err) {
+			return err
+		}
+	}
 }
 
 type clients struct {
