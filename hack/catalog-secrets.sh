@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Adds oslo.config's secret flag to the catalog of a release, from an installed Cinder. It needs root.
+# Adds oslo.config's secret flag and the volume drivers to the catalog of a release, from an installed Cinder. It needs root.
 # hack/catalog.sh does the same for a new catalog, from the source tree.
 #
 #   hack/catalog-secrets.sh 2026.1 "$(test/e2e/real/images.sh 2026.1)/root"

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Copies a catalog from standard input to standard output, and adds oslo.config's secret flag.
+"""Copies a catalog from standard input to standard output, and adds the secret flags and the volume drivers.
 
-The flags are those of the Cinder and the libraries that this Python has. No option is added or dropped.
+They are those of the Cinder and the libraries that this Python has. No option of a section is added or dropped.
 """
 
 import importlib
@@ -10,7 +10,9 @@ import json
 import pkgutil
 import sys
 from collections.abc import Iterator
+from functools import cache
 from importlib.metadata import entry_points
+from types import ModuleType
 from typing import Any
 
 Sections = dict[str, dict[str, dict[str, Any]]]
@@ -35,25 +37,79 @@ def listed_options() -> Options:
                 yield getattr(group, "name", group) or "DEFAULT", opt
 
 
-def driver_options() -> Options:
-    """Yields the options that drivers register by themselves."""
-    cfg = importlib.import_module("oslo_config.cfg")
-    drivers = importlib.import_module("cinder.volume.drivers")
+DRIVERS = "cinder.volume.drivers."
+# Drivers of many vendors use the options of these modules.
+COMMON = ("san.san", "remotefs", "nfs")
+
+
+@cache
+def driver_modules() -> list[ModuleType]:
+    """Returns the modules of the volume drivers."""
+    modules = []
     for module in pkgutil.walk_packages(
-        drivers.__path__, drivers.__name__ + ".", onerror=lambda _: None
+        importlib.import_module(DRIVERS[:-1]).__path__, DRIVERS, onerror=lambda _: None
     ):
         try:
-            loaded = importlib.import_module(module.name)
+            modules.append(importlib.import_module(module.name))
         except ImportError as error:  # a vendor's library that is not installed
             print(f"not loaded: {module.name}: {error}", file=sys.stderr)
-            continue
-        for value in vars(loaded).values():
-            if isinstance(value, list):
-                yield from (
-                    ("backend_defaults", opt)
-                    for opt in value
-                    if isinstance(opt, cfg.Opt)
-                )
+    return modules
+
+
+def options_in(module: ModuleType) -> list[Any]:
+    """Returns the options in the lists of a module."""
+    cfg = importlib.import_module("oslo_config.cfg")
+    lists = [value for value in vars(module).values() if isinstance(value, list)]
+    return [opt for opts in lists for opt in opts if isinstance(opt, cfg.Opt)]
+
+
+def driver_options() -> Options:
+    """Yields the options that drivers register by themselves."""
+    for module in driver_modules():
+        for opt in options_in(module):
+            yield "backend_defaults", opt
+
+
+def family(module: str) -> str:
+    """Returns the vendor of a module, and the product where a vendor has a package for each."""
+    parts = module.removeprefix(DRIVERS).split(".")
+    return ".".join(parts[: 2 if parts[0] in ("dell_emc", "ibm", "san") else 1])
+
+
+def drivers() -> dict[str, dict[str, Any]]:
+    """Describes each class of driver. Its options leave out those that every backend may have.
+
+    The method get_driver_options alone is incomplete, so the modules of the same family count too.
+    """
+    by_family: dict[str, set[str]] = {}
+    for module in driver_modules():
+        by_family.setdefault(family(module.__name__), set()).update(
+            opt.dest for opt in options_in(module)
+        )
+    common = {name for module in COMMON for name in by_family[module]}
+    for name in ("cinder.volume.driver", "cinder.volume.manager"):
+        common |= {opt.dest for opt in options_in(importlib.import_module(name))}
+    base = importlib.import_module("cinder.volume.driver").BaseVD
+    found = {}
+    for module in driver_modules():
+        for name, cls in vars(module).items():
+            if not isinstance(cls, type) or cls.__module__ != module.__name__:
+                continue
+            # NetAppDriver only selects another class.
+            if not issubclass(cls, base) and name != "NetAppDriver":
+                continue
+            options = {
+                option
+                for parent in cls.__mro__
+                for option in by_family.get(family(parent.__module__), ())
+            }
+            if hasattr(cls, "get_driver_options"):
+                options |= {opt.dest for opt in cls.get_driver_options() or ()}
+            about: dict[str, Any] = {"options": sorted(options - common)}
+            if not getattr(cls, "SUPPORTED", True):
+                about["unsupported"] = True
+            found[f"{module.__name__}.{name}"] = about
+    return found
 
 
 def plugin_options(sections: Sections) -> Options:
@@ -109,7 +165,9 @@ def main() -> None:
             for section, options in sections.items()
         )
     )
-    print(f'}},\n"backend_options":{compact(catalog["backend_options"])}}}')
+    print(f'}},\n"backend_options":{compact(catalog["backend_options"])},')
+    lines = (f"{compact(name)}:{compact(about)}" for name, about in drivers().items())
+    print('"drivers":{', ",\n".join(lines), "}}", sep="\n")
 
 
 if __name__ == "__main__":

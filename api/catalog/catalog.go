@@ -33,7 +33,8 @@ type Catalog struct {
 	sections map[string]map[string]Option
 	backend  map[string]bool
 	// secret has, for the name of an option, the sections in which it has the secret flag.
-	secret map[string][]string
+	secret  map[string][]string
+	drivers map[string]Driver
 }
 
 // Release returns the OpenStack release, such as 2026.1.
@@ -139,6 +140,7 @@ func read(content []byte) (*Catalog, error) {
 		Cinder         string                      `json:"cinder"`
 		Sections       map[string]map[string]entry `json:"sections"`
 		BackendOptions []string                    `json:"backend_options"`
+		Drivers        map[string]Driver           `json:"drivers"`
 	}
 	decoder := json.NewDecoder(strings.NewReader(string(content)))
 	decoder.DisallowUnknownFields()
@@ -146,7 +148,7 @@ func read(content []byte) (*Catalog, error) {
 		return nil, err
 	}
 	c := &Catalog{
-		release: file.Release, version: file.Cinder,
+		release: file.Release, version: file.Cinder, drivers: file.Drivers,
 		sections: map[string]map[string]Option{}, backend: map[string]bool{}, secret: map[string][]string{},
 	}
 	for section, options := range file.Sections {
