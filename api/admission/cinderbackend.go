@@ -47,27 +47,57 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 		c.rbd(path.Child("rbd"), spec.RBD.RBDPoolSpec)
 		c.optional(path.Child("rbd", "secretUUID"), spec.RBD.SecretUUID, 0, patternUUID)
 	}
+	if spec.Driver != nil {
+		c.driver(path, obj)
+		c.unknownToDriver(path, spec, facts.Parent)
+	}
+	c.backendPod(path, obj, facts.Parent)
 	if cache := spec.ImageVolumeCache; cache != nil {
 		at := path.Child("imageVolumeCache")
 		atLeast(c, at.Child("maxSizeGB"), cache.MaxSizeGB, 1)
 		atLeast(c, at.Child("maxCount"), cache.MaxCount, 1)
 	}
-	if AsksForParent(obj, old) && facts.Parent != nil && facts.Parent.Spec.InternalTenant == nil {
+	if newImageCache(obj, old) && facts.Parent != nil && facts.Parent.Spec.InternalTenant == nil {
 		c.warn("spec.imageVolumeCache is enabled, but Cinder %q has no spec.internalTenant: no project can own the cached volumes, so nothing is cached; set spec.internalTenant", spec.CinderRef.Name)
 	}
 	c.migrateTo(path.Child("migrateTo"), obj)
-	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
+	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackendOptions, spec.Type.DeniedExtraOptions())
 	c.backendNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
 	return c.warnings, c.errs
 }
 
 // AsksForParent reports whether ValidateCinderBackend needs the Cinder of the backend.
 func AsksForParent(obj, old *v1alpha1.CinderBackend) bool {
+	return obj.Spec.Driver != nil || obj.Spec.Image != nil || newImageCache(obj, old)
+}
+
+// newImageCache reports whether a request enables the image cache, or changes an enabled one.
+func newImageCache(obj, old *v1alpha1.CinderBackend) bool {
 	cache := obj.Spec.ImageVolumeCache
 	if cache == nil || !cache.Enabled {
 		return false
 	}
 	return old == nil || !reflect.DeepEqual(cache, old.Spec.ImageVolumeCache)
+}
+
+// backendPod checks the image and the pod of a volume service. parent may be nil.
+func (c *check) backendPod(path *field.Path, obj *v1alpha1.CinderBackend, parent *v1alpha1.Cinder) {
+	if image := obj.Spec.Image; image != nil {
+		c.image(path.Child("image"), *image)
+		if image.Release() == "" {
+			c.invalid(path.Child("image", "tag"), image.Tag, "must start with the OpenStack release of the image, such as 2026.1-vendor; for an image with another tag, also set its digest")
+		} else if parent != nil && image.Release() != parent.Spec.OpenStackRelease {
+			c.warn("spec.image.tag belongs to release %s, but Cinder %q has release %s: the volume service changes to this image only when the Cinder runs the same release",
+				image.Release(), parent.Name, parent.Spec.OpenStackRelease)
+		}
+	}
+	if d := obj.Spec.Deployment; d != nil {
+		at := path.Child("deployment")
+		c.resources(at.Child("resources"), d.Resources)
+		c.nodeSelector(at.Child("nodeSelector"), d.NodeSelector)
+		c.tolerations(at.Child("tolerations"), d.Tolerations)
+		c.podMetadata(at, d.PodMetadata)
+	}
 }
 
 // migrateTo does not check that the backends exist, because they may be created later.

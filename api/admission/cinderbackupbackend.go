@@ -50,7 +50,7 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 	}
 	enum(c, path.Child("compression"), spec.Compression, false, v1alpha1.BackupCompressionNone, v1alpha1.BackupCompressionZlib,
 		v1alpha1.BackupCompressionBz2, v1alpha1.BackupCompressionZstd)
-	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
+	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackupOptions, spec.Type.DeniedExtraOptions())
 	c.backupNameTemplates(path.Child("extraOptions"), spec.ExtraOptions, optionsBefore)
 	c.onlyOne(path.Child("cinderRef", "name"), obj, facts.Siblings)
 	return c.warnings, c.errs

@@ -85,12 +85,16 @@ func (c *check) networks(path *field.Path, networks []v1alpha1.IPv4CIDR) {
 	}
 	c.count(path, len(networks), 1, 16)
 	for i, network := range networks {
-		at, text := path.Index(i), string(network)
-		c.required(at, text, maxNameLength, patternIPv4CIDR)
-		prefix, err := netip.ParsePrefix(text)
-		if err != nil || !prefix.Addr().Is4() || prefix.Masked().String() != text {
-			c.invalid(at, text, "must be an IPv4 CIDR in its canonical form, with the host bits zero")
-		}
+		c.network(path.Index(i), network)
+	}
+}
+
+func (c *check) network(path *field.Path, network v1alpha1.IPv4CIDR) {
+	text := string(network)
+	c.required(path, text, maxNameLength, patternIPv4CIDR)
+	prefix, err := netip.ParsePrefix(text)
+	if err != nil || !prefix.Addr().Is4() || prefix.Masked().String() != text {
+		c.invalid(path, text, "must be an IPv4 CIDR in its canonical form, with the host bits zero")
 	}
 }
 

@@ -146,11 +146,14 @@ func unwritableKey(key string) string {
 	return ""
 }
 
+// The maximum number of extraOptions.
+const maxBackendOptions, maxBackupOptions = 128, 32
+
 var extraOptionName = regexp.MustCompile(`^[A-Za-z0-9_]+$`)
 
 // extraOptions checks the additional options for the section of a backend.
-func (c *check) extraOptions(path *field.Path, options map[string]string, denied []string) {
-	c.count(path, len(options), 0, 32)
+func (c *check) extraOptions(path *field.Path, options map[string]string, most int, denied []string) {
+	c.count(path, len(options), 0, most)
 	tooLong := false
 	for _, key := range slices.Sorted(maps.Keys(options)) {
 		value, at := options[key], path.Key(key)

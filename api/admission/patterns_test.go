@@ -122,7 +122,7 @@ func TestReservedPodKeys_AreTheSameInEveryFieldOfTheSchema(t *testing.T) {
 			}
 		}
 	}
-	if fields != 12 {
-		t.Errorf("%d fields have labels or annotations for pods, want 12", fields)
+	if fields != 14 {
+		t.Errorf("%d fields have labels or annotations for pods, want 14", fields)
 	}
 }

@@ -7,18 +7,20 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CinderBackendType is a volume driver.
 //
-// +kubebuilder:validation:Enum=NFS;RBD
+// +kubebuilder:validation:Enum=NFS;RBD;Driver
 type CinderBackendType string
 
 // The volume drivers.
 const (
 	CinderBackendTypeNFS CinderBackendType = "NFS"
 	CinderBackendTypeRBD CinderBackendType = "RBD"
+	// CinderBackendTypeDriver is any driver of Cinder, named by its class.
+	CinderBackendTypeDriver CinderBackendType = "Driver"
 )
 
 // CinderBackendSpec is one storage that a Cinder serves volumes from.
 //
-// +kubebuilder:validation:XValidation:rule="(self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD') == has(self.rbd)",message="exactly the block that matches type must be set: nfs for NFS, rbd for RBD"
+// +kubebuilder:validation:XValidation:rule="(self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD') == has(self.rbd) && (self.type == 'Driver') == has(self.driver)",message="exactly the block that matches type must be set: nfs for NFS, rbd for RBD, driver for Driver"
 type CinderBackendSpec struct {
 	// cinderRef names the Cinder in this namespace that serves the backend. It
 	// cannot be changed.
@@ -26,7 +28,7 @@ type CinderBackendSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cinderRef is immutable"
 	CinderRef CinderRefSpec `json:"cinderRef"`
 
-	// type is the driver: NFS or RBD. It cannot be changed.
+	// type is NFS, RBD, or Driver for any other driver of Cinder. It cannot be changed.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable"
 	Type CinderBackendType `json:"type"`
@@ -38,6 +40,25 @@ type CinderBackendSpec struct {
 	// rbd is the Ceph pool that holds the volumes. Required if type is RBD.
 	// +optional
 	RBD *RBDBackendSpec `json:"rbd,omitempty"`
+
+	// driver names any volume driver of Cinder, and what it needs. Its options are in
+	// extraOptions. Required if type is Driver.
+	// +optional
+	Driver *DriverBackendSpec `json:"driver,omitempty"`
+
+	// image is the image of this volume service, for example with the library of a
+	// vendor. Its tag must start with its OpenStack release, also beside a digest. An
+	// upgrade of the Cinder waits until the tag names the new release. The service
+	// changes to an image only when the Cinder runs the same release. Defaults to
+	// spec.image of the Cinder.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`has(self.tag) && self.tag.matches(r'^\d{4}\.[12]([^0-9].*)?$')`,message="must start with the OpenStack release of the image, such as 2026.1-vendor; for an image with another tag, also set its digest",fieldPath=".tag"
+	Image *ImageSpec `json:"image,omitempty"`
+
+	// deployment has the resources, the placement and the metadata of the pod of this
+	// volume service.
+	// +optional
+	Deployment *BackendDeploymentSpec `json:"deployment,omitempty"`
 
 	// imageVolumeCache keeps a copy of each volume that is created from an image, and
 	// clones later volumes from it. It requires spec.internalTenant on the Cinder.
@@ -58,9 +79,10 @@ type CinderBackendSpec struct {
 	MigrateTo []string `json:"migrateTo,omitempty"`
 
 	// extraOptions are additional options of the backend's section by name, in the
-	// syntax of oslo.config. Options that the operator sets are rejected. At most 32.
+	// syntax of oslo.config. Options that the operator sets are rejected. With type
+	// Driver, so are credentials: use driver.secretOptions. At most 128.
 	// +optional
-	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:MaxProperties=128
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 256 && size(self[k]) <= 1024)",message="extraOptions keys are limited to 256 characters and values to 1024"
 	ExtraOptions map[string]string `json:"extraOptions,omitempty"`
 }
@@ -71,6 +93,7 @@ func (s *CinderBackendSpec) StorageBlocks() StorageBlocks {
 		{"NFS", s.NFS != nil, `nfs_shares_config nfs_mount_options nfs_mount_point_base nas_secure_file_operations
 			nas_secure_file_permissions nfs_snapshot_support nfs_sparsed_volumes nfs_qcow2_volumes`},
 		{"RBD", s.RBD != nil, "rbd_pool rbd_user rbd_cluster_name rbd_ceph_conf rbd_keyring_conf rbd_secret_uuid"},
+		{"Driver", s.Driver != nil, "nfs_shares_config nfs_mount_point_base"},
 	}
 }
 

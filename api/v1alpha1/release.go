@@ -57,3 +57,11 @@ func (i ImageSpec) ReleaseMismatch(release string) string {
 	}
 	return fmt.Sprintf("spec.image.tag %q belongs to release %s, but spec.openStackRelease is %s: set both to the same release", i.Tag, m[1], release)
 }
+
+// Release returns the release with which the tag starts, or an empty string.
+func (i ImageSpec) Release() string {
+	if m := releaseInTag.FindStringSubmatch(i.Tag); m != nil {
+		return m[1]
+	}
+	return ""
+}

@@ -93,18 +93,991 @@ spec:
                 x-kubernetes-validations:
                 - message: cinderRef is immutable
                   rule: self == oldSelf
+              deployment:
+                description: |-
+                  deployment has the resources, the placement and the metadata of the pod of this
+                  volume service.
+                properties:
+                  affinity:
+                    description: affinity has the scheduling constraints of the pod.
+                    properties:
+                      nodeAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                weight:
+                                  format: int32
+                                  type: integer
+                              required:
+                              - preference
+                              - weight
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - nodeSelectorTerms
+                            type: object
+                            x-kubernetes-map-type: atomic
+                        type: object
+                      podAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  properties:
+                                    labelSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                    matchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                    namespaces:
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    topologyKey:
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                weight:
+                                  format: int32
+                                  type: integer
+                              required:
+                              - podAffinityTerm
+                              - weight
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                labelSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                matchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                mismatchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                namespaceSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                namespaces:
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                topologyKey:
+                                  type: string
+                              required:
+                              - topologyKey
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
+                      podAntiAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  properties:
+                                    labelSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                    matchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                    namespaces:
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    topologyKey:
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                weight:
+                                  format: int32
+                                  type: integer
+                              required:
+                              - podAffinityTerm
+                              - weight
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                labelSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                matchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                mismatchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                namespaceSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                namespaces:
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                topologyKey:
+                                  type: string
+                              required:
+                              - topologyKey
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
+                    type: object
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    description: nodeSelector has the labels that a node must have
+                      to run the pod.
+                    type: object
+                  podAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      podAnnotations are added to the pods, with the same rules as podLabels. At most
+                      32.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'must not have a key that the operator or Kubernetes
+                        sets: app.kubernetes.io/name, /instance, /component and /managed-by,
+                        pod-template-hash, job-name, controller-uid, and all of batch.kubernetes.io
+                        and c5c3.io'
+                      rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
+                  podLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      podLabels are added to the pods. Labels of a single service or of the Jobs take
+                      precedence over spec.podLabels. Keys that the operator or Kubernetes sets are
+                      not allowed. At most 32.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'must not have a key that the operator or Kubernetes
+                        sets: app.kubernetes.io/name, /instance, /component and /managed-by,
+                        pod-template-hash, job-name, controller-uid, and all of batch.kubernetes.io
+                        and c5c3.io'
+                      rule: self.all(k, !k.matches(r'^(app\.kubernetes\.io/(name|instance|component|managed-by)|pod-template-hash|job-name|controller-uid|batch\.kubernetes\.io/.*|(.*\.)?c5c3\.io/.*)$'))
+                  resources:
+                    description: |-
+                      resources are the container's requests and limits. CPU and memory have the same
+                      defaults as in the Cinder.
+                    properties:
+                      claims:
+                        description: |-
+                          Claims lists the names of resources, defined in spec.resourceClaims,
+                          that are used by this container.
+
+                          This field depends on the
+                          DynamicResourceAllocation feature gate.
+
+                          This field is immutable. It can only be set for containers.
+                        items:
+                          description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                          properties:
+                            name:
+                              description: |-
+                                Name must match the name of one entry in pod.spec.resourceClaims of
+                                the Pod where this field is used. It makes that resource available
+                                inside a container.
+                              type: string
+                            request:
+                              description: |-
+                                Request is the name chosen for a request in the referenced claim.
+                                If empty, everything from the claim is made available, otherwise
+                                only the result of this request.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Limits describes the maximum amount of compute resources allowed.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Requests describes the minimum amount of compute resources required.
+                          If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                          otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .limits
+                      message: cpu, memory and ephemeral-storage must be numbers with
+                        an optional unit, such as 500m, 512Mi or 2Gi
+                      rule: '!has(self.limits) || [''cpu'', ''memory'', ''ephemeral-storage''].all(k,
+                        !(k in self.limits) || type(self.limits[k]) == int || self.limits[k].matches(r''[eE]\PL'')
+                        || isQuantity(self.limits[k]))'
+                    - fieldPath: .requests
+                      message: cpu, memory and ephemeral-storage must be numbers with
+                        an optional unit, such as 500m, 512Mi or 2Gi
+                      rule: '!has(self.requests) || [''cpu'', ''memory'', ''ephemeral-storage''].all(k,
+                        !(k in self.requests) || type(self.requests[k]) == int ||
+                        self.requests[k].matches(r''[eE]\PL'') || isQuantity(self.requests[k]))'
+                  tolerations:
+                    description: tolerations let the pod run on nodes with matching
+                      taints.
+                    items:
+                      properties:
+                        effect:
+                          type: string
+                        key:
+                          type: string
+                        operator:
+                          type: string
+                        tolerationSeconds:
+                          format: int64
+                          type: integer
+                        value:
+                          type: string
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+              driver:
+                description: |-
+                  driver names any volume driver of Cinder, and what it needs. Its options are in
+                  extraOptions. Required if type is Driver.
+                properties:
+                  class:
+                    description: |-
+                      class is the Python class of the driver, such as
+                      cinder.volume.drivers.netapp.common.NetAppDriver. At most 256 characters.
+                    maxLength: 256
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a Python class with its module, such as cinder.volume.drivers.nfs.NfsDriver
+                      rule: self.matches(r'^[A-Za-z_]\w*(\.[A-Za-z_]\w*)+$')
+                  egress:
+                    description: |-
+                      egress are the TCP connections that the driver needs. If the Cinder has
+                      spec.networkPolicy, a NetworkPolicy allows them for this volume service. Exports
+                      need no entry. At most 16.
+                    items:
+                      description: DriverEgress allows TCP connections to a network.
+                      properties:
+                        cidr:
+                          description: cidr is an IPv4 network with the host bits
+                            zero, such as 192.0.2.10/32.
+                          maxLength: 253
+                          pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be one IPv4 network with its prefix length,
+                              such as 192.0.2.0/24; IPv6 is not supported
+                            rule: self.matches(r'^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$')
+                        ports:
+                          description: ports are TCP ports. Defaults to all of them.
+                            At most 16.
+                          items:
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: set
+                        shared:
+                          description: |-
+                            shared allows the connections also for the pods that copy the data of this
+                            backend: the backup service, and backends that name this one in migrateTo.
+                          type: boolean
+                      required:
+                      - cidr
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  exports:
+                    description: |-
+                      exports are the NFS exports that hold the volumes. The nodes mount them for this
+                      service and for the backup service. The operator lists them in the file of the
+                      option nfs_shares_config. At most 16.
+                    items:
+                      description: DriverExport is an NFS export of a driver.
+                      properties:
+                        mountOptions:
+                          description: |-
+                            mountOptions are the mount options of the export, as in nfs(5). Options that
+                            reach another host or directory are rejected. Defaults to
+                            nfsvers=4.1,soft,timeo=30,retrans=2.
+                          type: string
+                        path:
+                          description: |-
+                            path is the exported path: absolute, in printable ASCII without spaces, and at
+                            most 1024 characters.
+                          maxLength: 1024
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be an absolute path in printable ASCII without
+                              white space, such as /exports/cinder
+                            rule: self.matches(r'^/[!-~]*$')
+                        server:
+                          description: server is the NFS server's name or IPv4 address.
+                          maxLength: 253
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a host name or an IPv4 address, without
+                              port, path and white space; IPv6 is not supported
+                            rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                      required:
+                      - path
+                      - server
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  extraSections:
+                    description: |-
+                      extraSections are more sections of the configuration, such as a replication
+                      target or a fabric. Only this volume service reads them. At most 8.
+                    items:
+                      description: DriverSection is a section of the configuration
+                        of one volume service.
+                      properties:
+                        name:
+                          description: |-
+                            name is the name of the section, at most 64 characters. Of Cinder's own
+                            sections, only fc-zone-manager is allowed, and DEFAULT with the options
+                            zoning_mode, ssh_hosts_key_file and strict_ssh_host_key_policy.
+                          maxLength: 64
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must consist of letters, digits, dots, underscores
+                              and hyphens, without white space
+                            rule: self.matches(r'^[A-Za-z0-9._-]+$')
+                        options:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            options are options by name, in the syntax of oslo.config. Credentials are
+                            rejected. At most 128.
+                          maxProperties: 128
+                          type: object
+                        secretOptions:
+                          description: secretOptions are options whose values are
+                            in Secrets. At most 8.
+                          items:
+                            description: DriverSecretOption is an option whose value
+                              is in a Secret.
+                            properties:
+                              name:
+                                description: name is the name of the option, at most
+                                  256 characters.
+                                maxLength: 256
+                                type: string
+                                x-kubernetes-validations:
+                                - message: must consist of letters, digits and underscores
+                                  rule: self.matches(r'^[A-Za-z0-9_]+$')
+                              secretRef:
+                                description: |-
+                                  secretRef names the Secret with the value, which must be one line. The key
+                                  defaults to the name of the option.
+                                properties:
+                                  key:
+                                    description: key is the data key to read. See
+                                      the parent field for the default.
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9._-]*$
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'must be a key of the object: letters,
+                                        digits, dots, underscores and hyphens'
+                                      rule: self.matches(r'^[A-Za-z0-9._-]*$')
+                                  name:
+                                    description: name is the name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: 'must be the name of an object: lower-case
+                                        letters, digits, hyphens and dots, with a
+                                        letter or digit at both ends'
+                                      rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - name
+                            - secretRef
+                            type: object
+                          maxItems: 8
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - name
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  files:
+                    description: files are files from Secrets, such as the CA of the
+                      array. At most 16.
+                    items:
+                      description: DriverFile is a read-only file in the pod, with
+                        the content of a key of a Secret.
+                      properties:
+                        directory:
+                          description: |-
+                            directory can be /etc/ceph, where Ceph looks for a keyring. Defaults to
+                            /etc/cinder/driver-<name of the backend>.
+                          enum:
+                          - /etc/ceph
+                          type: string
+                        name:
+                          description: name is the name of the file, at most 128 characters.
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a file name of letters, digits, dots,
+                              underscores and hyphens, such as ca.crt
+                            rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
+                        option:
+                          description: |-
+                            option is an option of the backend's section that gets the path of the file,
+                            such as driver_ssl_cert_path. At most 256 characters.
+                          maxLength: 256
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must consist of letters, digits and underscores
+                            rule: self.matches(r'^[A-Za-z0-9_]+$')
+                        secretRef:
+                          description: |-
+                            secretRef names the Secret with the content. The key defaults to the name of the
+                            file.
+                          properties:
+                            key:
+                              description: key is the data key to read. See the parent
+                                field for the default.
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9._-]*$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'must be a key of the object: letters, digits,
+                                  dots, underscores and hyphens'
+                                rule: self.matches(r'^[A-Za-z0-9._-]*$')
+                            name:
+                              description: name is the name of the object.
+                              maxLength: 253
+                              minLength: 1
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'must be the name of an object: lower-case
+                                  letters, digits, hyphens and dots, with a letter
+                                  or digit at both ends'
+                                rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                          required:
+                          - name
+                          type: object
+                        shared:
+                          description: |-
+                            shared gives the file also to the pods that copy the data of this backend: the
+                            backup service, and backends that name this one in migrateTo. New content then
+                            restarts them too.
+                          type: boolean
+                      required:
+                      - name
+                      - secretRef
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  probe:
+                    description: |-
+                      probe is an address of the array. The driver starts when the address accepts TCP
+                      connections, and the pod is ready only while it does. Without a probe, the pod
+                      stays ready if the array fails after the start of the driver.
+                    properties:
+                      host:
+                        description: host is a host name or an IPv4 address.
+                        maxLength: 253
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be a host name or an IPv4 address, without
+                            port, path and white space; IPv6 is not supported
+                          rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                      port:
+                        description: port is the TCP port.
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                    required:
+                    - host
+                    - port
+                    type: object
+                  secretOptions:
+                    description: |-
+                      secretOptions are options of the backend's section whose values are in Secrets.
+                      A name may repeat, for options such as replication_device. A new value restarts
+                      only this volume service. At most 32.
+                    items:
+                      description: DriverSecretOption is an option whose value is
+                        in a Secret.
+                      properties:
+                        name:
+                          description: name is the name of the option, at most 256
+                            characters.
+                          maxLength: 256
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must consist of letters, digits and underscores
+                            rule: self.matches(r'^[A-Za-z0-9_]+$')
+                        secretRef:
+                          description: |-
+                            secretRef names the Secret with the value, which must be one line. The key
+                            defaults to the name of the option.
+                          properties:
+                            key:
+                              description: key is the data key to read. See the parent
+                                field for the default.
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9._-]*$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'must be a key of the object: letters, digits,
+                                  dots, underscores and hyphens'
+                                rule: self.matches(r'^[A-Za-z0-9._-]*$')
+                            name:
+                              description: name is the name of the object.
+                              maxLength: 253
+                              minLength: 1
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'must be the name of an object: lower-case
+                                  letters, digits, hyphens and dots, with a letter
+                                  or digit at both ends'
+                                rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                          required:
+                          - name
+                          type: object
+                      required:
+                      - name
+                      - secretRef
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - class
+                type: object
               extraOptions:
                 additionalProperties:
                   type: string
                 description: |-
                   extraOptions are additional options of the backend's section by name, in the
-                  syntax of oslo.config. Options that the operator sets are rejected. At most 32.
-                maxProperties: 32
+                  syntax of oslo.config. Options that the operator sets are rejected. With type
+                  Driver, so are credentials: use driver.secretOptions. At most 128.
+                maxProperties: 128
                 type: object
                 x-kubernetes-validations:
                 - message: extraOptions keys are limited to 256 characters and values
                     to 1024
                   rule: self.all(k, size(k) <= 256 && size(self[k]) <= 1024)
+              image:
+                description: |-
+                  image is the image of this volume service, for example with the library of a
+                  vendor. Its tag must start with its OpenStack release, also beside a digest. An
+                  upgrade of the Cinder waits until the tag names the new release. The service
+                  changes to an image only when the Cinder runs the same release. Defaults to
+                  spec.image of the Cinder.
+                properties:
+                  digest:
+                    description: |-
+                      digest pins the image by content, as sha256:<64 lower-case hexadecimal
+                      digits>.
+                    pattern: ^sha256:[a-f0-9]{64}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be sha256: followed by 64 hexadecimal digits
+                        in lower case'
+                      rule: self.matches(r'^sha256:[a-f0-9]{64}$')
+                  pullPolicy:
+                    description: |-
+                      pullPolicy is the image pull policy. Defaults to the operator's flag
+                      --default-image-pull-policy. Without that flag, it defaults to IfNotPresent if
+                      digest is set, and otherwise to Always.
+                    enum:
+                    - Always
+                    - IfNotPresent
+                    - Never
+                    type: string
+                  repository:
+                    description: |-
+                      repository is the image's repository without tag and digest, such as
+                      registry.example.org/openstack/cinder.
+                    minLength: 1
+                    pattern: ^[a-z0-9]+([._:/-][a-z0-9]+)*$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a repository in lower case, without scheme,
+                        digest and white space, such as registry.example.org/openstack/cinder
+                      rule: self.matches(r'^[a-z0-9]+([._:/-][a-z0-9]+)*$')
+                  tag:
+                    description: |-
+                      tag pins the image by tag. If the tag is an OpenStack release, it must match
+                      spec.openStackRelease. A patch suffix such as 2026.1-p1 is allowed.
+                    pattern: ^[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be a tag such as 2026.1: up to 128 letters, digits,
+                        underscores, dots and hyphens, and no dot or hyphen at the
+                        start'
+                      rule: self.matches(r'^[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}$')
+                required:
+                - repository
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .tag
+                  message: must start with the OpenStack release of the image, such
+                    as 2026.1-vendor; for an image with another tag, also set its
+                    digest
+                  rule: has(self.tag) && self.tag.matches(r'^\d{4}\.[12]([^0-9].*)?$')
+                - message: at least one of image.tag or image.digest must be set
+                  rule: has(self.tag) || has(self.digest)
+                - fieldPath: .repository
+                  message: must not contain a tag; set image.tag instead
+                  rule: has(self.digest) || !self.repository.matches(':[^/]*$')
               imageVolumeCache:
                 description: |-
                   imageVolumeCache keeps a copy of each volume that is created from an image, and
@@ -300,10 +1273,12 @@ spec:
                 - user
                 type: object
               type:
-                description: 'type is the driver: NFS or RBD. It cannot be changed.'
+                description: type is NFS, RBD, or Driver for any other driver of Cinder.
+                  It cannot be changed.
                 enum:
                 - NFS
                 - RBD
+                - Driver
                 type: string
                 x-kubernetes-validations:
                 - message: type is immutable
@@ -314,9 +1289,9 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: 'exactly the block that matches type must be set: nfs for NFS,
-                rbd for RBD'
+                rbd for RBD, driver for Driver'
               rule: (self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD')
-                == has(self.rbd)
+                == has(self.rbd) && (self.type == 'Driver') == has(self.driver)
           status:
             default:
               observedGeneration: -1

@@ -48,8 +48,8 @@ type restart struct {
 // storage has the objects that the rows about backends and Secrets change.
 type storage struct {
 	*fixture
-	nfs, rbd *v1alpha1.CinderBackend
-	target   *v1alpha1.CinderBackupBackend
+	nfs, rbd, array *v1alpha1.CinderBackend
+	target          *v1alpha1.CinderBackupBackend
 }
 
 // cinderRestarts has the rows for the spec of a Cinder. Each row starts from the result of the
@@ -155,6 +155,12 @@ var otherRestarts = []restart{
 	{"CinderBackend spec.migrateTo", "v", "only the source", nil, func(s *storage) {
 		s.edit(s.rbd, func() { s.rbd.Spec.MigrateTo = []string{"nfs-a"} })
 	}},
+	{"CinderBackend spec.image", "v", "once the Cinder runs the release of the image", nil, func(s *storage) {
+		s.edit(s.rbd, func() { s.rbd.Spec.Image = vendorImage("2026.1") })
+	}},
+	{"CinderBackend spec.deployment", "v", "", nil, func(s *storage) {
+		s.edit(s.rbd, func() { s.rbd.Spec.Deployment = &v1alpha1.BackendDeploymentSpec{NodeSelector: selected().NodeSelector} })
+	}},
 	{"CinderBackupBackend spec.nfs, .fileSize, .compression", "b", "", nil, func(s *storage) {
 		s.edit(s.target, func() { s.target.Spec.NFS.MountOptions = "vers=4.2" })
 	}},
@@ -172,6 +178,23 @@ var otherRestarts = []restart{
 	{"Secret of spec.secretConfig, for [keystone_authtoken]", "av", "the processes that read the option", nil, func(s *storage) { s.setKey("options", "key", "another") }},
 	{"Secrets of spec.database.tls and spec.messaging.tls", "", "each new connection reads them", nil, func(s *storage) { s.setKey("ca", "ca.crt", "another") }},
 	{"Secret of spec.rbd.keySecretRef, of a CinderBackend", "vb", "", nil, func(s *storage) { s.setKey("ceph", "userKey", cephKey("another")) }},
+}
+
+// driverRestarts has the rows for a backend of type Driver.
+var driverRestarts = []restart{
+	{"CinderBackend spec.driver.class, .secretOptions, .files, .extraSections, .probe", "v", "", nil, func(s *storage) {
+		s.edit(s.array, func() { s.array.Spec.Driver.SecretOptions[0].SecretRef.Key = "next" })
+	}},
+	{"CinderBackend spec.driver.egress", "", "", nil, func(s *storage) {
+		s.edit(s.array, func() { s.array.Spec.Driver.Egress[0].CIDR = "192.0.2.11/32" })
+	}},
+	{"CinderBackend spec.driver.exports, shared .files", "vb", "the backup service has them as well", nil, func(s *storage) {
+		s.edit(s.array, func() {
+			s.array.Spec.Driver.Files = append(s.array.Spec.Driver.Files, v1alpha1.DriverFile{Name: "keyring", SecretRef: v1alpha1.KeyRefSpec{Name: "array"}, Shared: true})
+		})
+	}},
+	{"Secret of spec.driver", "v", "only this backend", nil, func(s *storage) { s.setKey("array", "next", "a third password") }},
+	{"Secret of a shared file of spec.driver", "vb", "", nil, func(s *storage) { s.setKey("array", "keyring", "another") }},
 }
 
 func selected() *v1alpha1.DeploymentSpec {
@@ -192,24 +215,7 @@ func TestRestarts(t *testing.T) {
 	})
 	t.Run("backends and Secrets", func(t *testing.T) {
 		t.Parallel()
-		s := withStorage(t)
-		for i, line := range otherRestarts {
-			before, specs := s.templates(), s.specs()
-			line.change(s)
-			if line.restarts == "" {
-				s.passes()
-			} else {
-				s.eventually("a restart for "+line.field, func(context.Context) error {
-					if reflect.DeepEqual(before, s.templates()) {
-						return fmt.Errorf("nothing is restarted")
-					}
-					return nil
-				})
-			}
-			// After one more complete pass all restarts are visible.
-			s.changeAndWait(func(c *v1alpha1.Cinder) {
-				c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(int32(100 + i))}
-			})
+		withStorage(t).check(otherRestarts, func(line restart) []string {
 			own := []string{"volume-rbd-a"}
 			switch {
 			case strings.HasPrefix(line.field, "CinderBackend spec.nfs"):
@@ -217,12 +223,44 @@ func TestRestarts(t *testing.T) {
 			case strings.HasPrefix(line.field, "Secret") && !strings.Contains(line.field, "rbd"):
 				own = []string{"volume-nfs-a", "volume-nfs-new", "volume-rbd-a"}
 			}
-			s.wantRestarts(line, before, own...)
-			if !strings.HasPrefix(line.field, "Secret") {
-				s.wantPrediction(line, specs, own...)
-			}
-		}
+			return own
+		})
 	})
+	t.Run("type Driver", func(t *testing.T) {
+		t.Parallel()
+		s := withStorage(t)
+		s.array = s.driverBackend("array")
+		s.awaitChild(&appsv1.Deployment{}, "cinder-volume-array")
+		s.check(driverRestarts, func(restart) []string { return []string{"volume-array"} })
+	})
+}
+
+// check makes the changes of the rows. volumes returns the volume services for which the letter v stands.
+func (s *storage) check(rows []restart, volumes func(restart) []string) {
+	s.Helper()
+	for i, line := range rows {
+		before, specs := s.templates(), s.specs()
+		line.change(s)
+		if line.restarts == "" {
+			s.passes()
+		} else {
+			s.eventually("a restart for "+line.field, func(context.Context) error {
+				if reflect.DeepEqual(before, s.templates()) {
+					return fmt.Errorf("nothing is restarted")
+				}
+				return nil
+			})
+		}
+		// After one more complete pass all restarts are visible.
+		s.changeAndWait(func(c *v1alpha1.Cinder) {
+			c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(int32(100 + i))}
+		})
+		own := volumes(line)
+		s.wantRestarts(line, before, own...)
+		if !strings.HasPrefix(line.field, "Secret") {
+			s.wantPrediction(line, specs, own...)
+		}
+	}
 }
 
 // withStorage installs a Cinder with a backend of each type and a backup target.
@@ -378,7 +416,7 @@ func TestRestarts_AreDocumented(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("| change | API | scheduler | volume services | backup service | |\n|---|---|---|---|---|---|\n")
 	fields := ""
-	for _, line := range slices.Concat(cinderRestarts, otherRestarts) {
+	for _, line := range slices.Concat(cinderRestarts, otherRestarts, driverRestarts) {
 		fields += line.field + " "
 		cells := []string{line.field}
 		for _, letter := range "asvb" {

@@ -72,6 +72,10 @@ func (r *Reconciler) allowNewConnections(ctx context.Context, p *pass.Pass) (ctr
 func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *pass.Pass, keep bool) (kept bool, err error) {
 	typ := v1alpha1.ConditionNetworkPolicyReady
 	if p.Cinder.Spec.NetworkPolicy == nil {
+		// These go first, because without the policy of all pods they would cut their pods off.
+		if _, err := applyServicePolicies(ctx, p, false); err != nil {
+			return false, err
+		}
 		gone := &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.Namespace}}
 		if err := p.DeleteChild(ctx, gone); err != nil {
 			return false, err
@@ -91,6 +95,23 @@ func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *pass.Pass, keep 
 	if err != nil {
 		return false, err
 	}
+	if kept, err = applyPolicy(ctx, p, policy, keep); err != nil {
+		return false, withSpecFields(err, p.Cinder, policy)
+	}
+	// The last configuration of a backend may name another address than its spec.
+	keptOwn, err := applyServicePolicies(ctx, p, keep || p.Facts.AnyBackend(pass.KeepConfig))
+	if err != nil {
+		return false, err
+	}
+	message := networkPolicyInPlace
+	if kept = kept || keptOwn; kept {
+		message += "; its former egress rules stay until the old pods have ended"
+	}
+	p.SetTrue(typ, v1alpha1.ReasonNetworkPolicyReady, pass.WithNote(message, network.OpenToAllPods(policy, p.Facts.Facts)))
+	return kept, nil
+}
+
+func applyPolicy(ctx context.Context, p *pass.Pass, policy *networkingv1.NetworkPolicy, keep bool) (kept bool, err error) {
 	_, err = pass.ApplyFrom(ctx, p, func(live *networkingv1.NetworkPolicy) *networkingv1.NetworkPolicy {
 		if !keep || live == nil {
 			return policy
@@ -99,14 +120,36 @@ func (r *Reconciler) applyNetworkPolicy(ctx context.Context, p *pass.Pass, keep 
 		kept = len(both.Spec.Egress) > len(policy.Spec.Egress)
 		return both
 	})
-	if err != nil {
-		return false, withSpecFields(err, p.Cinder, policy)
+	return kept, err
+}
+
+// applyServicePolicies applies the policies of single services. Unless keep is set, it deletes those
+// that no service needs.
+func applyServicePolicies(ctx context.Context, p *pass.Pass, keep bool) (kept bool, err error) {
+	needed := map[string]bool{p.Cinder.Name: true}
+	for _, policy := range network.ServicePolicies(p.Cinder, p.Facts.Facts) {
+		needed[policy.Name] = true
+		keptRules, err := applyPolicy(ctx, p, policy, keep)
+		if err != nil {
+			return false, err
+		}
+		kept = kept || keptRules
 	}
-	message := networkPolicyInPlace
-	if kept {
-		message += "; its former egress rules stay until the old pods have ended"
+	var live networkingv1.NetworkPolicyList
+	if err := p.Scope.List(ctx, &live, nil); err != nil {
+		return false, err
 	}
-	p.SetTrue(typ, v1alpha1.ReasonNetworkPolicyReady, message)
+	for i := range live.Items {
+		switch policy := &live.Items[i]; {
+		case needed[policy.Name]:
+		case keep:
+			kept = true
+		default:
+			if err := p.DeleteChild(ctx, policy); err != nil {
+				return false, err
+			}
+		}
+	}
 	return kept, nil
 }
 

@@ -169,7 +169,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 	}
 	s.setCondition(v1alpha1.ConditionConfigProjected, projected)
 	s.setReady()
-	s.appendToReady(r.migrationWarning(parent, s))
+	s.appendToReady(r.migrationWarning(parent, s) + imageWarning(parent, s))
 	// A key Secret is polled even if all is well: a lost Secret must be noticed within one
 	// interval, also if its watch fails.
 	if projected.isTrue() && len(creds.values) == 0 {
@@ -224,6 +224,17 @@ func (r *reconciler) projectionBlocker(parent *v1alpha1.Cinder) string {
 func (r *reconciler) migrationWarning(parent *v1alpha1.Cinder, s satellite) string {
 	if warning := serviceStatus(parent, s.GetName()).MigrationWarning; warning != "" && r.kind.name == v1alpha1.KindCinderBackend {
 		return "; " + warning
+	}
+	return ""
+}
+
+// imageWarning says that a volume backend has an image of another release than its Cinder, as a suffix
+// for a message.
+func imageWarning(parent *v1alpha1.Cinder, s satellite) string {
+	if b, ok := s.Object.(*v1alpha1.CinderBackend); ok {
+		if mismatch := b.ImageMismatch(parent.Spec.OpenStackRelease); mismatch != "" {
+			return "; " + mismatch + " of Cinder " + parent.Name + ": set both to the same release"
+		}
 	}
 	return ""
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // sensitiveName matches the names of options whose value is a credential or may contain one.
-var sensitiveName = regexp.MustCompile(`(?i)pass|secret|token|credential|private|(^|[_-])key(-data)?$|connection$|transport_url|chap`)
+var sensitiveName = regexp.MustCompile(`(?i)pass|secret|token|jwt|credential|private|(^|[_-])key(-data)?$|connection$|transport_url|chap`)
 
 // sensitive reports whether an option may have a credential, in any section. A report leaves the site,
 // so it hides more than the credentials that the catalog knows.
@@ -77,7 +77,7 @@ func (r *Redactor) Object(u map[string]any) map[string]any {
 }
 
 // optionMaps are the fields that map option names to values.
-var optionMaps = []string{"extraConfig", "extraOptions"}
+var optionMaps = []string{"extraConfig", "extraOptions", "options"}
 
 // digests are annotations with the digest of a credential. Early versions of the operator wrote
 // digests from which a short password can be guessed.

@@ -77,6 +77,13 @@ func InSecret(data map[string][]byte) []string {
 			out = append(out, inOption(key, value)...)
 		}
 		out = append(out, inFile(key, value)...)
+		if strings.HasPrefix(key, storage.KeyFilePrefix) {
+			// The file of a driver can have any format.
+			out = append(out, fieldsOf(value)...)
+			if strings.Contains(value, "PRIVATE KEY") {
+				out = append(out, longLines(value)...)
+			}
+		}
 	}
 	return out
 }

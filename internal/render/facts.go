@@ -83,6 +83,9 @@ type Backend struct {
 	// Destinations are the backends to which volumes can move. The DataPath of each is what this
 	// backend needs of it.
 	Destinations []Backend
+	// Image and Deployment override the settings of the Cinder for a volume service. Each may be nil.
+	Image      *v1alpha1.ImageSpec
+	Deployment *v1alpha1.BackendDeploymentSpec
 }
 
 // AllStorage returns the volume backends and the backup target.

@@ -15,11 +15,16 @@ func InstalledImage(c *v1alpha1.Cinder) (image v1alpha1.ImageSpec, known bool) {
 	if c.Status.Schema == nil {
 		return image, false
 	}
-	reference := c.Status.Schema.Image
+	image = ParseImage(c.Status.Schema.Image)
 	image.PullPolicy = c.Spec.Image.PullPolicy
+	return image, image.Reference() == c.Status.Schema.Image
+}
+
+// ParseImage is the inverse of ImageSpec.Reference.
+func ParseImage(reference string) (image v1alpha1.ImageSpec) {
 	image.Repository, image.Digest, _ = strings.Cut(reference, "@")
 	if colon := strings.LastIndex(reference, ":"); image.Digest == "" && colon >= 0 {
 		image.Repository, image.Tag = reference[:colon], reference[colon+1:]
 	}
-	return image, image.Reference() == reference
+	return image
 }

@@ -55,6 +55,9 @@ func complete[T storageType](t *testing.T, resource string, blocks v1alpha1.Stor
 		t.Errorf("%s: the schema has the types %v, StorageBlocks has %v, and drivers.go has %v", resource, inSchema, inRows, inTable)
 	}
 	for typ, driver := range drivers {
+		if typ == T(v1alpha1.CinderBackendTypeDriver) {
+			continue // its spec has the class, the probe and the egress
+		}
 		plan := driver.Plan(nil)
 		if plan.Class == "" || plan.Probe.Test == "" || plan.Egress.Protocol == "" || len(plan.Egress.Ports) == 0 {
 			t.Errorf("%s of type %s: the plan lacks its class, probe or egress: %+v", resource, typ, plan)

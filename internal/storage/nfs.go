@@ -33,15 +33,19 @@ var hostName = regexp.MustCompile(`^[A-Za-z0-9.][A-Za-z0-9.-]*$`)
 // Validate refuses an export that does not fit a shares file. Cinder cuts a line of that file at the
 // first space, and reads a line that starts with `#` as a comment.
 func (n nfs) Validate(Values) error {
-	switch line := n.export.Export(); {
+	return validateExport("spec.nfs", n.export)
+}
+
+func validateExport(field string, export v1alpha1.NFSExportSpec) error {
+	switch line := export.Export(); {
 	case strings.ContainsFunc(line, unicode.IsControl):
-		return errors.New("spec.nfs: server or path contains a control character")
+		return errors.New(field + ": server or path contains a control character")
 	case strings.ContainsFunc(line, unicode.IsSpace), strings.HasPrefix(line, "#"):
-		return errors.New(`spec.nfs: server or path contains white space or starts with "#"`)
-	case !hostName.MatchString(n.export.Server):
-		return errors.New("spec.nfs.server is neither a host name nor an IPv4 address")
-	case !strings.HasPrefix(n.export.Path, "/"):
-		return errors.New("spec.nfs.path is not absolute")
+		return errors.New(field + `: server or path contains white space or starts with "#"`)
+	case !hostName.MatchString(export.Server):
+		return errors.New(field + ".server is neither a host name nor an IPv4 address")
+	case !strings.HasPrefix(export.Path, "/"):
+		return errors.New(field + ".path is not absolute")
 	}
 	return nil
 }

@@ -35,6 +35,8 @@ type Plan struct {
 	// Class is the Python class of Cinder's driver.
 	Class   string
 	Options []Option
+	// SecretOptions are rendered into the file KeySecretOptions, in this order. A name may repeat.
+	SecretOptions []SectionOption
 	// Pod is what the storage's own service needs. Its files are stored in the service's Secret.
 	Pod Needs
 	// DataPath is the part of Pod that another pod needs to read and write the volumes.
@@ -54,7 +56,7 @@ type Plan struct {
 func (p Plan) NeedsFor(destination Plan) Needs {
 	needs := destination.DataPath
 	if fast := destination.FastPath; p.Class == destination.Class {
-		needs = Needs{slices.Concat(fast.Files, needs.Files), slices.Concat(fast.Exports, needs.Exports), slices.Concat(fast.Env, needs.Env)}
+		needs.Files, needs.Exports, needs.Env = slices.Concat(fast.Files, needs.Files), slices.Concat(fast.Exports, needs.Exports), slices.Concat(fast.Env, needs.Env)
 	}
 	return needs
 }
@@ -65,11 +67,16 @@ type Option struct {
 	Secret      bool
 }
 
-// Needs are the mounts and the environment variables of a pod.
+// SectionOption is an option with a literal value in any section.
+type SectionOption struct{ Section, Name, Value string }
+
+// Needs are the mounts, the environment variables and the connections of a pod.
 type Needs struct {
 	Files   []File
 	Exports []Export
 	Env     []corev1.EnvVar
+	// Connections are allowed for this pod alone. Plan.Egress is allowed for all pods of a Cinder.
+	Connections []v1alpha1.DriverEgress
 }
 
 // File is a file in the pod. Its directory must have no other content, unless it is BackendsDir.

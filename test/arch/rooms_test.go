@@ -73,7 +73,7 @@ var rooms = []room{
 	{folder: "clusters/internal/retry"},
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
-	{folder: "internal/storage", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster), helper: true},
+	{folder: "internal/storage", may: api, mayNot: join(clients, multicluster), helper: true},
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/storage"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},

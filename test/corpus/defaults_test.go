@@ -141,7 +141,11 @@ func TestSamplesAreAccepted(t *testing.T) {
 	if err != nil || len(files) < 3 {
 		t.Fatalf("list the samples in config/samples: %v, %d found", err, len(files))
 	}
-	for _, file := range files {
+	drivers, err := filepath.Glob(config("samples", "drivers", "*.yaml"))
+	if err != nil || len(drivers) == 0 {
+		t.Fatalf("list the samples of drivers: %v", err)
+	}
+	for _, file := range append(files, drivers...) {
 		if filepath.Base(file) == "kustomization.yaml" {
 			continue
 		}

@@ -20,8 +20,8 @@
 // If the rule has a bound, the patch of "valid" sets the last value within it. In a manifest with
 // "protects", the word attacker marks the values that must not reach the pods.
 //
-// Each manifest is sent as a new object, and as an update of base.yaml, or of base-nfs.yaml or
-// base-rbd.yaml, depending on its type. Three suffixes change this:
+// Each manifest is sent as a new object, and as an update of base.yaml, or of the base of its
+// type, such as base-nfs.yaml. Three suffixes change this:
 //
 //	NN-NAME.before.yaml   exists while NN-NAME.yaml is sent as a new object
 //	NN-NAME.update.yaml   is sent as an update of NN-NAME.yaml, which is valid

@@ -59,3 +59,18 @@ func TestLimits_OfPodsPermitNothingByDefault(t *testing.T) {
 	}
 	harness.Change(t, hub, older, func(c *v1alpha1.Cinder) { c.Spec = plain.Spec })
 }
+
+func TestLimits_OfABackend(t *testing.T) {
+	limited, free := newNamespace(t, withPolicies), newNamespace(t, withPolicies)
+	limit(t, func(data map[string]string) {
+		delete(data, "driverClasses")
+		data[free+".driverClasses"] = "*"
+	})
+	b := harness.Backend(harness.Cinder(limited, "cinder", ""), "array")
+	b.Spec.Type, b.Spec.NFS, b.Spec.Driver = v1alpha1.CinderBackendTypeDriver, nil, &v1alpha1.DriverBackendSpec{Class: "vendor.Driver"}
+	b.Spec.Image = &v1alpha1.ImageSpec{Repository: "registry.example.org/openstack/vendor", Tag: "2026.1"}
+	refuses(t, b, "spec.driver.class: vendor.Driver is not permitted. Permitted: [].")
+	b.Namespace = free
+	hub.Create(t, b)
+	harness.Change(t, hub, b, func(b *v1alpha1.CinderBackend) { b.Spec.Image = nil })
+}

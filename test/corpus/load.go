@@ -138,6 +138,8 @@ func base(m Manifest) string {
 	switch {
 	case m.Kind() == "cinder", m.Kind() == "cinderrollout":
 		return m.Folder() + "/base.yaml"
+	case spec["type"] == "Driver":
+		return m.Folder() + "/base-driver.yaml"
 	case spec["type"] == "RBD":
 		return m.Folder() + "/base-rbd.yaml"
 	}

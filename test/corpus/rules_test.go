@@ -76,6 +76,10 @@ var admissionRules = map[string]map[string]verbs{
 		"name-length":             createOnly, // 35 characters
 		"name-length-with-cinder": createOnly, // 47 characters
 		"migrate-to-itself":       both,
+		"driver-credential":       both, // not in the resource
+		"driver-option-twice":     both, // the option of a file has no other value
+		"driver-section":          both, // not one of Cinder, of the backend, or another one
+		"backend-pod":             both, // the rules of a Cinder's deployments
 	}),
 	"cinderbackupbackend": with(shared, map[string]verbs{
 		"union":            both, // both halves, with either block

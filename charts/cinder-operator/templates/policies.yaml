@@ -57,10 +57,12 @@ spec:
     expression: params.?data[?request.namespace + '.podAnnotations'].or(params.?data[?'podAnnotations']).orValue('').findAll('\\S+')
   - name: storageClasses
     expression: params.?data[?request.namespace + '.storageClasses'].or(params.?data[?'storageClasses']).orValue('').findAll('\\S+')
+  - name: driverClasses
+    expression: params.?data[?request.namespace + '.driverClasses'].or(params.?data[?'driverClasses']).orValue('').findAll('\\S+')
   # What is refused, as sentences.
   - name: refusedImages
     expression: >-
-      (variables.spec.?image == variables.old.?image ? [] : [variables.spec.image.repository])
+      (!has(variables.spec.image) || variables.spec.?image == variables.old.?image ? [] : [variables.spec.image.repository])
       .filter(name, !variables.images.exists(entry, entry == '*'
         || name == entry || name.startsWith(entry.endsWith('/') ? entry : entry + '/')))
       .map(name, 'spec.image.repository: ' + name + ' is not permitted. Permitted: [' + variables.images.join(', ') + '].')
@@ -74,9 +76,25 @@ spec:
       .filter(name, !(name == '' || name in variables.usedPriorityClasses[1]
         || '*' in variables.priorityClasses || name in variables.priorityClasses))
       .map(name, 'priorityClassName: ' + name + ' is not permitted. Permitted: [' + variables.priorityClasses.join(', ') + '].')
+  - name: refusedDrivers
+    expression: >-
+      (variables.spec.?driver.?class == variables.old.?driver.?class ? [] : [variables.spec.driver.class])
+      .filter(name, !('*' in variables.driverClasses || name in variables.driverClasses))
+      .map(name, 'spec.driver.class: ' + name + ' is not permitted. Permitted: [' + variables.driverClasses.join(', ') + '].')
+  - name: refusedDriverEgress
+    expression: >-
+      variables.spec.?driver.?egress.orValue([])
+      .filter(rule, !(rule in variables.old.?driver.?egress.orValue([])) && !variables.egress.exists(entry,
+        entry == '*' || isCIDR(entry) && isCIDR(rule.cidr) && cidr(entry).containsCIDR(rule.cidr)))
+      .map(rule, 'spec.driver.egress: ' + rule.cidr + ' is not permitted. Permitted: [' + variables.egress.join(', ') + '].')
+  - name: exportsPath
+    expression: >-
+      has(variables.spec.driver) ? 'spec.driver.exports' : 'spec.nfs'
   - name: changedExports
     expression: >-
-      variables.spec.?nfs == variables.old.?nfs || '*' in variables.nfsExports ? [] : [variables.spec.nfs]
+      '*' in variables.nfsExports ? []
+      : (variables.spec.?nfs == variables.old.?nfs ? [] : [variables.spec.nfs])
+        + variables.spec.?driver.?exports.orValue([]).filter(nfs, !(nfs in variables.old.?driver.?exports.orValue([])))
   # A path with .. leads out of the permitted one, and one with // may be read as a URL of another server.
   - name: refusedExports
     expression: >-
@@ -84,7 +102,7 @@ spec:
       .map(nfs, nfs.server.lowerAscii() + ':' + nfs.path + (nfs.path.endsWith('/') ? '' : '/'))
       .filter(export, export.matches('/[.]{0,2}/')
         || !variables.nfsExports.exists(entry, export.startsWith(entry.endsWith('/') ? entry : entry + '/')))
-      .map(export, 'spec.nfs: ' + export + ' is not permitted. Permitted: [' + variables.nfsExports.join(', ') + '].')
+      .map(export, variables.exportsPath + ': ' + export + ' is not permitted. Permitted: [' + variables.nfsExports.join(', ') + '].')
   # Others may mount something else than the export, such as addr, mounthost or X-mount.subdir.
   - name: mountOptions
     expression: >-
@@ -97,7 +115,7 @@ spec:
       variables.changedExports.filter(nfs, has(nfs.mountOptions) && nfs.mountOptions != '')
       .map(nfs, nfs.mountOptions.split(',').filter(option, !(option.split('=')[0] in variables.mountOptions)))
       .filter(options, size(options) > 0)
-      .map(options, 'spec.nfs.mountOptions: ' + options.join(', ') + ' is not permitted. Permitted: ['
+      .map(options, variables.exportsPath + '.mountOptions: ' + options.join(', ') + ' is not permitted. Permitted: ['
         + variables.mountOptions.join(', ') + '].')
   - name: refusedMonitors
     expression: >-
@@ -162,7 +180,8 @@ spec:
   # The parts of the new and of the old spec that have podLabels and podAnnotations.
   - name: podPaths
     expression: >-
-      ['spec', 'spec.api.deployment', 'spec.scheduler.deployment', 'spec.volume.deployment', 'spec.backup.deployment', 'spec.jobs']
+      ['spec', 'spec.api.deployment', 'spec.scheduler.deployment', 'spec.volume.deployment', 'spec.backup.deployment', 'spec.jobs',
+      'spec.deployment']
   - name: podParts
     expression: >-
       [variables.spec, variables.old].map(spec, variables.podPaths.map(path, path == 'spec' ? dyn(spec)
@@ -173,7 +192,7 @@ spec:
   # CEL of Kubernetes 1.30 cannot flatten lists, so the sentences are joined.
   - name: refusedPodMetadata
     expression: >-
-      ['podLabels', 'podAnnotations'].map(field, [0, 1, 2, 3, 4, 5].map(i, dyn(variables.podParts[0][i][?field].orValue({}))
+      ['podLabels', 'podAnnotations'].map(field, [0, 1, 2, 3, 4, 5, 6].map(i, dyn(variables.podParts[0][i][?field].orValue({}))
         .filter(key, variables.podParts[0][i][field][?key] != variables.podParts[1][i][?field][?key]
           && !variables.podLimits[field].exists(entry, entry == '*' || entry == key
             || entry == key + '=' + variables.podParts[0][i][field][key]
@@ -194,6 +213,7 @@ spec:
     expression: >-
       variables.refusedImages + variables.refusedPriorityClasses + variables.refusedExports + variables.refusedMountOptions
       + variables.refusedMonitors + variables.refusedNetworks + variables.refusedEgress
+      + variables.refusedDrivers + variables.refusedDriverEgress
       + variables.refusedHostnames + variables.refusedAnnotations
       + variables.refusedServiceAccounts + variables.refusedIDs + variables.refusedPodMetadata + variables.refusedStorageClasses
   validations:

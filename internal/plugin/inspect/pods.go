@@ -69,6 +69,11 @@ func (s *Subject) Redactor() *redact.Redactor {
 	}
 	for i := range s.Backends {
 		known = append(known, redact.InSection(s.Backends[i].Name, s.Backends[i].Spec.ExtraOptions)...)
+		if driver := s.Backends[i].Spec.Driver; driver != nil {
+			for _, section := range driver.ExtraSections {
+				known = append(known, redact.InSection(section.Name, section.Options)...)
+			}
+		}
 	}
 	for i := range s.BackupBackends {
 		known = append(known, redact.InSection(catalog.DefaultSection, s.BackupBackends[i].Spec.ExtraOptions)...)

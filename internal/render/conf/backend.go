@@ -22,6 +22,9 @@ func Backend(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend, values storage.Value
 	}
 	doc := ini.New()
 	addOptions(doc, b.Name, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
+	if err := addExtraSections(doc, c, b.Spec.Driver); err != nil {
+		return nil, err
+	}
 	doc.Set(b.Name, "backend_host", c.Name)
 	doc.Set(b.Name, "volume_backend_name", b.Name)
 	if cache := b.Spec.ImageVolumeCache; cache != nil && cache.Enabled {
@@ -73,6 +76,15 @@ func withDriver(doc *ini.Document, key, section, classOption string, driver stor
 	data := map[string]string{key: text}
 	for _, file := range plan.Pod.Files {
 		data[file.Key] = file.Content
+	}
+	if len(plan.SecretOptions) > 0 {
+		secret := ini.New()
+		for _, option := range plan.SecretOptions {
+			secret.Add(option.Section, option.Name, option.Value)
+		}
+		if data[storage.KeySecretOptions], err = secret.Render(); err != nil {
+			return nil, fmt.Errorf("render %s: %w", storage.KeySecretOptions, err)
+		}
 	}
 	return data, nil
 }

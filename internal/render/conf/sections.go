@@ -11,6 +11,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/ini"
 )
 
 // sectionOptions are the options that contain the name of another section, or a list of such names.
@@ -25,16 +26,39 @@ func checkName(c *v1alpha1.Cinder, name string) error {
 		return fmt.Errorf("its name %q is a section of Cinder's own configuration, which its options would change; "+
 			"attach this storage under another name and delete this CinderBackend", name)
 	}
+	if place := namedBy(c, name, sectionOptions); place != "" {
+		return fmt.Errorf("spec.extraConfig of Cinder %s names the section %q in %s, and the options of this CinderBackend would change it; "+
+			"attach this storage under another name, or name another section there", c.Name, name, place)
+	}
+	return nil
+}
+
+// namedBy returns the first of the options that names a section in spec.extraConfig, as "[section] option".
+func namedBy(c *v1alpha1.Cinder, name string, options []string) string {
 	extra := c.Spec.ExtraConfig
 	for _, section := range slices.Sorted(maps.Keys(extra)) {
-		for _, option := range sectionOptions {
+		for _, option := range options {
 			for named := range strings.SplitSeq(extra[section][option], ",") {
 				if strings.EqualFold(strings.Trim(named, " \t\"'"), name) {
-					return fmt.Errorf("spec.extraConfig of Cinder %s names the section %q in [%s] %s, and the options of this CinderBackend would change it; "+
-						"attach this storage under another name, or name another section there", c.Name, name, section, option)
+					return "[" + section + "] " + option
 				}
 			}
 		}
+	}
+	return ""
+}
+
+// addExtraSections adds the sections of a driver, which may be nil. The argument of checkName also holds
+// for them, but they may describe a fabric.
+func addExtraSections(doc *ini.Document, c *v1alpha1.Cinder, driver *v1alpha1.DriverBackendSpec) error {
+	if driver == nil {
+		return nil
+	}
+	for _, section := range driver.ExtraSections {
+		if place := namedBy(c, section.Name, []string{"auth_section", "config_source"}); place != "" {
+			return fmt.Errorf("spec.driver.extraSections has the section %q, which spec.extraConfig of Cinder %s names in %s; rename one of them", section.Name, c.Name, place)
+		}
+		addOptions(doc, section.Name, section.Options, nil)
 	}
 	return nil
 }

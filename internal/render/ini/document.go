@@ -22,7 +22,7 @@ type Document struct {
 }
 
 type entry struct {
-	value    string
+	values   []string
 	verbatim bool
 }
 
@@ -32,13 +32,18 @@ func New() *Document { return &Document{} }
 // Set sets a literal value and replaces an earlier one. Render escapes `$`, quotes and white space,
 // so oslo.config returns exactly this string.
 func (d *Document) Set(section, key, value string) {
-	d.put(section, key, entry{value: value})
+	d.put(section, key, entry{values: []string{value}})
+}
+
+// Add is Set for an option that may repeat. It keeps the earlier literal values, in their order.
+func (d *Document) Add(section, key, value string) {
+	d.put(section, key, entry{values: append(d.sections[section][key].values, value)})
 }
 
 // SetVerbatim sets a value in the syntax of oslo.config and replaces an earlier one. oslo.config
 // replaces `$name` in the value and strips its quotes.
 func (d *Document) SetVerbatim(section, key, value string) {
-	d.put(section, key, entry{value: value, verbatim: true})
+	d.put(section, key, entry{values: []string{value}, verbatim: true})
 }
 
 func (d *Document) put(section, key string, e entry) {
@@ -84,21 +89,23 @@ func (d *Document) Render() (string, error) {
 				return "", &Error{Section: section, Key: key, Reason: reason}
 			}
 			e := d.sections[section][key]
-			if reason := checkText("the value", e.value); reason != "" {
-				return "", &Error{Section: section, Key: key, Reason: reason}
+			for _, value := range e.values {
+				if reason := checkText("the value", value); reason != "" {
+					return "", &Error{Section: section, Key: key, Reason: reason}
+				}
+				text := value
+				if e.verbatim {
+					// oslo.config strips white space at both ends anyway.
+					text = strings.TrimSpace(text)
+				} else {
+					text = Literal(text)
+				}
+				b.WriteString(key + " =")
+				if text != "" {
+					b.WriteString(" " + text)
+				}
+				b.WriteByte('\n')
 			}
-			text := e.value
-			if e.verbatim {
-				// oslo.config strips white space at both ends anyway.
-				text = strings.TrimSpace(text)
-			} else {
-				text = Literal(text)
-			}
-			b.WriteString(key + " =")
-			if text != "" {
-				b.WriteString(" " + text)
-			}
-			b.WriteByte('\n')
 		}
 	}
 	return b.String(), nil

@@ -24,7 +24,7 @@ import (
 // whether the edit is held, or reverts a waiting change.
 func Between(before, after admission.Specs) ([]string, error) {
 	status := before.Cinder.Status
-	if held(after.Cinder, status) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
+	if held(after.Cinder, status) || heldByBackend(after, status) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
 		return nil, nil
 	}
 	before.Cinder = served(before.Cinder)
@@ -36,6 +36,7 @@ func Between(before, after admission.Specs) ([]string, error) {
 // volume-<backend> and backup, in this order. A backup service that stops counts too, because it may
 // have running work. The error says why specs cannot be rendered.
 func Of(before, after admission.Specs) ([]string, error) {
+	after.Backends = withServedImages(after, before.Backends)
 	is, err := processes(after)
 	if err != nil {
 		return nil, err
@@ -92,6 +93,7 @@ func processes(s admission.Specs) ([]process, error) {
 		if err != nil {
 			return nil, fmt.Errorf("CinderBackend %s: %w", b.Name, err)
 		}
+		backends[i].Image, backends[i].Deployment = b.Spec.Image, b.Spec.Deployment
 	}
 	var dataPaths []render.Backend
 	for i, source := range backends {

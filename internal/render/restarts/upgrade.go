@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
@@ -38,4 +39,25 @@ func served(c *v1alpha1.Cinder) *v1alpha1.Cinder {
 		c.Spec.OpenStackRelease, c.Spec.Image = c.Status.InstalledRelease, image
 	}
 	return c
+}
+
+// heldByBackend reports whether an upgrade does not start because of the image of a backend.
+func heldByBackend(s admission.Specs, status v1alpha1.CinderStatus) bool {
+	wanted := s.Cinder.Spec.OpenStackRelease
+	return status.InstalledRelease != "" && status.InstalledRelease != wanted && status.UpgradePhase == "" &&
+		slices.ContainsFunc(s.Backends, func(b v1alpha1.CinderBackend) bool { return b.ImageMismatch(wanted) != "" })
+}
+
+// withServedImages returns the backends with the images of their pods. A service does not change to
+// an image of another release than its Cinder runs.
+func withServedImages(s admission.Specs, before []v1alpha1.CinderBackend) []v1alpha1.CinderBackend {
+	backends := slices.Clone(s.Backends)
+	for i := range backends {
+		b := &backends[i]
+		j := slices.IndexFunc(before, func(old v1alpha1.CinderBackend) bool { return old.Name == b.Name })
+		if j >= 0 && b.ImageMismatch(s.Cinder.Spec.OpenStackRelease) != "" {
+			b.Spec.Image = before[j].Spec.Image
+		}
+	}
+	return backends
 }

@@ -58,3 +58,26 @@ func TestBetween_ARevertedChangeRestartsNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestBetween_FollowsTheImageOfABackend(t *testing.T) {
+	// Each side is the release of the Cinder, and the tag of the backend.
+	for change, want := range map[string]string{
+		"2026.1 2026.1 2026.1 2026.1-p1": "volume-a",
+		"2026.1 2026.1 2026.1 2026.2":    "",
+		"2026.1 2026.1 2026.2 2026.1":    "",
+		"2026.2 2026.1 2026.2 2026.2":    "api scheduler volume-a",
+		"2026.1 2026.2 2026.2 2026.2":    "api scheduler volume-a",
+	} {
+		specs := func(release, tag string) admission.Specs {
+			c, b := rendertest.Cinder(), rendertest.NFSBackend("a")
+			c.Status = v1alpha1.CinderStatus{InstalledRelease: "2026.1", Schema: &v1alpha1.SchemaStatus{Image: c.Spec.Image.Reference()}}
+			c.Spec.OpenStackRelease, c.Spec.Image.Tag = release, release
+			b.Spec.Image = &v1alpha1.ImageSpec{Repository: "registry.example.org/vendor/cinder", Tag: tag}
+			return admission.Specs{Cinder: c, Backends: []v1alpha1.CinderBackend{*b}}
+		}
+		words := strings.Fields(change)
+		if got, err := Between(specs(words[0], words[1]), specs(words[2], words[3])); err != nil || strings.Join(got, " ") != want {
+			t.Errorf("%s: got %q, %v, want %q", change, got, err, want)
+		}
+	}
+}

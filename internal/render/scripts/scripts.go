@@ -23,7 +23,7 @@ import (
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
-//go:embed backend-usage cinder_heartbeat.py health keystone sitecustomize.py start sudo
+//go:embed backend-usage cinder_driver.py cinder_heartbeat.py health keystone sitecustomize.py start sudo
 var files embed.FS
 
 // keyDetaching is a file next to the scripts. Each line is the host name of a backend that is being
@@ -60,7 +60,9 @@ var digest = sync.OnceValue(func() string { return render.Digest(string(must(jso
 var fixed = sync.OnceValue(func() map[string]string {
 	probes := map[string]storage.Probe{}
 	for _, plan := range storage.Plans() {
-		probes[plan.Class] = plan.Probe
+		if plan.Class != "" {
+			probes[plan.Class] = plan.Probe
+		}
 	}
 	data := map[string]string{keyProbes: string(must(json.Marshal(probes)))}
 	for _, entry := range must(files.ReadDir(".")) {

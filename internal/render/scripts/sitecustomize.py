@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Correct three faults of Cinder that no option avoids, and note its heartbeats, when it imports their modules.
+"""Correct three faults of Cinder that no option avoids, and note its state, when it imports their modules.
 
 Python imports this module at its start, because the script start puts the folder on PYTHONPATH.
 It must not import Cinder or threading: eventlet has not patched them yet.
@@ -100,11 +100,18 @@ def note_heartbeats(service: ModuleType) -> None:
         importlib.import_module("cinder_heartbeat").install(service)
 
 
+def note_driver_failure(manager: ModuleType) -> None:
+    """Make a volume service note why its driver does not start. It also works without that."""
+    with contextlib.suppress(ImportError, AttributeError):
+        importlib.import_module("cinder_driver").install(manager)
+
+
 CORRECTIONS = {
     BASE: keep_pool,
     "cinder.backup.manager": wait_for_volume_services,
     "cinder.service": note_heartbeats,
     "cinder.volume.drivers.nfs": keep_migrated_file,
+    "cinder.volume.manager": note_driver_failure,
 }
 
 

@@ -6,6 +6,7 @@ package workload
 import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -61,6 +62,7 @@ func Scheduler(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 
 // Volume renders the Deployment for the volume service of a backend.
 func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.Deployment {
+	c = withOverrides(c, backend)
 	m := serviceMounts(c, f)
 	m.add(volumeBackendConfig, render.BackendsDir, true, secret(backend.SecretName, sameName(render.KeyBackendConf)))
 	m.add(volumeVolumeConfig, render.VolumeDir, true, secret(backend.SecretName, sameName(render.KeyVolumeConf)))
@@ -73,6 +75,20 @@ func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.
 	d := busService(c, f, s, m, ContainerVolume, render.BackendsDir, render.VolumeDir)
 	d.Spec.Template.Spec.Containers[0].Resources = volumeResources(c, backend)
 	return d
+}
+
+// withOverrides returns the Cinder as the volume service of a backend sees it.
+func withOverrides(shared *v1alpha1.Cinder, backend render.Backend) *v1alpha1.Cinder {
+	c := *shared
+	if backend.Image != nil {
+		c.Spec.Image = *backend.Image
+	}
+	if backend.Deployment != nil {
+		volume := ptr.Deref(c.Spec.Volume, v1alpha1.VolumeSpec{})
+		volume.Deployment = backend.Deployment.Over(volume.Deployment)
+		c.Spec.Volume = &volume
+	}
+	return &c
 }
 
 func volumeResources(c *v1alpha1.Cinder, backend render.Backend) corev1.ResourceRequirements {

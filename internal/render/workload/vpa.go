@@ -33,7 +33,7 @@ func VPAs(c *v1alpha1.Cinder, f render.Facts) []*unstructured.Unstructured {
 	add(v1alpha1.ComponentAPI, c.Name, render.ComponentAPI, ContainerAPI, c.Spec.EffectiveResources(v1alpha1.ComponentAPI))
 	add(v1alpha1.ComponentScheduler, render.SchedulerName(c.Name), render.ComponentScheduler, ContainerScheduler, c.Spec.EffectiveResources(v1alpha1.ComponentScheduler))
 	for _, b := range f.SortedBackends() {
-		add(v1alpha1.ComponentVolume, render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), ContainerVolume, volumeResources(c, b))
+		add(v1alpha1.ComponentVolume, render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), ContainerVolume, volumeResources(withOverrides(c, b), b))
 	}
 	if f.Backup != nil {
 		add(v1alpha1.ComponentBackup, render.BackupName(c.Name), render.ComponentBackup, ContainerBackup, c.Spec.EffectiveResources(v1alpha1.ComponentBackup))

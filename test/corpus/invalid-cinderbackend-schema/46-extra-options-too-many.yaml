@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.extraOptions: must have at most 32 items
-# valid: {spec: {extraOptions: {option_32: null}}}
+# expect: spec.extraOptions: must have at most 128 items
+# valid: {spec: {extraOptions: {option_128: null}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:
@@ -48,3 +48,99 @@ spec:
     option_30: v
     option_31: v
     option_32: v
+    option_33: v
+    option_34: v
+    option_35: v
+    option_36: v
+    option_37: v
+    option_38: v
+    option_39: v
+    option_40: v
+    option_41: v
+    option_42: v
+    option_43: v
+    option_44: v
+    option_45: v
+    option_46: v
+    option_47: v
+    option_48: v
+    option_49: v
+    option_50: v
+    option_51: v
+    option_52: v
+    option_53: v
+    option_54: v
+    option_55: v
+    option_56: v
+    option_57: v
+    option_58: v
+    option_59: v
+    option_60: v
+    option_61: v
+    option_62: v
+    option_63: v
+    option_64: v
+    option_65: v
+    option_66: v
+    option_67: v
+    option_68: v
+    option_69: v
+    option_70: v
+    option_71: v
+    option_72: v
+    option_73: v
+    option_74: v
+    option_75: v
+    option_76: v
+    option_77: v
+    option_78: v
+    option_79: v
+    option_80: v
+    option_81: v
+    option_82: v
+    option_83: v
+    option_84: v
+    option_85: v
+    option_86: v
+    option_87: v
+    option_88: v
+    option_89: v
+    option_90: v
+    option_91: v
+    option_92: v
+    option_93: v
+    option_94: v
+    option_95: v
+    option_96: v
+    option_97: v
+    option_98: v
+    option_99: v
+    option_100: v
+    option_101: v
+    option_102: v
+    option_103: v
+    option_104: v
+    option_105: v
+    option_106: v
+    option_107: v
+    option_108: v
+    option_109: v
+    option_110: v
+    option_111: v
+    option_112: v
+    option_113: v
+    option_114: v
+    option_115: v
+    option_116: v
+    option_117: v
+    option_118: v
+    option_119: v
+    option_120: v
+    option_121: v
+    option_122: v
+    option_123: v
+    option_124: v
+    option_125: v
+    option_126: v
+    option_127: v
+    option_128: v

@@ -70,6 +70,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 			errs = append(errs, p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, b.config.SecretName))
 			fallthrough
 		case pass.Freeze:
+			b.config.Image, b.config.Deployment = b.Spec.Image, b.Spec.Deployment
 			p.Facts.Backends = append(p.Facts.Backends, b.config)
 		}
 		errs = append(errs, b.err)
@@ -167,7 +168,7 @@ func (b *backend) readMounted(ctx context.Context, p *pass.Pass) error {
 		b.state.mounted = mountedSecretMissing
 	case err != nil:
 		return err
-	case conf.MayStay(p.Cinder, b.Name, string(secret.Data[render.KeyBackendConf])):
+	case conf.MayStay(p.Cinder, b.Name, string(secret.Data[render.KeyBackendConf])+string(secret.Data[storage.KeySecretOptions])):
 		b.state.mounted = mountedUsable
 	default:
 		b.state.mounted = mountedRefused

@@ -10,7 +10,9 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -38,6 +40,8 @@ type volumeReport struct {
 	unavailable []string
 	// inUse says why deleted backends are still attached. failed describes the failed removal Jobs.
 	inUse, failed []string
+	// keptImages describes the services that do not use the image of their backend yet.
+	keptImages []string
 	// detaching says what the current detach waits for, if there is one.
 	detaching string
 	// detached says that this pass has ended a detach.
@@ -55,8 +59,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: render.VolumeHost(p.Cinder.Name, b.Name), MigrationWarning: b.MigrationWarning}
 		if i >= 0 {
 			config := p.Facts.Backends[i]
-			live, err := applyVolumeDeployment(ctx, p, b.Action, config)
-			missing, err := p.AppliedRollout(ctx, live, err)
+			missing, err := runVolumeService(ctx, p, b, config, &report)
 			errs = append(errs, err)
 			if missing.Message != "" {
 				report.unavailable = append(report.unavailable, missing.Message)
@@ -97,7 +100,7 @@ func (v *volumeReport) setCondition(p *pass.Pass) {
 	if v.detaching != "" {
 		waiting = append([]string{v.detaching}, waiting...)
 	}
-	say := func(texts ...string) string { return strings.Join(append(texts, v.inUse...), "; ") }
+	say := func(texts ...string) string { return strings.Join(slices.Concat(texts, v.inUse, v.keptImages), "; ") }
 	switch {
 	case len(v.failed) > 0 && len(v.unavailable) == 0:
 		p.SetFalse(typ, v1alpha1.ReasonServiceRemoveJobFailed, "%s", say(v.failed...))
@@ -108,6 +111,26 @@ func (v *volumeReport) setCondition(p *pass.Pass) {
 	default:
 		p.SetTrue(typ, VolumeServices.Ready, say(VolumeServices.Message))
 	}
+}
+
+// runVolumeService applies the Deployment of a backend, and says what it waits for. An image of another
+// release never starts: a newer service would not work with the schema, and an older one would pin the
+// RPC version of all others.
+func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config render.Backend, report *volumeReport) (podstatus.Cause, error) {
+	if mismatch := b.ImageMismatch(p.Cinder.Spec.OpenStackRelease); mismatch != "" {
+		live := &appsv1.Deployment{}
+		if err := p.Scope.Get(ctx, render.VolumeName(p.Cinder.Name, b.Name), live); apierrors.IsNotFound(err) {
+			return podstatus.Cause{Message: mismatch + ", so its volume service does not start; set the image of that release"}, nil
+		} else if err != nil {
+			return podstatus.Cause{}, err
+		}
+		container := &live.Spec.Template.Spec.Containers[0]
+		config.Image = ptr.To(render.ParseImage(container.Image))
+		config.Image.PullPolicy = container.ImagePullPolicy
+		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+container.Image)
+	}
+	live, err := applyVolumeDeployment(ctx, p, b.Action, config)
+	return p.AppliedRollout(ctx, live, err)
 }
 
 func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action, b render.Backend) (*appsv1.Deployment, error) {

@@ -215,9 +215,10 @@ func serve(p *pass.Pass, specs restarts.Specs) {
 		spec, served := specs.Backends[b.Name]
 		if served {
 			if !equality.Semantic.DeepEqual(spec, b.Spec) {
-				b.Spec, b.Status.Conditions = spec, unchecked()
+				b.Status.Conditions = unchecked()
 			}
-			b.DeletionTimestamp = nil
+			// The comparison takes an empty nodeSelector for a missing one, but the pod differs.
+			b.Spec, b.DeletionTimestamp = spec, nil
 		}
 		if served || !b.DeletionTimestamp.IsZero() {
 			backends = append(backends, b)

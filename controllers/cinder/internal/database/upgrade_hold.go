@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -41,7 +42,16 @@ func HoldOf(p *pass.Pass) Hold {
 			cr.Spec.OpenStackRelease, why, v1alpha1.AnnotationIgnoreStaleServices)
 	}
 	p.Warn(warning)
+	var images []string
+	for i := range p.Backends {
+		if mismatch := p.Backends[i].ImageMismatch(cr.Spec.OpenStackRelease); mismatch != "" {
+			images = append(images, mismatch)
+		}
+	}
 	switch d := decideUpgrade(upgradeStateOf(cr)); {
+	case d.action == actionStart && len(images) > 0:
+		return Hold{v1alpha1.ReasonImageReleaseMismatch, fmt.Sprintf("the upgrade to %s waits, because %s; set the image of the new release there",
+			cr.Spec.OpenStackRelease, strings.Join(images, ", and "))}
 	case why != "":
 		return Hold{v1alpha1.ReasonStaleServices, warning.Note}
 	case pending:

@@ -16,6 +16,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -69,6 +70,15 @@ func (p *Pass) Rollout(ctx context.Context, live *appsv1.Deployment) podstatus.C
 		return p.Availability(ctx, live)
 	}
 	image := p.Cinder.Spec.Image.Reference()
+	for _, b := range p.Facts.VolumeBackends {
+		if b.Spec.Image == nil || render.VolumeName(p.Cinder.Name, b.Name) != live.Name {
+			continue
+		}
+		if b.ImageMismatch(p.Cinder.Spec.OpenStackRelease) != "" {
+			return podstatus.Cause{Message: fmt.Sprintf("the upgrade waits until CinderBackend %s has an image of release %s", b.Name, p.Cinder.Spec.OpenStackRelease)}
+		}
+		image = b.Spec.Image.Reference()
+	}
 	if slices.ContainsFunc(live.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image != image }) {
 		return podstatus.Cause{Message: fmt.Sprintf("Deployment %s still uses an earlier image", live.Name)}
 	}

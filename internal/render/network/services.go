@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package network
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// ServicePolicies renders a NetworkPolicy for each service that needs connections which the other pods
+// do not get. Each has the name of its Deployment. They add to Policy, and would cut their pods off
+// without it. So there are none without spec.networkPolicy.
+func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networkingv1.NetworkPolicy) {
+	add := func(name, component string, connections []v1alpha1.DriverEgress) {
+		if len(connections) == 0 || c.Spec.NetworkPolicy == nil {
+			return
+		}
+		policy := &networkingv1.NetworkPolicy{
+			TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
+			ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.Namespace, Labels: render.Labels(c.Name, component)},
+			Spec: networkingv1.NetworkPolicySpec{
+				PodSelector: metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, component)},
+				PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
+			},
+		}
+		for _, to := range connections {
+			rule := networkingv1.NetworkPolicyEgressRule{
+				To:    []networkingv1.NetworkPolicyPeer{{IPBlock: &networkingv1.IPBlock{CIDR: string(to.CIDR)}}},
+				Ports: tcp(to.Ports...),
+			}
+			if len(to.Ports) == 0 {
+				rule.Ports = []networkingv1.NetworkPolicyPort{{Protocol: ptr.To(corev1.ProtocolTCP)}}
+			}
+			policy.Spec.Egress = append(policy.Spec.Egress, rule)
+		}
+		policies = append(policies, policy)
+	}
+	var dataPaths []v1alpha1.DriverEgress
+	for _, b := range f.SortedBackends() {
+		connections := slices.Clone(b.Pod.Connections)
+		for _, destination := range b.Destinations {
+			connections = append(connections, destination.DataPath.Connections...)
+		}
+		add(render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), connections)
+		dataPaths = append(dataPaths, b.DataPath.Connections...)
+	}
+	if f.Backup != nil {
+		add(render.BackupName(c.Name), render.ComponentBackup, dataPaths)
+	}
+	return policies
+}
+
+// OpenToAllPods returns a message if a driver names a port that the policy of all pods opens to every
+// address, such as 443 for a Keystone with TLS. No NetworkPolicy can close what another one opens.
+func OpenToAllPods(policy *networkingv1.NetworkPolicy, f render.Facts) string {
+	var open []int32
+	for _, rule := range policy.Spec.Egress {
+		for _, port := range rule.Ports {
+			if len(rule.To) == 0 && port.Port != nil && ptr.Deref(port.Protocol, "") == corev1.ProtocolTCP {
+				open = append(open, port.Port.IntVal)
+			}
+		}
+	}
+	for _, b := range f.SortedBackends() {
+		for _, to := range b.Pod.Connections {
+			if i := slices.IndexFunc(to.Ports, func(port int32) bool { return slices.Contains(open, port) }); i >= 0 {
+				return fmt.Sprintf("all pods can reach the storage of CinderBackend %s, because another server of the Cinder also uses port %d", b.Name, to.Ports[i])
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+func TestVolume_TakesTheSettingsOfItsBackendFirst(t *testing.T) {
+	c := rendertest.Cinder()
+	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{
+		NodeSelector: map[string]string{"role": "storage"}, Tolerations: []corev1.Toleration{{Key: "storage"}},
+		PodMetadata: v1alpha1.PodMetadata{PodAnnotations: map[string]string{"both": "cinder", "shared": "cinder"}},
+	}}
+	unchanged := c.DeepCopy()
+	b := rendertest.Backend(rendertest.NFSBackend("a"), "secret", "")
+	b.Image = &v1alpha1.ImageSpec{Repository: "registry.example.org/vendor/cinder", Tag: "2026.1"}
+	b.Deployment = &v1alpha1.BackendDeploymentSpec{
+		NodeSelector: map[string]string{},
+		Resources:    &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("3Gi")}},
+		PodMetadata:  v1alpha1.PodMetadata{PodAnnotations: map[string]string{"both": "backend"}},
+	}
+	template := workload.Volume(c, rendertest.Facts(), b).Spec.Template
+	pod, container := template.Spec, template.Spec.Containers[0]
+	got := []any{
+		container.Image, container.Resources.Limits.Memory().String(), container.Resources.Requests.Cpu().String(),
+		len(pod.NodeSelector), len(pod.Tolerations), template.Annotations["both"], template.Annotations["shared"],
+	}
+	if diff := cmp.Diff([]any{"registry.example.org/vendor/cinder:2026.1", "3Gi", "70m", 0, 1, "backend", "cinder"}, got); diff != "" {
+		t.Error(diff)
+	}
+	if diff := cmp.Diff(unchanged, c); diff != "" {
+		t.Errorf("the other backends get the settings too:\n%s", diff)
+	}
+}
