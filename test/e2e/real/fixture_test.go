@@ -79,13 +79,19 @@ func newFleet(t *testing.T, extraImages ...string) *fixture {
 // deploy applies the Cinder with its backends, and waits until it is Ready.
 func (f *fixture) deploy(t *testing.T, changes ...func(*v1alpha1.Cinder)) {
 	t.Helper()
+	f.deployFile(t, "cinder.yaml", backends, changes...)
+}
+
+// deployFile is deploy for any file of testdata.
+func (f *fixture) deployFile(t *testing.T, file string, backends []string, changes ...func(*v1alpha1.Cinder)) {
+	t.Helper()
 	began := time.Now()
 	f.logIn(t)
 	if f.lab.AreGone(t.Context(), f.cinder) == nil { // an environment that is kept has it already
 		f.createServiceUser(t)
 		f.createCephUser(t, "volumes", "volumes")
 		f.createCephUser(t, "backups", "backups")
-		f.apply(t, "cinder.yaml")
+		f.apply(t, file)
 		for _, change := range changes {
 			harness.Change(t, f.lab.Hub, f.cinder, change)
 		}

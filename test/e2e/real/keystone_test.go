@@ -15,8 +15,6 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
-	"os"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -49,14 +47,10 @@ type keystoneFront struct {
 // startKeystoneFront starts the front, and writes its certificate into the Secret company-ca.
 func (f *fixture) startKeystoneFront(t *testing.T) *keystoneFront {
 	t.Helper()
-	key, certificate := filepath.Join(t.TempDir(), "key"), filepath.Join(t.TempDir(), "certificate")
-	command(t, "openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=Keystone",
-		"-addext", "subjectAltName=IP:"+frontHost, "-keyout", key, "-out", certificate)
-	pair, pairErr := tls.LoadX509KeyPair(certificate, key)
-	text, textErr := os.ReadFile(certificate)
+	pair, text := selfSigned(t, "Keystone")
 	keystone, urlErr := url.Parse(f.serviceURL(t, "keystone"))
 	listener, listenErr := (&net.ListenConfig{}).Listen(t.Context(), "tcp", net.JoinHostPort(frontHost, frontPort))
-	if err := errors.Join(pairErr, textErr, urlErr, listenErr); err != nil {
+	if err := errors.Join(urlErr, listenErr); err != nil {
 		t.Fatal(err)
 	}
 	front, proxy := &keystoneFront{}, httputil.NewSingleHostReverseProxy(keystone)
@@ -81,7 +75,7 @@ func (f *fixture) startKeystoneFront(t *testing.T) *keystoneFront {
 	server.StartTLS()
 	t.Cleanup(server.Close)
 	f.kubectl(t, "delete", "secret", "company-ca", "--ignore-not-found") // an environment that is kept has it already
-	f.target.Create(t, &corev1.Secret{ObjectMeta: named("company-ca"), Data: map[string][]byte{"ca.crt": text}})
+	f.target.Create(t, &corev1.Secret{ObjectMeta: named("company-ca"), Data: map[string][]byte{"ca.crt": []byte(text)}})
 	return front
 }
 

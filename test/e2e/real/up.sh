@@ -46,7 +46,7 @@ lab crds edge-1 mariadb-operator rabbitmq external-secrets
 lab exec node-2 -- install -d -m 777 /run/volumes/{mariadb,rabbitmq}
 rm -rf "${LAB_DIR}/exports"/*
 mkdir -p "${LAB_DIR}/exports/disks/ceph"
-install -d -o 42424 -g 42424 "${LAB_DIR}/exports/nfs.example.org"/nfs-{a,b,backups}
+install -d -o 42424 -g 42424 "${LAB_DIR}/exports/nfs.example.org"/nfs-{a,b,backups,driver}
 edge create namespace openstack
 edge apply -f "${here}/testdata/operators.yaml"
 edge -n openstack create configmap start --from-file "${here}/testdata/start"
