@@ -22,6 +22,8 @@ type CinderBackupBackendFacts struct {
 	// Siblings are all CinderBackupBackends of the namespace. The validated object may be among
 	// them.
 	Siblings []v1alpha1.CinderBackupBackend
+	// Backends are the CinderBackends of the namespace. They are only needed for a warning.
+	Backends []v1alpha1.CinderBackend
 }
 
 // ValidateCinderBackupBackend validates a CinderBackupBackend on create and on update. old is nil
@@ -44,6 +46,7 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 	if spec.RBD != nil {
 		c.rbd(path.Child("rbd"), spec.RBD.RBDPoolSpec)
 	}
+	c.objectStorage(path, spec)
 	atLeast(c, path.Child("fileSize"), spec.FileSize, minFileSize)
 	if spec.FileSize != nil && *spec.FileSize%fileSizeUnit != 0 {
 		c.invalid(path.Child("fileSize"), *spec.FileSize, "should be a multiple of %d", fileSizeUnit)
@@ -53,6 +56,12 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackupOptions, spec.Type.DeniedExtraOptions())
 	c.backupNameTemplates(path.Child("extraOptions"), spec.ExtraOptions, optionsBefore)
 	c.onlyOne(path.Child("cinderRef", "name"), obj, facts.Siblings)
+	c.strandedBackups(path, spec, before)
+	if AsksForBackends(obj, old) {
+		for i := range facts.Backends {
+			c.sharedStorage(&facts.Backends[i], obj)
+		}
+	}
 	return c.warnings, c.errs
 }
 

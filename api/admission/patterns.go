@@ -60,6 +60,8 @@ var (
 		"must be one host name or IPv4 address with an optional port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and 192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6 is not supported")
 	patternIPv4CIDR = newPattern(`^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$`,
 		"must be one IPv4 network with its prefix length, such as 192.0.2.0/24; IPv6 is not supported")
+	patternServerURL = newPattern(`^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$`,
+		"must be http:// or https://, a host name or an IPv4 address, and an optional port and path, such as https://storage.example.org:8443")
 	patternUUID = newPattern(`^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$`,
 		"must be a UUID with its four hyphens, such as 457eb676-33da-42ec-9a8c-9293d545c337")
 )

@@ -7,13 +7,15 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CinderBackupBackendType is a backup driver.
 //
-// +kubebuilder:validation:Enum=NFS;RBD
+// +kubebuilder:validation:Enum=NFS;RBD;S3;Swift
 type CinderBackupBackendType string
 
 // The backup drivers.
 const (
-	CinderBackupBackendTypeNFS CinderBackupBackendType = "NFS"
-	CinderBackupBackendTypeRBD CinderBackupBackendType = "RBD"
+	CinderBackupBackendTypeNFS   CinderBackupBackendType = "NFS"
+	CinderBackupBackendTypeRBD   CinderBackupBackendType = "RBD"
+	CinderBackupBackendTypeS3    CinderBackupBackendType = "S3"
+	CinderBackupBackendTypeSwift CinderBackupBackendType = "Swift"
 )
 
 // BackupCompression is the algorithm that backup chunks are compressed with.
@@ -31,7 +33,7 @@ const (
 
 // CinderBackupBackendSpec is where a Cinder writes volume backups to.
 //
-// +kubebuilder:validation:XValidation:rule="(self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD') == has(self.rbd)",message="exactly the block that matches type must be set: nfs for NFS, rbd for RBD"
+// +kubebuilder:validation:XValidation:rule="(self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD') == has(self.rbd) && (self.type == 'S3') == has(self.s3) && (self.type == 'Swift') == has(self.swift)",message="exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift"
 type CinderBackupBackendSpec struct {
 	// cinderRef names the Cinder in this namespace that writes its backups here. It
 	// cannot be changed, because another Cinder could not read the backups.
@@ -39,8 +41,8 @@ type CinderBackupBackendSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cinderRef is immutable"
 	CinderRef CinderRefSpec `json:"cinderRef"`
 
-	// type is the backup driver: NFS or RBD. It cannot be changed: a restore reads
-	// a backup with the driver that wrote it.
+	// type is the backup driver: NFS, RBD, S3 or Swift. It cannot be changed: a
+	// restore reads a backup with the driver that wrote it.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable"
 	Type CinderBackupBackendType `json:"type"`
@@ -53,8 +55,16 @@ type CinderBackupBackendSpec struct {
 	// +optional
 	RBD *RBDBackupBackendSpec `json:"rbd,omitempty"`
 
+	// s3 is the bucket that holds the backups. Required if type is S3.
+	// +optional
+	S3 *S3BackupBackendSpec `json:"s3,omitempty"`
+
+	// swift is the container that holds the backups. Required if type is Swift.
+	// +optional
+	Swift *SwiftBackupBackendSpec `json:"swift,omitempty"`
+
 	// fileSize is the size of one backup chunk in bytes, a multiple of 32768 and at
-	// least 1048576. Larger chunks need more memory. Only type NFS uses it. Defaults
+	// least 1048576. Larger chunks need more memory. Type RBD ignores it. Defaults
 	// to 52428800.
 	// +optional
 	// +kubebuilder:default=52428800
@@ -63,7 +73,7 @@ type CinderBackupBackendSpec struct {
 	FileSize *int64 `json:"fileSize,omitempty"`
 
 	// compression is the algorithm that compresses each chunk. With none, a backup
-	// needs less CPU and more space. Only type NFS uses it. Defaults to zlib.
+	// needs less CPU and more space. Type RBD ignores it. Defaults to zlib.
 	// +optional
 	// +kubebuilder:default=zlib
 	Compression BackupCompression `json:"compression,omitempty"`
@@ -81,6 +91,11 @@ func (s *CinderBackupBackendSpec) StorageBlocks() StorageBlocks {
 	return StorageBlocks{
 		{"NFS", s.NFS != nil, "backup_share backup_mount_options backup_file_size backup_compression_algorithm backup_mount_point_base"},
 		{"RBD", s.RBD != nil, "backup_ceph_user backup_ceph_pool backup_ceph_conf"},
+		{"S3", s.S3 != nil, `backup_s3_endpoint_url backup_s3_store_bucket backup_s3_store_access_key backup_s3_store_secret_key
+			backup_s3_ca_cert_file backup_s3_object_size backup_compression_algorithm`},
+		{"Swift", s.Swift != nil, `backup_swift_auth backup_swift_auth_version backup_swift_auth_url backup_swift_url backup_swift_user
+			backup_swift_user_domain backup_swift_key backup_swift_project backup_swift_project_domain
+			backup_swift_container backup_swift_ca_cert_file backup_swift_object_size backup_compression_algorithm`},
 	}
 }
 
@@ -118,9 +133,9 @@ type CinderBackupBackendStatus struct {
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 }
 
-// CinderBackupBackend is where a Cinder writes volume backups to: an NFS export
-// or a Ceph pool. A Cinder can use one of them. Without one it runs no backup
-// service.
+// CinderBackupBackend is where a Cinder writes volume backups to: an NFS export,
+// a Ceph pool, an S3 bucket or a Swift container. A Cinder can use one of them.
+// Without one it runs no backup service.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status

@@ -416,7 +416,7 @@ func TestRestarts_AreDocumented(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("| change | API | scheduler | volume services | backup service | |\n|---|---|---|---|---|---|\n")
 	fields := ""
-	for _, line := range slices.Concat(cinderRestarts, otherRestarts, driverRestarts) {
+	for _, line := range slices.Concat(cinderRestarts, otherRestarts, driverRestarts, s3Restarts, swiftRestarts) {
 		fields += line.field + " "
 		cells := []string{line.field}
 		for _, letter := range "asvb" {

@@ -25,6 +25,9 @@ func TestInSecret_FindsTheCredentialsOfOptions(t *testing.T) {
 		{"the passwords of a URL", "secret.conf", "transport_url", "rabbit://u:made%2Fup@a,u:other@b/v", false, "made/up, other", "***, ***"},
 		{"a credential of a backend", "backend.conf", "nas_password", "made-up", false, "got made-up", "got ***"},
 		{"a dictionary of a backend", "backend.conf", "replication_device", "backend_id:site,san_password:made-up", false, "site: made-up", "site: ***"},
+		{"the access key of S3", "backup.conf", "backup_s3_store_access_key", "made-up", false, "got made-up", "got ***"},
+		{"the secret key of S3", "backup.conf", "backup_s3_store_secret_key", "made$up", false, "got made$up", "got ***"},
+		{"the password of Swift", "backup.conf", "backup_swift_key", "made-up", false, "got made-up", "got ***"},
 		{"another option of a backend", "backend.conf", "rbd_pool", "volumes", false, "no pool volumes", "no pool volumes"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -22,8 +22,10 @@ func volumeDrivers(b *v1alpha1.CinderBackend) map[v1alpha1.CinderBackendType]Dri
 
 func backupDrivers(b *v1alpha1.CinderBackupBackend) map[v1alpha1.CinderBackupBackendType]Driver {
 	return map[v1alpha1.CinderBackupBackendType]Driver{
-		v1alpha1.CinderBackupBackendTypeNFS: nfsBackups{nfs{orEmpty(b.Spec.NFS).NFSExportSpec}, &b.Spec},
-		v1alpha1.CinderBackupBackendTypeRBD: rbdBackups{rbd{orEmpty(b.Spec.RBD).RBDPoolSpec}},
+		v1alpha1.CinderBackupBackendTypeNFS:   nfsBackups{nfs{orEmpty(b.Spec.NFS).NFSExportSpec}, &b.Spec},
+		v1alpha1.CinderBackupBackendTypeRBD:   rbdBackups{rbd{orEmpty(b.Spec.RBD).RBDPoolSpec}},
+		v1alpha1.CinderBackupBackendTypeS3:    newS3Backups(&b.Spec),
+		v1alpha1.CinderBackupBackendTypeSwift: newSwiftBackups(&b.Spec),
 	}
 }
 

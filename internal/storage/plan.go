@@ -127,4 +127,6 @@ const (
 	ProbeExport     ProbeTest = "export"      // server:path, base of the mount points
 	ProbeSharesFile ProbeTest = "shares-file" // file with server:path, base of the mount points
 	ProbeCephPool   ProbeTest = "ceph-pool"   // ceph.conf, user, pool
+	ProbeS3         ProbeTest = "s3"          // bucket; the test reads the credentials itself
+	ProbeSwift      ProbeTest = "swift"       // container; the same
 )

@@ -142,6 +142,10 @@ func base(m Manifest) string {
 		return m.Folder() + "/base-driver.yaml"
 	case spec["type"] == "RBD":
 		return m.Folder() + "/base-rbd.yaml"
+	case spec["type"] == "S3":
+		return m.Folder() + "/base-s3.yaml"
+	case spec["type"] == "Swift":
+		return m.Folder() + "/base-swift.yaml"
 	}
 	return m.Folder() + "/base-nfs.yaml"
 }

@@ -91,6 +91,8 @@ var admissionRules = map[string]map[string]verbs{
 		"monitors":         both,
 		"networks":         both,
 		"key-secret":       both,
+		"server-port":      both, // of the URL of S3 or Keystone
+		"swift-names":      both, // no control characters
 		"cinder-immutable": updateOnly,
 		"type-immutable":   updateOnly,
 		"one-per-cinder":   createOnly, // api/admission/webhooks tests the update

@@ -213,7 +213,17 @@ func TestWebhook_WarningsReachTheClient(t *testing.T) {
 	if err := caller.Create(t.Context(), backend); err != nil {
 		t.Fatal(err)
 	}
+	target := newBackupBackend(namespace, "backups")
+	target.Spec.Type, target.Spec.RBD = v1alpha1.CinderBackupBackendTypeNFS, nil
+	target.Spec.NFS = &v1alpha1.NFSBackupBackendSpec{NFSExportSpec: backend.Spec.NFS.NFSExportSpec}
+	for _, obj := range []client.Object{target, newBackend(namespace, "nfs-b")} {
+		if err := caller.Create(t.Context(), obj); err != nil {
+			t.Fatal(err)
+		}
+	}
 	for _, want := range []string{
+		"CinderBackend nfs-a and CinderBackupBackend backups share an export",
+		"CinderBackend nfs-b and CinderBackupBackend backups share an export",
 		"[DEFAULT] log_config is deprecated in cinder 2026.1: use [DEFAULT] log_config_append",
 		"spec.dbPurge.retentionDays is lowered from 30 to 7",
 		"the operator does not start this downgrade: release 2026.2 is installed",

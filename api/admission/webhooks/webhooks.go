@@ -161,6 +161,10 @@ func cinderBackend(reader client.Reader) func(_ context.Context, obj, old *v1alp
 				facts.Parent = parent
 			}
 		}
+		// The same holds for the backup targets.
+		if list := (&v1alpha1.CinderBackupBackendList{}); admission.AsksForBackupBackends(obj, old) && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
+			facts.BackupBackends = list.Items
+		}
 		warnings, errs := admission.ValidateCinderBackend(obj, old, facts)
 		return warnings, errs, nil
 	}
@@ -174,7 +178,12 @@ func cinderBackupBackend(reader client.Reader) func(_ context.Context, obj, old 
 				return nil, nil, fmt.Errorf("list CinderBackupBackends in %s: %w", obj.Namespace, err)
 			}
 		}
-		warnings, errs := admission.ValidateCinderBackupBackend(obj, old, admission.CinderBackupBackendFacts{Siblings: siblings.Items})
+		facts := admission.CinderBackupBackendFacts{Siblings: siblings.Items}
+		// The backends are only needed for a warning, so ignore a failed read.
+		if list := (&v1alpha1.CinderBackendList{}); admission.AsksForBackends(obj, old) && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
+			facts.Backends = list.Items
+		}
+		warnings, errs := admission.ValidateCinderBackupBackend(obj, old, facts)
 		return warnings, errs, nil
 	}
 }

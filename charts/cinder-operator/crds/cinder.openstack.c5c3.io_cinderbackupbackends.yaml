@@ -46,9 +46,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          CinderBackupBackend is where a Cinder writes volume backups to: an NFS export
-          or a Ceph pool. A Cinder can use one of them. Without one it runs no backup
-          service.
+          CinderBackupBackend is where a Cinder writes volume backups to: an NFS export,
+          a Ceph pool, an S3 bucket or a Swift container. A Cinder can use one of them.
+          Without one it runs no backup service.
         properties:
           apiVersion:
             description: |-
@@ -92,7 +92,7 @@ spec:
                 default: zlib
                 description: |-
                   compression is the algorithm that compresses each chunk. With none, a backup
-                  needs less CPU and more space. Only type NFS uses it. Defaults to zlib.
+                  needs less CPU and more space. Type RBD ignores it. Defaults to zlib.
                 enum:
                 - none
                 - zlib
@@ -115,7 +115,7 @@ spec:
                 default: 52428800
                 description: |-
                   fileSize is the size of one backup chunk in bytes, a multiple of 32768 and at
-                  least 1048576. Larger chunks need more memory. Only type NFS uses it. Defaults
+                  least 1048576. Larger chunks need more memory. Type RBD ignores it. Defaults
                   to 52428800.
                 format: int64
                 minimum: 1048576
@@ -270,13 +270,211 @@ spec:
                 - pool
                 - user
                 type: object
+              s3:
+                description: s3 is the bucket that holds the backups. Required if
+                  type is S3.
+                properties:
+                  bucket:
+                    description: |-
+                      bucket is the bucket for new backups. The backup service creates it if it
+                      does not exist. Existing backups stay in their bucket.
+                    maxLength: 253
+                    pattern: ^[A-Za-z0-9._-]+$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must consist of letters, digits, dots, underscores
+                        and hyphens, without white space
+                      rule: self.matches(r'^[A-Za-z0-9._-]+$')
+                  caBundleSecretRef:
+                    description: |-
+                      caBundleSecretRef names a Secret with the certificate authorities of the
+                      server in PEM format. The key defaults to ca.crt. By default the backup
+                      service trusts the authorities of its image.
+                    properties:
+                      key:
+                        description: key is the data key to read. See the parent field
+                          for the default.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9._-]*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be a key of the object: letters, digits,
+                            dots, underscores and hyphens'
+                          rule: self.matches(r'^[A-Za-z0-9._-]*$')
+                      name:
+                        description: name is the name of the object.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  credentialsSecretRef:
+                    description: |-
+                      credentialsSecretRef names the Secret with the keys accessKey and secretKey.
+                      The Secret must be in this namespace, on the cluster where the pods run.
+                    properties:
+                      name:
+                        description: name is the Secret's name.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  endpoint:
+                    description: |-
+                      endpoint is the URL of the S3 server without the bucket, such as
+                      https://s3.example.org. If you change it to another server, Cinder cannot
+                      find the existing backups.
+                    maxLength: 253
+                    pattern: ^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be http:// or https://, a host name or an IPv4
+                        address, and an optional port and path, such as https://storage.example.org:8443
+                      rule: self.matches(r'^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')
+                  region:
+                    description: region is the region for which requests are signed.
+                      Defaults to us-east-1.
+                    maxLength: 253
+                    pattern: ^[A-Za-z0-9._-]+$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must consist of letters, digits, dots, underscores
+                        and hyphens, without white space
+                      rule: self.matches(r'^[A-Za-z0-9._-]+$')
+                required:
+                - bucket
+                - credentialsSecretRef
+                - endpoint
+                type: object
+              swift:
+                description: swift is the container that holds the backups. Required
+                  if type is Swift.
+                properties:
+                  authURL:
+                    description: authURL is the URL of Keystone, such as https://keystone.example.org/v3.
+                    maxLength: 253
+                    pattern: ^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be http:// or https://, a host name or an IPv4
+                        address, and an optional port and path, such as https://storage.example.org:8443
+                      rule: self.matches(r'^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')
+                  caBundleSecretRef:
+                    description: |-
+                      caBundleSecretRef names a Secret with the certificate authorities of both
+                      Keystone and Swift in PEM format. The key defaults to ca.crt. By default the
+                      backup service trusts the authorities of its image.
+                    properties:
+                      key:
+                        description: key is the data key to read. See the parent field
+                          for the default.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9._-]*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be a key of the object: letters, digits,
+                            dots, underscores and hyphens'
+                          rule: self.matches(r'^[A-Za-z0-9._-]*$')
+                      name:
+                        description: name is the name of the object.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  container:
+                    description: |-
+                      container is the container for new backups. The backup service creates it if
+                      it does not exist. Existing backups stay in their container.
+                    maxLength: 253
+                    pattern: ^[A-Za-z0-9._-]+$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must consist of letters, digits, dots, underscores
+                        and hyphens, without white space
+                      rule: self.matches(r'^[A-Za-z0-9._-]+$')
+                  credentialsSecretRef:
+                    description: |-
+                      credentialsSecretRef names the Secret with the password of the user under the
+                      key swiftPassword. The Secret must be in this namespace, on the cluster where
+                      the pods run.
+                    properties:
+                      name:
+                        description: name is the Secret's name.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  projectDomainName:
+                    description: projectDomainName is the domain of the project. Defaults
+                      to Default.
+                    type: string
+                  projectName:
+                    description: |-
+                      projectName is the project that owns the container. If you change it, Cinder
+                      cannot find the existing backups.
+                    minLength: 1
+                    type: string
+                  userDomainName:
+                    description: userDomainName is the domain of the user. Defaults
+                      to Default.
+                    type: string
+                  username:
+                    description: username is the name of the user in Keystone. It
+                      cannot contain a colon.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not contain a colon, because Cinder reads the
+                        text before it as a project; use another user
+                      rule: '!self.contains('':'')'
+                required:
+                - authURL
+                - container
+                - credentialsSecretRef
+                - projectName
+                - username
+                type: object
               type:
                 description: |-
-                  type is the backup driver: NFS or RBD. It cannot be changed: a restore reads
-                  a backup with the driver that wrote it.
+                  type is the backup driver: NFS, RBD, S3 or Swift. It cannot be changed: a
+                  restore reads a backup with the driver that wrote it.
                 enum:
                 - NFS
                 - RBD
+                - S3
+                - Swift
                 type: string
                 x-kubernetes-validations:
                 - message: type is immutable
@@ -287,9 +485,10 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: 'exactly the block that matches type must be set: nfs for NFS,
-                rbd for RBD'
+                rbd for RBD, s3 for S3, swift for Swift'
               rule: (self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD')
-                == has(self.rbd)
+                == has(self.rbd) && (self.type == 'S3') == has(self.s3) && (self.type
+                == 'Swift') == has(self.swift)
           status:
             default:
               observedGeneration: -1

@@ -66,9 +66,10 @@ func TestBackupFiles(t *testing.T) {
 	nfs.Spec.ExtraOptions = map[string]string{"backup_mount_point_base": "evil", "backup_driver": "evil"}
 	for name, b := range map[string]*v1alpha1.CinderBackupBackend{
 		"nfs": nfs, "rbd": rendertest.RBDBackup("rbd-backups"), "rbd-options": options,
+		"s3": rendertest.S3Backup("s3"), "swift": rendertest.SwiftBackup("swift"),
 	} {
 		t.Run(name, func(t *testing.T) {
-			key := ""
+			key := "made$up"
 			if b.Spec.RBD != nil {
 				key = cephKey
 			}

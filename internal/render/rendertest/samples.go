@@ -131,6 +131,28 @@ func RBDBackup(name string) *v1alpha1.CinderBackupBackend {
 	}
 }
 
+// S3Backup returns an S3 backup target of the sample Cinder, with a private CA.
+func S3Backup(name string) *v1alpha1.CinderBackupBackend {
+	b := NFSBackup(name)
+	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackupBackendTypeS3, nil
+	b.Spec.S3 = &v1alpha1.S3BackupBackendSpec{
+		Endpoint: "https://s3.example.org:8443", Bucket: "backups", Region: "north",
+		CredentialsSecretRef: v1alpha1.SecretNameRefSpec{Name: "s3"}, CABundleSecretRef: &v1alpha1.KeyRefSpec{Name: "ca"},
+	}
+	return b
+}
+
+// SwiftBackup returns a Swift backup target of the sample Cinder.
+func SwiftBackup(name string) *v1alpha1.CinderBackupBackend {
+	b := NFSBackup(name)
+	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackupBackendTypeSwift, nil
+	b.Spec.Swift = &v1alpha1.SwiftBackupBackendSpec{
+		AuthURL: "http://keystone.example.org:5001/v3", Username: "cinder", ProjectName: "storage", ProjectDomainName: "service",
+		Container: "backups", CredentialsSecretRef: v1alpha1.SecretNameRefSpec{Name: "swift"},
+	}
+	return b
+}
+
 // Pool returns a sample Ceph pool.
 func Pool(pool, user string, networks ...v1alpha1.IPv4CIDR) v1alpha1.RBDPoolSpec {
 	return v1alpha1.RBDPoolSpec{

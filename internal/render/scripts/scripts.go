@@ -23,7 +23,7 @@ import (
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
-//go:embed backend-usage cinder_driver.py cinder_heartbeat.py health keystone sitecustomize.py start sudo
+//go:embed backend-usage cinder_driver.py cinder_heartbeat.py cinder_objects.py health keystone sitecustomize.py start sudo
 var files embed.FS
 
 // keyDetaching is a file next to the scripts. Each line is the host name of a backend that is being

@@ -5,6 +5,7 @@ package workload_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -200,5 +201,17 @@ func TestTLSFilesAreMountedWhileTLSIsOn(t *testing.T) {
 		if path == "/etc/cinder-db-tls" || path == "/etc/rabbitmq-ca" {
 			t.Errorf("%s is mounted without TLS", path)
 		}
+	}
+}
+
+func TestMounts_TheBackupServiceGetsTheCAAndTheRegionOfS3(t *testing.T) {
+	c, f := nfs()
+	f.Backup = rendertest.BackupTarget(rendertest.S3Backup("t"), "s-t", "key")
+	backup, _ := workload.Backup(c, f)
+	if files := workload.MountedFiles(backup.Spec.Template)["s-t"]; len(files) != 2 || files[1].Path != "/etc/cinder/backup-ca/ca.crt" {
+		t.Errorf("the pod mounts %+v, want its configuration and the CA bundle", files)
+	}
+	if env := backup.Spec.Template.Spec.Containers[0].Env; !slices.Contains(env, corev1.EnvVar{Name: "AWS_DEFAULT_REGION", Value: "north"}) {
+		t.Errorf("the region is not among the variables %v", env)
 	}
 }

@@ -107,8 +107,7 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict)
 	for _, b := range backends {
 		m.addExports(b, b.DataPath.Exports)
 	}
-	m.addExports(*f.Backup, f.Backup.Pod.Exports)
-	m.addFiles(*f.Backup, f.Backup.Pod.Files)
+	m.addNeeds(*f.Backup, f.Backup.Pod, "")
 	for _, b := range backends {
 		m.addFiles(b, b.DataPath.Files)
 	}

@@ -16,27 +16,27 @@ spec:
         file: 01-nfs-without-block.yaml
         expect:
         - check:
-            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD'
+            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift'
     - create: &case-02
         file: 02-nfs-with-both-blocks.yaml
         expect:
         - check:
-            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD'
+            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift'
     - create: &case-03
         file: 03-rbd-without-block.yaml
         expect:
         - check:
-            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD'
+            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift'
     - create: &case-04
         file: 04-rbd-with-both-blocks.yaml
         expect:
         - check:
-            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD'
+            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift'
     - create: &case-05
         file: 05-nfs-with-the-rbd-block.yaml
         expect:
         - check:
-            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD'
+            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec: Invalid value: exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift'
     - create: &case-06
         file: 06-file-size-below-the-floor.yaml
         expect:
@@ -235,6 +235,31 @@ spec:
         expect:
         - check:
             ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.nfs.mountOptions: Invalid value: "X-mount.subdir=../../../attacker": this mount option is not allowed; remove it'
+    - create: &case-46
+        file: 46-s3-endpoint-port.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.s3.endpoint: Invalid value: "https://s3.example.org:65536": the port must be between 1 and 65535'
+    - create: &case-47
+        file: 47-s3-option-secret-key.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.extraOptions[backup_s3_store_secret_key]: Forbidden: backup_s3_store_secret_key is set by the operator and cannot be overridden'
+    - create: &case-48
+        file: 48-swift-auth-url-port.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.swift.authURL: Invalid value: "https://keystone.example.org:0/v3": the port must be between 1 and 65535'
+    - create: &case-49
+        file: 49-swift-project-with-a-tab.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.swift.projectName: Invalid value: "a\tb": must not contain a control character'
+    - create: &case-50
+        file: 50-swift-option-auth.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.extraOptions[backup_swift_auth]: Forbidden: backup_swift_auth is set by the operator and cannot be overridden'
   - name: updates of an NFS backup backend
     try:
     - create: {file: base-nfs.yaml}
@@ -284,6 +309,19 @@ spec:
     - update: *case-41
     - update: *case-42
     - delete: {file: base-rbd.yaml}
+  - name: updates of an S3 backup backend
+    try:
+    - create: {file: base-s3.yaml}
+    - update: *case-46
+    - update: *case-47
+    - delete: {file: base-s3.yaml}
+  - name: updates of a Swift backup backend
+    try:
+    - create: {file: base-swift.yaml}
+    - update: *case-48
+    - update: *case-49
+    - update: *case-50
+    - delete: {file: base-swift.yaml}
   - name: 15-another-cinder
     try:
     - create: {file: 15-another-cinder.yaml}

@@ -1,0 +1,20 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# rule: swift-names
+# expect: spec.swift.projectName: must not contain a control character
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackupBackend
+metadata:
+  name: storage
+spec:
+  cinderRef:
+    name: cinder
+  type: Swift
+  swift:
+    authURL: https://keystone.example.org/v3
+    username: cinder-backups
+    projectName: "a\tb"
+    container: volume-backups
+    credentialsSecretRef:
+      name: swift-backups

@@ -1,0 +1,22 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# rule: option-denied
+# expect: spec.extraOptions[backup_swift_auth]: backup_swift_auth is set by the operator and cannot be overridden
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackupBackend
+metadata:
+  name: storage
+spec:
+  cinderRef:
+    name: cinder
+  type: Swift
+  swift:
+    authURL: https://keystone.example.org/v3
+    username: cinder-backups
+    projectName: backups
+    container: volume-backups
+    credentialsSecretRef:
+      name: swift-backups
+  extraOptions:
+    backup_swift_auth: per_user
