@@ -238,7 +238,8 @@ FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=
 
 .PHONY: e2e-real
 e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, a drain, upgrades (as root on Debian).
-	@$(FLEET_TEST) -run 'TestFleet|TestDriver' $(TESTFLAGS)
+	@test/e2e/real/images.sh radosgw >/dev/null
+	@$(FLEET_TEST) -run 'TestFleet|TestDriver|TestObjectStorage' $(TESTFLAGS)
 
 .PHONY: e2e-real-faults
 e2e-real-faults: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.

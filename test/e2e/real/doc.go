@@ -11,5 +11,5 @@
 //	make lab-down
 //
 // For `make e2e-tempest`, start it with `make real-up EXTRA_IMAGES='glance tempest'`. TEMPEST_TESTS is a
-// regular expression that picks some of Tempest's tests.
+// regular expression that picks some of Tempest's tests. TestObjectStorage needs EXTRA_IMAGES=radosgw.
 package real

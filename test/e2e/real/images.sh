@@ -65,6 +65,7 @@ for name; do
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
     # Debian forky has no Glance.
     glance) SUITE=trixie lab python3-glance glance-common python3-rados python3-rbd ceph-common qemu-utils uwsgi-core uwsgi-plugin-python3 python3-pymysql ;;
+    radosgw) lab radosgw ;;
     tempest) lab tempest python3-stestr ;;
     mariadb-operator) program ./cmd/controller ;;
     rabbitmq-operator) program . ;;
