@@ -98,6 +98,18 @@ func exportOf(n v1alpha1.NFSExportSpec) string {
 	return strings.ToLower(strings.TrimSuffix(n.Server, ".")) + ":" + strings.TrimSuffix(path.Clean(n.Path), "/") + "/"
 }
 
+func exportsOf(spec *v1alpha1.CinderBackendSpec) (exports []string) {
+	if spec.NFS != nil {
+		exports = append(exports, exportOf(spec.NFS.NFSExportSpec))
+	}
+	if spec.Driver != nil {
+		for _, e := range spec.Driver.Exports {
+			exports = append(exports, exportOf(v1alpha1.NFSExportSpec{Server: e.Server, Path: e.Path}))
+		}
+	}
+	return exports
+}
+
 func shareAMonitor(a, b v1alpha1.RBDPoolSpec) bool {
 	host := func(monitor v1alpha1.CephHost) string {
 		name, _, _ := strings.Cut(string(monitor), ":")
@@ -119,9 +131,9 @@ func AsksForBackends(obj, old *v1alpha1.CinderBackupBackend) bool {
 // AsksForBackupBackends reports whether ValidateCinderBackend needs the CinderBackupBackends of the namespace.
 func AsksForBackupBackends(obj, old *v1alpha1.CinderBackend) bool {
 	if old == nil {
-		return obj.Spec.NFS != nil || obj.Spec.RBD != nil
+		return len(exportsOf(&obj.Spec)) > 0 || obj.Spec.RBD != nil
 	}
-	return !reflect.DeepEqual(obj.Spec.NFS, old.Spec.NFS) || !reflect.DeepEqual(obj.Spec.RBD, old.Spec.RBD)
+	return !slices.Equal(exportsOf(&obj.Spec), exportsOf(&old.Spec)) || !reflect.DeepEqual(obj.Spec.RBD, old.Spec.RBD)
 }
 
 // sharedStorage warns if the volumes and the backups of a Cinder are on the same export or in the same pool.
@@ -131,10 +143,11 @@ func (c *check) sharedStorage(backend *v1alpha1.CinderBackend, target *v1alpha1.
 	}
 	const shared = "%s: CinderBackend %s and CinderBackupBackend %s share %s, so one failure destroys volumes and backups; put the backups on another storage"
 	volumes, backups := &backend.Spec, &target.Spec
-	if volumes.NFS != nil && backups.NFS != nil {
-		if a, b := exportOf(volumes.NFS.NFSExportSpec), exportOf(backups.NFS.NFSExportSpec); strings.HasPrefix(a, b) || strings.HasPrefix(b, a) {
-			c.warn(shared, "spec.nfs", backend.Name, target.Name, "an export")
-		}
+	if backups.NFS != nil && slices.ContainsFunc(exportsOf(volumes), func(a string) bool {
+		b := exportOf(backups.NFS.NFSExportSpec)
+		return strings.HasPrefix(a, b) || strings.HasPrefix(b, a)
+	}) {
+		c.warn(shared, "spec.nfs", backend.Name, target.Name, "an export")
 	}
 	if volumes.RBD != nil && backups.RBD != nil && volumes.RBD.Pool == backups.RBD.Pool && shareAMonitor(volumes.RBD.RBDPoolSpec, backups.RBD.RBDPoolSpec) {
 		c.warn(shared, "spec.rbd", backend.Name, target.Name, "a pool")

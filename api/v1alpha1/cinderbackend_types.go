@@ -93,7 +93,7 @@ func (s *CinderBackendSpec) StorageBlocks() StorageBlocks {
 		{"NFS", s.NFS != nil, `nfs_shares_config nfs_mount_options nfs_mount_point_base nas_secure_file_operations
 			nas_secure_file_permissions nfs_snapshot_support nfs_sparsed_volumes nfs_qcow2_volumes`},
 		{"RBD", s.RBD != nil, "rbd_pool rbd_user rbd_cluster_name rbd_ceph_conf rbd_keyring_conf rbd_secret_uuid"},
-		{"Driver", s.Driver != nil, "nfs_shares_config nfs_mount_point_base"},
+		{"Driver", s.Driver != nil, "nfs_shares_config nfs_mount_point_base nfs_snapshot_support"},
 	}
 }
 

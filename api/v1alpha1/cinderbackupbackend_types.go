@@ -93,7 +93,7 @@ func (s *CinderBackupBackendSpec) StorageBlocks() StorageBlocks {
 		{"RBD", s.RBD != nil, "backup_ceph_user backup_ceph_pool backup_ceph_conf"},
 		{"S3", s.S3 != nil, `backup_s3_endpoint_url backup_s3_store_bucket backup_s3_store_access_key backup_s3_store_secret_key
 			backup_s3_ca_cert_file backup_s3_object_size backup_compression_algorithm`},
-		{"Swift", s.Swift != nil, `backup_swift_auth backup_swift_auth_version backup_swift_auth_url backup_swift_url backup_swift_user
+		{"Swift", s.Swift != nil, `backup_swift_auth backup_swift_auth_version backup_swift_auth_url backup_swift_service_auth backup_swift_url backup_swift_user
 			backup_swift_user_domain backup_swift_key backup_swift_project backup_swift_project_domain
 			backup_swift_container backup_swift_ca_cert_file backup_swift_object_size backup_compression_algorithm`},
 	}

@@ -95,13 +95,16 @@ func RejectsExtraConfig(section, option string) bool {
 // reference is how oslo.config finds the options that a value refers to. `$$` stands for `$`.
 var reference = regexp.MustCompile(`(?i)\$(?:\$|\{?([_a-z][._a-z0-9]*))`)
 
+// defaultCredentials are the credentials that the operator sets in the section DEFAULT.
+var defaultCredentials = []string{"transport_url", "backup_s3_store_access_key", "backup_s3_store_secret_key", "backup_swift_key"}
+
 // RefersToCredential reports whether a value of extraOptions refers to an option that may hold a credential of the Cinder:
-// transport_url, or any option of another section, such as `${database.connection}`. Cinder would put the credential in
+// one of the section DEFAULT, such as transport_url, or any option of another section, such as `${database.connection}`. Cinder would put the credential in
 // place of the reference, and log it or send it to wherever the option says. Admission refuses such an option, and the
 // renderer leaves it out.
 func RefersToCredential(value string) bool {
 	for _, match := range reference.FindAllStringSubmatch(strings.ReplaceAll(value, `\$`, "$$"), -1) {
-		if match[1] == "transport_url" || strings.Contains(match[1], ".") {
+		if slices.Contains(defaultCredentials, match[1]) || strings.Contains(match[1], ".") {
 			return true
 		}
 	}

@@ -99,7 +99,9 @@ type Export struct {
 // Egress are the TCP connections to the storage. Plans with the same Protocol share one rule of the
 // NetworkPolicy.
 type Egress struct {
-	Protocol string
+	// BackupOnly opens the ports for the backup pod alone. Arrays often have the ports of an object storage.
+	BackupOnly bool
+	Protocol   string
 	// Ports are the default ports of the protocol, and CustomPorts those that the spec adds.
 	Ports       []PortRange
 	CustomPorts []int32

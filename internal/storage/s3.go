@@ -51,7 +51,7 @@ func (s s3Backups) Plan(values Values) Plan {
 		{Name: "AWS_REQUEST_CHECKSUM_CALCULATION", Value: "when_required"},
 		{Name: "AWS_RESPONSE_CHECKSUM_VALIDATION", Value: "when_required"},
 	}
-	plan.Egress = Egress{Protocol: "S3", Ports: []PortRange{{First: cmp.Or(s.s3.Endpoint.Port(), 443)}}}
+	plan.Egress = Egress{Protocol: "S3", BackupOnly: true, Ports: []PortRange{{First: cmp.Or(s.s3.Endpoint.Port(), 443)}}}
 	plan.Probe = Probe{ProbeS3, []string{"backup_s3_store_bucket"}}
 	return plan
 }

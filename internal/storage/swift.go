@@ -48,7 +48,7 @@ func (s swiftBackups) Plan(values Values) Plan {
 	)
 	// The address of Swift is in the catalog, which the operator cannot read. Swift listens on a usual
 	// port, or it is behind the same proxy as Keystone.
-	plan.Egress = Egress{Protocol: "Swift", Ports: []PortRange{{First: 443}, {First: 8080}}}
+	plan.Egress = Egress{Protocol: "Swift", BackupOnly: true, Ports: []PortRange{{First: 443}, {First: 8080}}}
 	if port := s.swift.AuthURL.Port(); port != 0 {
 		plan.Egress.CustomPorts = []int32{port}
 	}

@@ -132,7 +132,7 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 		return nil, err
 	}
 	rules = append(rules, services...)
-	rules = append(rules, storageRules(f)...)
+	rules = append(rules, storageRules(f, false)...)
 	for _, extra := range c.Spec.NetworkPolicy.AdditionalEgress {
 		rule := extra.DeepCopy()
 		for i := range rule.Ports {

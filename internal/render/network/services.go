@@ -20,8 +20,8 @@ import (
 // do not get. Each has the name of its Deployment. They add to Policy, and would cut their pods off
 // without it. So there are none without spec.networkPolicy.
 func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networkingv1.NetworkPolicy) {
-	add := func(name, component string, connections []v1alpha1.DriverEgress) {
-		if len(connections) == 0 || c.Spec.NetworkPolicy == nil {
+	add := func(name, component string, connections []v1alpha1.DriverEgress, rules ...networkingv1.NetworkPolicyEgressRule) {
+		if len(connections)+len(rules) == 0 || c.Spec.NetworkPolicy == nil {
 			return
 		}
 		policy := &networkingv1.NetworkPolicy{
@@ -30,6 +30,7 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 			Spec: networkingv1.NetworkPolicySpec{
 				PodSelector: metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, component)},
 				PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
+				Egress:      rules,
 			},
 		}
 		for _, to := range connections {
@@ -54,7 +55,7 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 		dataPaths = append(dataPaths, b.DataPath.Connections...)
 	}
 	if f.Backup != nil {
-		add(render.BackupName(c.Name), render.ComponentBackup, dataPaths)
+		add(render.BackupName(c.Name), render.ComponentBackup, dataPaths, storageRules(f, true)...)
 	}
 	return policies
 }

@@ -124,8 +124,10 @@ def mark_secrets(conf: Any) -> None:
     """Keep the options from Secrets out of the debug log. Not every driver marks its credentials."""
     for section, name, _ in secret_options():
         # Sections and options are unknown until a driver registers them, and the log has only known ones.
-        with contextlib.suppress(AttributeError, KeyError):
-            conf._get_opt_info(name, section)["opt"].secret = True
+        # oslo.config raises an error of its own class for an unknown section.
+        with contextlib.suppress(Exception):
+            group = None if section == "DEFAULT" else section
+            conf._get_opt_info(name, group)["opt"].secret = True
 
 
 def install(module: ModuleType) -> None:

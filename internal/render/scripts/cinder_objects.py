@@ -155,7 +155,9 @@ def test_s3(arguments: Sequence[str]) -> Problem | None:
             # Cinder needs no permission to delete a version.
             s3.delete_object(**target)
     except ClientError as error:
-        return Problem(answer(error), restores=status(error) < 500)
+        # 507 means that the server is full.
+        code = status(error)
+        return Problem(answer(error), restores=code < 500 or code == 507)
     return None
 
 

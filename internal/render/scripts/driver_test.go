@@ -53,7 +53,8 @@ func TestHealth_TestsTheAddressAndTheExportsOfADriver(t *testing.T) {
 func TestHealth_EndsWithTheErrorOfADriver(t *testing.T) {
 	t.Parallel()
 	const manager = `import logging, os, time, types
-CONF = None
+class CONF:
+    def _get_opt_info(name, group): raise type('NoSuchGroupError', (Exception,), {})(group)
 def fail(at):
     if os.environ["FAILS"] == at:
         raise PermissionError("the array refuses " + os.environ["PIN"])

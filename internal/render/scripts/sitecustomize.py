@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Correct three faults of Cinder that no option avoids, and note its state, when it imports their modules.
+"""Correct four faults of Cinder that no option avoids, and note its state, when it imports their modules.
 
 Python imports this module at its start, because the script start puts the folder on PYTHONPATH.
 It must not import Cinder or threading: eventlet has not patched them yet.
@@ -94,6 +94,22 @@ def wait_for_volume_services(backup: ModuleType) -> None:
     manager.reset = with_longer_timeout(manager.reset)
 
 
+def connect_to_swift(swift: ModuleType) -> None:
+    """Make the Swift driver connect also for a context without a user.
+
+    A restarted backup service resumes its deletions with such a context. Without a connection, it
+    reports a backup as deleted and leaves its objects. The operator's login needs no context.
+    """
+    construct = swift.SwiftBackupDriver.__init__
+
+    def __init__(self: Any, *args: object, **kwargs: object) -> None:
+        construct(self, *args, **kwargs)
+        if not hasattr(self, "conn"):
+            self.initialize()
+
+    swift.SwiftBackupDriver.__init__ = __init__
+
+
 def note_heartbeats(service: ModuleType) -> None:
     """Make a service note its heartbeats for the readiness probe. It also works without that."""
     with contextlib.suppress(ImportError, AttributeError):
@@ -108,6 +124,7 @@ def note_driver_failure(manager: ModuleType) -> None:
 
 CORRECTIONS = {
     BASE: keep_pool,
+    "cinder.backup.drivers.swift": connect_to_swift,
     "cinder.backup.manager": wait_for_volume_services,
     "cinder.service": note_heartbeats,
     "cinder.volume.drivers.nfs": keep_migrated_file,

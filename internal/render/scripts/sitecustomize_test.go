@@ -86,3 +86,25 @@ print(service.volume_rpcapi.client.timeout)
 		t.Errorf("got %q, error %v, want %q", got, err, want)
 	}
 }
+
+// The driver here is a mock with the constructor of the real one.
+func TestStart_ConnectsToSwiftWithoutAUser(t *testing.T) {
+	i := newImage(t)
+	for _, folder := range []string{"cinder", "cinder/backup", "cinder/backup/drivers"} {
+		i.write("python/"+folder+"/__init__.py", "")
+	}
+	i.write("python/cinder/backup/drivers/swift.py", `
+class SwiftBackupDriver:
+    def __init__(self, user):
+        if user: self.initialize()
+    def initialize(self): self.conn = getattr(self, 'conn', 0) + 1
+`)
+	i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
+from cinder.backup.drivers.swift import SwiftBackupDriver
+print(SwiftBackupDriver('user').conn, SwiftBackupDriver(None).conn)
+`)
+	got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python")}, "start", "cinder-service")
+	if want := "1 1\n"; err != nil || got != want {
+		t.Errorf("got %q, error %v, want %q", got, err, want)
+	}
+}
