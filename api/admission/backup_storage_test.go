@@ -84,7 +84,7 @@ func TestValidate_WarnsOfBackupsOnTheStorageOfTheVolumes(t *testing.T) {
 			wantWarnings(t, warnings, oneOrNone(c.warning))
 			warnings = nil
 			for i := range backends {
-				more, _ := ValidateCinderBackend(&backends[i], nil, CinderBackendFacts{BackupBackends: []v1alpha1.CinderBackupBackend{*target}})
+				more, _ := ValidateCinderBackend(&backends[i], nil, CinderBackendFacts{BackupBackends: &v1alpha1.CinderBackupBackendList{Items: []v1alpha1.CinderBackupBackend{*target}}})
 				warnings = append(warnings, more...)
 			}
 			wantWarnings(t, warnings, oneOrNone(c.warning))

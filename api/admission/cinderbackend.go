@@ -28,8 +28,8 @@ type CinderBackendFacts struct {
 	// Parent is the Cinder that spec.cinderRef names. It is nil if the Cinder does not exist or was
 	// not read.
 	Parent *v1alpha1.Cinder
-	// BackupBackends are the CinderBackupBackends of the namespace. They are only needed for a warning.
-	BackupBackends []v1alpha1.CinderBackupBackend
+	// BackupBackends are the CinderBackupBackends of the namespace, or nil. They are only needed for a warning.
+	BackupBackends *v1alpha1.CinderBackupBackendList
 }
 
 // ValidateCinderBackend validates a CinderBackend on create and on update. old is nil on create.
@@ -65,9 +65,9 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	c.migrateTo(path.Child("migrateTo"), obj)
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackendOptions, spec.Type.DeniedExtraOptions())
 	c.backendNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
-	if AsksForBackupBackends(obj, old) {
-		for i := range facts.BackupBackends {
-			c.sharedStorage(obj, &facts.BackupBackends[i])
+	if facts.BackupBackends != nil && AsksForBackupBackends(obj, old) {
+		for i := range facts.BackupBackends.Items {
+			c.sharedStorage(obj, &facts.BackupBackends.Items[i])
 		}
 	}
 	return c.warnings, c.errs

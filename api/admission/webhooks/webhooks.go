@@ -163,7 +163,7 @@ func cinderBackend(reader client.Reader) func(_ context.Context, obj, old *v1alp
 		}
 		// The same holds for the backup targets.
 		if list := (&v1alpha1.CinderBackupBackendList{}); admission.AsksForBackupBackends(obj, old) && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
-			facts.BackupBackends = list.Items
+			facts.BackupBackends = list
 		}
 		warnings, errs := admission.ValidateCinderBackend(obj, old, facts)
 		return warnings, errs, nil
