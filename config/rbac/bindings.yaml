@@ -34,7 +34,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: cinder-operator-rollouts
+  # The chart has a RoleBinding cinder-operator-rollouts with another roleRef, which cannot be changed.
+  name: cinder-operator-cinderrollouts
   namespace: c5c3-clusters
 roleRef:
   apiGroup: rbac.authorization.k8s.io

@@ -147,6 +147,9 @@ func children(t *testing.T) map[string]string {
 		if err := meta.EachListItem(list, func(o runtime.Object) error {
 			text, err := json.Marshal(o)
 			if secret, ok := o.(*corev1.Secret); ok {
+				// The record is a copy of the specs. No pod mounts it, and the renderers check it like a spec.
+				delete(secret.Data, "applied.json")
+				text, err = json.Marshal(secret)
 				text = fmt.Appendf(text, "%s", secret.Data)
 			}
 			out[fmt.Sprintf("%T %s", o, client.ObjectKeyFromObject(o.(client.Object)))] = string(text)
