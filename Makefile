@@ -123,7 +123,7 @@ RACE ?=
 RACE_OPERATOR ?=
 # How long the tests of one package may take, how many packages are tested at once, and more flags:
 #   make suite PACKAGES=./clusters/... TESTFLAGS='-run TestConnect -v'
-TEST_TIMEOUT ?= 30m
+TEST_TIMEOUT ?= 40m
 SOAK_TIMEOUT ?= 6h
 TEST_PARALLEL ?= 3
 TESTFLAGS ?=

@@ -68,6 +68,13 @@ func (u *operatorUpdate) followRollout(update func()) {
 
 	changed := r.expectUntouched()[0]
 	r.before[changed] = u.restartAPI(changed, r.before[changed])
+	// Ready alone may be from before the restart, and the next hold would catch the new pods.
+	for _, c := range u.cinders {
+		if harness.RolloutState(&r.rollout.Status, c) == v1alpha1.RolloutCinderFailed {
+			u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpToDate))
+			u.lab.WaitReported(u, c)
+		}
+	}
 	u.waitReady()
 	r.waitFor("is still stopped", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
 	r.expectUntouched()
