@@ -68,7 +68,7 @@ func (u *operatorUpdate) followRollout(update func()) {
 
 	changed := r.expectUntouched()[0]
 	r.before[changed] = u.restartAPI(changed, r.before[changed])
-	// Ready alone may be from before the restart, and the next hold would catch the new pods.
+	// The failed Cinder must be healthy again, so that it counts as the first success after the resume.
 	for _, c := range u.cinders {
 		if harness.RolloutState(&r.rollout.Status, c) == v1alpha1.RolloutCinderFailed {
 			u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpToDate))

@@ -33,7 +33,7 @@ func (c *Cluster) HoldNewPods(t testing.TB, expression string) (release func()) 
 					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
 				},
 			}}},
-			MatchConditions: []admissionv1.MatchCondition{{Name: "held", Expression: fmt.Sprintf("request.name == %q || (%s)", name, expression)}},
+			MatchConditions: []admissionv1.MatchCondition{{Name: "held", Expression: fmt.Sprintf("object.metadata.?name == optional.of(%q) || (%s)", name, expression)}},
 			Mutations: []admissionv1.Mutation{{
 				PatchType: admissionv1.PatchTypeApplyConfiguration,
 				ApplyConfiguration: &admissionv1.ApplyConfiguration{
