@@ -41,7 +41,7 @@ func (d *decision) startOver(m *member) {
 	case d.endedEarlier(m):
 		next.State, next.Flags = past, begun
 	case !m.recorded:
-		// Nobody has seen the Cinder before a change that is older than the rollout.
+		// If the change is older than the rollout, the rollout does not know whether the Cinder was healthy before it.
 		next.mark(unhealthy, m.change.Since.Before(&d.rollout.CreationTimestamp))
 	case old.State == updated || old.State == past:
 	default:

@@ -27,7 +27,7 @@ var rolloutColumn = column{"rollout", "Rollout", nil}
 
 func rollouts() *table.PanelBuilder {
 	phases := set(`max by (rollout, phase, wave) (cinder_operator_rollout_phase)`, "runbook", "CinderRolloutStopped", "phase", "Stopped")
-	return list("Phase of rollouts", "What each CinderRollout does now, in all regions. operator-update is the update of the operator. kubectl cinder rollout status has the details.",
+	return list("Phase of rollouts", "The current phase of each CinderRollout, in all regions. The rollout operator-update restarts pods after an update of the operator. For details, run: kubectl cinder rollout status",
 		[]*prometheus.DataqueryBuilder{rows(phases)},
 		rolloutColumn,
 		column{"phase", "Phase", []dashboard.DynamicConfigValue{filled(), thresholds("transparent"), property("mappings", []dashboard.ValueMapping{

@@ -57,7 +57,7 @@ type run struct {
 }
 
 // Run runs the steps with the specs that may be applied. It leaves these specs in the pass, for the observers.
-// The error is not that of the steps.
+// It returns the errors of its own reads and writes; the caller keeps those of the steps.
 func (c *Reconciler) Run(ctx context.Context, p *pass.Pass, steps func()) error {
 	r := &run{Reconciler: c, p: p, services: map[string]string{}}
 	deployments, err := p.ServiceDeployments(ctx)
@@ -102,7 +102,7 @@ func (c *Reconciler) Run(ctx context.Context, p *pass.Pass, steps func()) error 
 	}
 	steps()
 	r.finishChanges()
-	if r.Change.waits() && r.Change.State == v1alpha1.ChangeUpgradeHeld || !r.Change.waits() {
+	if !r.Change.waits() || r.Change.State == v1alpha1.ChangeUpgradeHeld {
 		r.hold.Report(p)
 	}
 	if r.stored == nil && len(deployments)+len(p.Facts.RolledOut) == 0 {

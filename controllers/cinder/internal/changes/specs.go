@@ -33,7 +33,7 @@ const rolloutMemory = 24 * time.Hour
 type choice struct {
 	// specs are the specs for the steps. They are nil if a change waits and the earlier specs are unknown.
 	specs *restarts.Specs
-	// recordFirst says that they differ from the record, and that the next change could wait.
+	// recordFirst says that the record must be stored before the steps run.
 	recordFirst bool
 	// incomplete says that a rebuilt hub lacks backends. The record must stay as it is then.
 	incomplete bool
@@ -60,7 +60,7 @@ func (r *run) chooseSpecs(ctx context.Context) choice {
 	if invalid != nil || outdated || !known {
 		names = slices.Sorted(maps.Values(r.services))
 	}
-	if len(names) == 0 && r.hold.Message == "" || r.Installing && r.hold.Message == "" {
+	if r.hold.Message == "" && (len(names) == 0 || r.Installing) {
 		if last.waits() {
 			r.Change = nil // it was reverted
 		}
