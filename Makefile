@@ -234,12 +234,13 @@ real-operator: lab
 	@go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
 
 # No -race: it takes minutes to build, and would not check the operator, which runs from its image.
-FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 90m
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 150m
 
 .PHONY: e2e-real
-e2e-real: real-assets ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, a drain, upgrades (as root on Debian).
+e2e-real: real-assets e2e-operator ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, upgrades, drivers, a takeover (as root on Debian).
 	@test/e2e/real/images.sh radosgw >/dev/null
-	@$(FLEET_TEST) -run 'TestFleet|TestDriver|TestObjectStorage' $(TESTFLAGS)
+	@images="$$(test/e2e/real/images.sh node 2025.1 2026.1)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
+	  -run 'TestFleet|TestDriver|TestObjectStorage|TestHostAccess|TestTakeover|TestOldestRelease' $(TESTFLAGS)
 
 .PHONY: e2e-real-faults
 e2e-real-faults: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.

@@ -36,6 +36,8 @@ type Options struct {
 	// WithoutHubWorkloads says that the operator may not read or write children on the hub. Resolve
 	// then returns CauseHubWorkloadsOff for a nil reference.
 	WithoutHubWorkloads bool
+	// HubHostAccessNamespaces are the namespaces whose backends may be root on the nodes of the hub.
+	HubHostAccessNamespaces []string
 	// OperatorNamespaces are the namespaces of the hub that hold Secrets of the operator itself. The
 	// operator serves no custom resources there: see CheckNamespace.
 	OperatorNamespaces []string

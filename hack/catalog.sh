@@ -2,47 +2,53 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Makes the option catalog of one OpenStack release, api/catalog/data/RELEASE.json, from Cinder's own source tree. It is run
-# by hand when a release is taken on, never by 'make generate': it needs the tree and a Python package index.
+# Makes the option catalog of one OpenStack release, api/catalog/data/RELEASE.json, from the files of an image that has its
+# Cinder. It is run by hand when a release is taken on, never by 'make generate'. It needs root.
 #
-#   hack/catalog.sh RELEASE TREE CONSTRAINTS
+#   hack/catalog.sh 2025.1 "$(test/e2e/real/images.sh 2025.1)/root"
 #
-#   RELEASE      the name of the release, such as 2026.1
-#   TREE         a source tree of Cinder at the release's tag
-#   CONSTRAINTS  the upper-constraints.txt of the same release (openstack/requirements): the options of the oslo libraries
-#                are part of cinder.conf, so they have to be those of that release
-#
-# The list is what oslo.config's own generator says, machine-readable, with the configuration file that Cinder ships for
-# it. Two things are added that it does not print: the names under which an option was known before (they are still read,
+# The list is what oslo.config's own generator says, machine-readable, for the namespaces of Cinder's sample
+# cinder.conf. Two things are added that it does not print: the names under which an option was known before (they are still read,
 # and are deprecated for the new name), and the options that drivers register by themselves when they are loaded.
 # catalog_secrets.py then adds the secret flag and the volume drivers.
 
 set -euo pipefail
 
-release=${1:?usage: catalog.sh RELEASE TREE CONSTRAINTS}
-tree=$(realpath "${2:?usage: catalog.sh RELEASE TREE CONSTRAINTS}")
-constraints=$(realpath "${3:?usage: catalog.sh RELEASE TREE CONSTRAINTS}")
-out=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/api/catalog/data/${release}.json
+release=${1:?usage: catalog.sh RELEASE ROOT}
+root=$(realpath "${2:?usage: catalog.sh RELEASE ROOT}")
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+out=api/catalog/data/${release}.json
 
-work=$(mktemp -d "${TMPDIR:-/tmp}/cinder-catalog.XXXXXX")
-trap 'rm -rf "${work}"' EXIT
+# The tests share the image, so it is mounted read-only.
+in_image() {
+  unshare --mount --net sh -ec '
+    mount --bind -o ro "$0" "$0"
+    mount -t tmpfs tmpfs "$0/tmp"
+    mount --bind /dev "$0/dev"
+    exec chroot "$0" env TMPDIR=/tmp PYTHONDONTWRITEBYTECODE=1 PYTHONWARNINGS=ignore "$@"' "${root}" "$@"
+}
 
-python3 -m venv "${work}/venv"
-"${work}/venv/bin/pip" install --quiet -c "${constraints}" "${tree}" python-memcached oslo.messaging[kafka]
+options=$(in_image oslo-config-generator --format json --namespace={cinder,castellan.config,os_brick,osprofiler} \
+  --namespace=keystonemiddleware.{audit,auth_token} --namespace=oslo.service.{periodic_task,service,sslutils,wsgi} \
+  --namespace=oslo.{concurrency,config,db,log,messaging,middleware,policy,privsep,reports,versionedobjects})
 
-# What the sample cinder.conf is generated from names every namespace.
-"${work}/venv/bin/oslo-config-generator" --config-file "${tree}/tools/config/cinder-config-generator.conf" \
-  --format json --output-file "${work}/options.json"
+# The generator misses what libraries register only while they run, such as the options of a login. They change rarely,
+# so they come from an existing catalog.
+late=$(python3 -c '
+import json, sys
+sections = json.load(sys.stdin)["sections"]
+print(json.dumps({name: sections[name] for name in sys.argv[1:]}))' audit barbican barbican_service_user cache cinder_sys_admin \
+  ext_oauth2_auth glance keystone_authtoken nova privsep_osbrick service_user <api/catalog/data/2026.1.json)
 
-"${work}/venv/bin/python" - "${release}" "${work}/options.json" >"${work}/catalog.json" <<'END'
+read -r -d '' convert <<'END' || true
 import importlib, json, pkgutil, sys
 from importlib.metadata import version
 
 from oslo_config import cfg
 
-release, path = sys.argv[1:]
-with open(path) as f:
-    generated = json.load(f)
+release = sys.argv[1]
+generated, late = json.load(sys.stdin)
+importlib.import_module("cinder.objects").register_all()
 
 sections = {}
 
@@ -95,6 +101,11 @@ for module in pkgutil.walk_packages(drivers.__path__, "cinder.volume.drivers.", 
                     if opt.dest not in sections[section]:
                         add(section, opt.dest, bool(opt.deprecated_for_removal))
 
+# [backend] stands for the section of any backend in the sample.
+sections.pop("backend", None)
+for section, options in late.items():
+    sections[section] = {**options, **sections.get(section, {})}
+
 # One section a line, so that a difference between releases can be read.
 print('{"release":%s,\n"cinder":%s,\n"sections":{' % (json.dumps(release), json.dumps(version("cinder"))))
 names = sorted(sections, key=lambda n: (n != "DEFAULT", n))
@@ -102,9 +113,8 @@ print(",\n".join("%s:%s" % (json.dumps(n), json.dumps(sections[n], sort_keys=Tru
 print('},\n"backend_options":%s}' % json.dumps(sorted(backend), separators=(",", ":")))
 END
 
-"${work}/venv/bin/python" "$(dirname "${BASH_SOURCE[0]}")/catalog_secrets.py" <"${work}/catalog.json" >"${work}/marked.json"
-
 # Nothing is replaced by half a catalog.
-mv "${work}/marked.json" "${out}"
+catalog=$(in_image python3 -c "${convert}" "${release}" <<<"[${options},${late}]" | in_image python3 -c "$(<hack/catalog_secrets.py)")
+echo "${catalog}" >"${out}"
 echo "${out}" >&2
 echo "now run: go test ./api/catalog/" >&2

@@ -99,20 +99,15 @@ func exportOf(n v1alpha1.NFSExportSpec) string {
 }
 
 func exportsOf(spec *v1alpha1.CinderBackendSpec) (exports []string) {
-	if spec.NFS != nil {
-		exports = append(exports, exportOf(spec.NFS.NFSExportSpec))
-	}
-	if spec.Driver != nil {
-		for _, e := range spec.Driver.Exports {
-			exports = append(exports, exportOf(v1alpha1.NFSExportSpec{Server: e.Server, Path: e.Path}))
-		}
+	for _, export := range spec.Exports() {
+		exports = append(exports, exportOf(export))
 	}
 	return exports
 }
 
 func shareAMonitor(a, b v1alpha1.RBDPoolSpec) bool {
 	host := func(monitor v1alpha1.CephHost) string {
-		name, _, _ := strings.Cut(string(monitor), ":")
+		name, _, _ := strings.Cut(monitor.Addresses()[0], ":")
 		return strings.ToLower(name)
 	}
 	return slices.ContainsFunc(a.Monitors, func(first v1alpha1.CephHost) bool {

@@ -17,7 +17,7 @@ import (
 )
 
 // OldestRelease is the oldest OpenStack release that the operator supports.
-const OldestRelease = "2026.1"
+const OldestRelease = "2025.1"
 
 // MaxCinderName is the maximum length of the name of a Cinder, in characters. The name of a CronJob
 // has at most 52 characters, and the longest suffix takes 9 of them.

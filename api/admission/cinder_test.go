@@ -12,7 +12,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-const beyondOldest = "spec.openStackRelease: must be 2026.1 or later: "
+const beyondOldest = "spec.openStackRelease: must be 2025.1 or later: "
 
 // Each case changes a valid Cinder. For an update, old changes the former Cinder.
 func TestValidateCinder_RulesBeyondTheSchema(t *testing.T) {
@@ -46,10 +46,10 @@ func TestValidateCinder_RulesBeyondTheSchema(t *testing.T) {
 		"a plain one is valid on update":              {new: same, old: same},
 		"the oldest release is served":                {new: release("2026.1")},
 		"a later release without catalog is served":   {new: release("2031.2")},
-		"an older release is rejected on create":      {new: release("2025.2"), want: []string{beyondOldest}},
-		"an older release is rejected on change":      {new: release("2025.2"), old: release("2025.1"), want: []string{beyondOldest}},
-		"an older release that stays is warned about": {new: release("2025.2"), old: release("2025.2"), warn: []string{"2025.2 is older than 2026.1"}},
-		"leaving an older release is fine":            {new: release("2026.1"), old: release("2025.2")},
+		"an older release is rejected on create":      {new: release("2024.2"), want: []string{beyondOldest}},
+		"an older release is rejected on change":      {new: release("2024.2"), old: release("2024.1"), want: []string{beyondOldest}},
+		"an older release that stays is warned about": {new: release("2024.2"), old: release("2024.2"), warn: []string{"2024.2 is older than 2025.1"}},
+		"leaving an older release is fine":            {new: release("2026.1"), old: release("2024.2")},
 		"a name of 43 characters":                     {new: func(c *C) { c.Name = strings.Repeat("c", 43) }},
 		"a name of 44 characters":                     {new: func(c *C) { c.Name = strings.Repeat("c", 44) }, want: []string{"metadata.name: name must be at most 43 characters"}},
 		"a long name that was let in before":          {new: func(c *C) { c.Name = strings.Repeat("c", 44) }, old: same},

@@ -30,6 +30,8 @@ type CinderBackendFacts struct {
 	Parent *v1alpha1.Cinder
 	// BackupBackends are the CinderBackupBackends of the namespace, or nil. They are only needed for a warning.
 	BackupBackends *v1alpha1.CinderBackupBackendList
+	// Siblings are the CinderBackends of the namespace, or nil. They are only needed on create.
+	Siblings *v1alpha1.CinderBackendList
 }
 
 // ValidateCinderBackend validates a CinderBackend on create and on update. old is nil on create.
@@ -44,6 +46,9 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	c.storageType(path, string(spec.Type), string(before.Type), spec.StorageBlocks())
 	if spec.NFS != nil {
 		c.nfs(path.Child("nfs"), spec.NFS.NFSExportSpec)
+		for i, export := range spec.Exports()[1:] {
+			c.nfs(path.Child("nfs", "additionalExports").Index(i), export)
+		}
 	}
 	if spec.RBD != nil {
 		c.rbd(path.Child("rbd"), spec.RBD.RBDPoolSpec)
@@ -54,6 +59,8 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 		c.unknownToDriver(path, spec, facts.Parent)
 	}
 	c.backendPod(path, obj, facts.Parent)
+	c.backendNames(path, obj, old, facts)
+	c.removedExports(path, obj, old)
 	if cache := spec.ImageVolumeCache; cache != nil {
 		at := path.Child("imageVolumeCache")
 		atLeast(c, at.Child("maxSizeGB"), cache.MaxSizeGB, 1)
@@ -75,7 +82,7 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 
 // AsksForParent reports whether ValidateCinderBackend needs the Cinder of the backend.
 func AsksForParent(obj, old *v1alpha1.CinderBackend) bool {
-	return obj.Spec.Driver != nil || obj.Spec.Image != nil || newImageCache(obj, old)
+	return obj.Spec.Driver != nil || obj.Spec.Image != nil || obj.Spec.Names != nil || obj.Spec.AvailabilityZone != "" || newImageCache(obj, old)
 }
 
 // newImageCache reports whether a request enables the image cache, or changes an enabled one.

@@ -114,9 +114,12 @@ func TestCorpus_WebhooksRepeatTheRulesOfTheSchemas(t *testing.T) {
 	}
 }
 
-// onlyInSchema reports whether a violation is in the block of a storage other than NFS and RBD. The
-// schemas of older charts drop such a block, so admission need not repeat its rules.
+// onlyInSchema reports whether a violation is in the block of a storage other than NFS and RBD, or in
+// another field that the schemas of older charts drop. So admission need not repeat its rules.
 func onlyInSchema(expected string) bool {
+	if regexp.MustCompile(`^spec\.(names|nameTemplates|availabilityZone|nfs\.snapshots|nfs\.additionalExports)\b`).MatchString(expected) {
+		return true
+	}
 	blocks := slices.Concat(new(v1alpha1.CinderBackendSpec).StorageBlocks(), new(v1alpha1.CinderBackupBackendSpec).StorageBlocks())
 	return slices.ContainsFunc(blocks, func(b v1alpha1.StorageBlock) bool {
 		return b.Type != "NFS" && b.Type != "RBD" && strings.HasPrefix(expected, "spec."+b.Field()+".")

@@ -54,7 +54,7 @@ func (c *check) driver(spec *field.Path, obj *v1alpha1.CinderBackend) {
 	for i, section := range d.ExtraSections {
 		at := path.Child("extraSections").Index(i)
 		// oslo.config ignores the case of a section name.
-		if strings.EqualFold(section.Name, obj.Name) ||
+		if strings.EqualFold(section.Name, obj.EffectiveNames().Section) ||
 			slices.ContainsFunc(d.ExtraSections[:i], func(s v1alpha1.DriverSection) bool { return strings.EqualFold(s.Name, section.Name) }) {
 			c.invalid(at.Child("name"), section.Name, "must differ from the names of the backend and of the other sections by more than case")
 		}

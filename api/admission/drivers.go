@@ -5,6 +5,7 @@ package admission
 
 import (
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -55,6 +56,9 @@ func (c *check) rbd(path *field.Path, r v1alpha1.RBDPoolSpec) {
 	c.optional(path.Child("clusterName"), r.ClusterName, 63, patternCephCluster)
 	c.noControl(path.Child("clusterName"), r.ClusterName, r.ClusterName)
 	c.monitors(path.Child("monitors"), r.Monitors)
+	if r.MixesMonitorForms() {
+		c.invalid(path.Child("monitors"), r.Monitors, "Ceph cannot read host names beside addresses in its printed form; use one of the two forms")
+	}
 	c.networks(path.Child("networks"), r.Networks)
 	if r.KeySecretRef.Name == "" {
 		c.errs = append(c.errs, field.Required(path.Child("keySecretRef"), ""))
@@ -71,10 +75,12 @@ func (c *check) monitors(path *field.Path, monitors []v1alpha1.CephHost) {
 		at := path.Index(i)
 		c.required(at, string(monitor), maxNameLength, patternMonitor)
 		c.noControl(at, string(monitor), string(monitor))
-		if _, text, ok := strings.Cut(string(monitor), ":"); ok {
-			if port, err := strconv.ParseUint(text, 10, 64); err != nil || port < 1 || port > 65535 {
-				c.invalid(at, monitor, "the port must be between 1 and 65535")
-			}
+		if slices.ContainsFunc(monitor.Addresses(), func(address string) bool {
+			_, text, named := strings.Cut(address, ":")
+			port, err := strconv.ParseUint(text, 10, 16)
+			return named && (err != nil || port == 0)
+		}) {
+			c.invalid(at, monitor, "the port must be between 1 and 65535")
 		}
 	}
 }

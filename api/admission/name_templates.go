@@ -4,6 +4,7 @@
 package admission
 
 import (
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -18,8 +19,8 @@ import (
 type nameTemplate struct{ option, fallback, objects string }
 
 var nameTemplates = []nameTemplate{
-	{"volume_name_template", "volume-%s", "volumes"},
-	{"snapshot_name_template", "snapshot-%s", "snapshots"},
+	{v1alpha1.OptionVolumeNameTemplate, "volume-%s", "volumes"},
+	{v1alpha1.OptionSnapshotNameTemplate, "snapshot-%s", "snapshots"},
 }
 
 // in returns the template that Cinder reads from these options of [DEFAULT], and whether they have it.
@@ -28,12 +29,16 @@ func (t nameTemplate) in(options map[string]string) (template string, set bool) 
 	if !set {
 		return t.fallback, false
 	}
-	template = strings.TrimSpace(template)
-	// Like oslo.config, remove one pair of quotes.
-	if n := len(template); n > 1 && template[0] == template[n-1] && strings.ContainsAny(template[:1], `"'`) {
-		template = template[1 : n-1]
+	return unquoted(template), true
+}
+
+// unquoted returns a value as oslo.config reads it: without white space and one pair of quotes around it.
+func unquoted(value string) string {
+	value = strings.TrimSpace(value)
+	if n := len(value); n > 1 && value[0] == value[n-1] && strings.ContainsAny(value[:1], `"'`) {
+		return value[1 : n-1]
 	}
-	return template, true
+	return value
 }
 
 // inSecret returns the key of the Secret from which a Cinder gets the template. It is zero if
@@ -54,6 +59,8 @@ func (c *check) nameTemplates(spec, old *v1alpha1.CinderSpec) {
 		after, _ := t.in(spec.ExtraConfig[catalog.DefaultSection])
 		before, _ := t.in(old.ExtraConfig[catalog.DefaultSection])
 		switch secret := t.inSecret(spec); {
+		case slices.ContainsFunc(append(spec.FixedOptions(), old.FixedOptions()...), func(o v1alpha1.FixedOption) bool { return o.Name == t.option && o.Value != "" }):
+			// The schema keeps the template unchanged.
 		case secret != t.inSecret(old):
 			c.warn("%s: the source of the template changes. With another value, "+harm,
 				field.NewPath("spec", "secretConfig").Key(catalog.DefaultSection).Key(t.option), t.objects)

@@ -56,8 +56,8 @@ var (
 		"must consist of letters, digits, dots, underscores and hyphens, without white space")
 	patternCephCluster = newPattern(`^[A-Za-z0-9_-]+$`,
 		"must consist of letters, digits, underscores and hyphens, such as ceph")
-	patternMonitor = newPattern(`^[A-Za-z0-9.-]+(:[0-9]{1,5})?$`,
-		"must be one host name or IPv4 address with an optional port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and 192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6 is not supported")
+	patternMonitor = newPattern(`^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$`,
+		"must be one monitor: a host name or an IPv4 address with an optional port, or an address as Ceph prints it, in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]; IPv6 is not supported")
 	patternIPv4CIDR = newPattern(`^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$`,
 		"must be one IPv4 network with its prefix length, such as 192.0.2.0/24; IPv6 is not supported")
 	patternServerURL = newPattern(`^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$`,

@@ -14,7 +14,7 @@ import (
 )
 
 func TestTheSupportedReleasesHaveACatalog(t *testing.T) {
-	if diff := cmp.Diff([]string{"2026.1", "2026.2"}, Releases()); diff != "" {
+	if diff := cmp.Diff([]string{"2025.1", "2026.1", "2026.2"}, Releases()); diff != "" {
 		t.Errorf("releases (-want +got):\n%s", diff)
 	}
 	if _, ok := For("2025.2"); ok {

@@ -12,6 +12,12 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:XValidation:rule="!has(self.keyManager) || has(self.keystoneEndpoint)",message="keyManager requires keystoneEndpoint (castellan authenticates against Keystone)",fieldPath=".keyManager"
 // +kubebuilder:validation:XValidation:rule="!has(self.gateway) || has(self.keystoneEndpoint)",message="gateway requires keystoneEndpoint: without it the API runs with auth_strategy = noauth and would be published without authentication",fieldPath=".gateway"
 // +kubebuilder:validation:XValidation:rule="!(has(self.autoscaling) && has(self.api) && has(self.api.deployment) && has(self.api.deployment.verticalAutoscaling))",message="spec.api.deployment.verticalAutoscaling cannot be set while spec.autoscaling scales the same Deployment",fieldPath=".api.deployment.verticalAutoscaling"
+// +kubebuilder:validation:XValidation:rule="!self.?nameTemplates.?volume.hasValue() && !oldSelf.?nameTemplates.?volume.hasValue() || self.?nameTemplates.?volume.orValue(self.?secretConfig.?DEFAULT.?volume_name_template.hasValue() ? '?' : self.?extraConfig.?DEFAULT.?volume_name_template.orValue('volume-%s')) in [oldSelf.?nameTemplates.?volume.orValue(oldSelf.?secretConfig.?DEFAULT.?volume_name_template.hasValue() ? '?' : oldSelf.?extraConfig.?DEFAULT.?volume_name_template.orValue('volume-%s'))]",message="cannot be changed, because Cinder would not find its volumes; without the field, volume_name_template in extraConfig is in effect, or else volume-%s",fieldPath=".nameTemplates.volume"
+// +kubebuilder:validation:XValidation:rule="!self.?nameTemplates.?volume.hasValue() || !self.?secretConfig.?DEFAULT.?volume_name_template.hasValue() && self.?extraConfig.?DEFAULT.?volume_name_template.orValue(self.nameTemplates.volume) in [self.nameTemplates.volume]",message="conflicts with volume_name_template in extraConfig or secretConfig; remove that option",fieldPath=".nameTemplates.volume"
+// +kubebuilder:validation:XValidation:rule="!self.?nameTemplates.?snapshot.hasValue() && !oldSelf.?nameTemplates.?snapshot.hasValue() || self.?nameTemplates.?snapshot.orValue(self.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue() ? '?' : self.?extraConfig.?DEFAULT.?snapshot_name_template.orValue('snapshot-%s')) in [oldSelf.?nameTemplates.?snapshot.orValue(oldSelf.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue() ? '?' : oldSelf.?extraConfig.?DEFAULT.?snapshot_name_template.orValue('snapshot-%s'))]",message="cannot be changed, because Cinder would not find its snapshots; without the field, snapshot_name_template in extraConfig is in effect, or else snapshot-%s",fieldPath=".nameTemplates.snapshot"
+// +kubebuilder:validation:XValidation:rule="!self.?nameTemplates.?snapshot.hasValue() || !self.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue() && self.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(self.nameTemplates.snapshot) in [self.nameTemplates.snapshot]",message="conflicts with snapshot_name_template in extraConfig or secretConfig; remove that option",fieldPath=".nameTemplates.snapshot"
+// +kubebuilder:validation:XValidation:rule="!self.?availabilityZone.hasValue() && !oldSelf.?availabilityZone.hasValue() || self.?availabilityZone.orValue(self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue() ? '?' : self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue('nova')) in [oldSelf.?availabilityZone.orValue(oldSelf.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue() ? '?' : oldSelf.?extraConfig.?DEFAULT.?storage_availability_zone.orValue('nova'))]",message="cannot be changed, because the volumes keep their zone; without the field, storage_availability_zone in extraConfig is in effect, or else nova",fieldPath=".availabilityZone"
+// +kubebuilder:validation:XValidation:rule="!self.?availabilityZone.hasValue() || !self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue() && self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue(self.availabilityZone) in [self.availabilityZone]",message="conflicts with storage_availability_zone in extraConfig or secretConfig; remove that option",fieldPath=".availabilityZone"
 type CinderSpec struct {
 	// openStackRelease is the OpenStack release of the image, such as 2026.1. To start
 	// an upgrade, set the next release here and change the image. The operator needs
@@ -116,6 +122,17 @@ type CinderSpec struct {
 	// region is the region name of the services in Keystone's catalog.
 	// +optional
 	Region string `json:"region,omitempty"`
+
+	// availabilityZone is the zone of the backends that name none, and of new volumes
+	// that name none. It cannot be changed, but you can add it later with the value that
+	// is in effect. Defaults to nova. At most 255 characters.
+	// +optional
+	AvailabilityZone AvailabilityZone `json:"availabilityZone,omitempty"`
+
+	// nameTemplates say how Cinder names volumes and snapshots on the storage. Set them
+	// to take over the volumes of an existing Cinder.
+	// +optional
+	NameTemplates *NameTemplates `json:"nameTemplates,omitempty"`
 
 	// glanceEndpoint is the URL of Glance. Defaults to the endpoint in Keystone's
 	// catalog.
@@ -346,7 +363,7 @@ type VolumeServiceStatus struct {
 	Backend string `json:"backend"`
 
 	// host is the service's name in Cinder's service registry, as
-	// <host>@<backend>.
+	// <host>@<section>.
 	// +required
 	Host string `json:"host"`
 

@@ -3,7 +3,10 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+)
 
 // CinderBackendType is a volume driver.
 //
@@ -21,6 +24,13 @@ const (
 // CinderBackendSpec is one storage that a Cinder serves volumes from.
 //
 // +kubebuilder:validation:XValidation:rule="(self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD') == has(self.rbd) && (self.type == 'Driver') == has(self.driver)",message="exactly the block that matches type must be set: nfs for NFS, rbd for RBD, driver for Driver"
+// +kubebuilder:validation:XValidation:rule="self.?names.?host.orValue(oldSelf.cinderRef.name) in [oldSelf.?names.?host.orValue(oldSelf.cinderRef.name)]",message="cannot be changed, because the volumes belong to it; without the field, the name of the Cinder is in effect",fieldPath=".names.host"
+// +kubebuilder:validation:XValidation:rule="!oldSelf.?names.?cluster.hasValue() || self.?names.?cluster in [oldSelf.?names.?cluster]",message="cannot be changed or removed, because the volumes belong to it",fieldPath=".names.cluster"
+// +kubebuilder:validation:XValidation:rule="!oldSelf.?availabilityZone.hasValue() || self.?availabilityZone in [oldSelf.?availabilityZone]",message="cannot be changed or removed, because the volumes keep their zone",fieldPath=".availabilityZone"
+// +kubebuilder:validation:XValidation:rule="!has(self.availabilityZone) || self.?extraOptions.?backend_availability_zone.orValue(self.availabilityZone) in [self.availabilityZone]",message="differs from backend_availability_zone in extraOptions; remove that option",fieldPath=".availabilityZone"
+// +kubebuilder:validation:XValidation:rule="!has(self.availabilityZone) || oldSelf.?extraOptions.?backend_availability_zone.orValue(self.availabilityZone) in [self.availabilityZone]",message="can be added only with the value that backend_availability_zone in extraOptions has had",fieldPath=".availabilityZone"
+// +kubebuilder:validation:XValidation:rule="self.type != 'NFS' || !self.?names.?cluster.hasValue()",message="Cinder's NFS driver does not start in a cluster; remove this field",fieldPath=".names.cluster"
+// +kubebuilder:validation:XValidation:rule="!oldSelf.?nfs.?snapshots.orValue(false) || self.?nfs.?snapshots.orValue(false)",message="cannot be switched off, because Cinder could not delete the existing snapshots",fieldPath=".nfs.snapshots"
 type CinderBackendSpec struct {
 	// cinderRef names the Cinder in this namespace that serves the backend. It
 	// cannot be changed.
@@ -45,6 +55,18 @@ type CinderBackendSpec struct {
 	// extraOptions. Required if type is Driver.
 	// +optional
 	Driver *DriverBackendSpec `json:"driver,omitempty"`
+
+	// names are the names under which Cinder knows this backend. Set them to take over
+	// the volumes of an existing Cinder.
+	// +optional
+	Names *BackendNames `json:"names,omitempty"`
+
+	// availabilityZone is the zone of this backend and its volumes. It cannot be changed,
+	// but you can add it later with the value that is in effect. Defaults to the option
+	// backend_availability_zone in extraOptions, and otherwise to the zone of the Cinder.
+	// At most 255 characters.
+	// +optional
+	AvailabilityZone AvailabilityZone `json:"availabilityZone,omitempty"`
 
 	// image is the image of this volume service, for example with the library of a
 	// vendor. Its tag must start with its OpenStack release, also beside a digest. An
@@ -93,13 +115,42 @@ func (s *CinderBackendSpec) StorageBlocks() StorageBlocks {
 		{"NFS", s.NFS != nil, `nfs_shares_config nfs_mount_options nfs_mount_point_base nas_secure_file_operations
 			nas_secure_file_permissions nfs_snapshot_support nfs_sparsed_volumes nfs_qcow2_volumes`},
 		{"RBD", s.RBD != nil, "rbd_pool rbd_user rbd_cluster_name rbd_ceph_conf rbd_keyring_conf rbd_secret_uuid"},
-		{"Driver", s.Driver != nil, "nfs_shares_config nfs_mount_point_base nfs_snapshot_support"},
+		{"Driver", s.Driver != nil, "nfs_shares_config nfs_mount_point_base"},
 	}
 }
 
 // NFSBackendSpec is an NFS export that holds volumes.
 type NFSBackendSpec struct {
 	NFSExportSpec `json:",inline"`
+
+	// additionalExports are more exports of the same backend. Cinder puts each new volume
+	// on the export with the least allocated space. If you remove an export, Cinder cannot
+	// find its volumes. At most 15.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=15
+	AdditionalExports *[]DriverExport `json:"additionalExports,omitempty"` // a pointer, so that Go programs can compare this struct
+
+	// snapshots allows snapshots of the volumes. While a volume has a snapshot, a backup
+	// needs space for a temporary copy, and no backup can be restored into the volume. Once
+	// set, it cannot be switched off. Defaults to false.
+	// +optional
+	Snapshots bool `json:"snapshots,omitempty"`
+}
+
+// Exports returns all NFS exports of the backend.
+func (s *CinderBackendSpec) Exports() (exports []NFSExportSpec) {
+	var listed []DriverExport
+	switch {
+	case s.NFS != nil:
+		exports, listed = []NFSExportSpec{s.NFS.NFSExportSpec}, ptr.Deref(s.NFS.AdditionalExports, nil)
+	case s.Driver != nil:
+		listed = s.Driver.Exports
+	}
+	for _, export := range listed {
+		exports = append(exports, NFSExportSpec(export))
+	}
+	return exports
 }
 
 // RBDBackendSpec is a Ceph pool that holds volumes.
@@ -174,11 +225,13 @@ type CinderBackendStatus struct {
 // +kubebuilder:printcolumn:name="Full%",type=integer,JSONPath=`.status.capacity.fullPercent`
 // +kubebuilder:printcolumn:name="Reason",type=string,priority=1,JSONPath=`.status.reason`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=='Ready')].message`
+// +kubebuilder:validation:XValidation:rule="self.spec.?names.?section.orValue(self.metadata.name) in [oldSelf.spec.?names.?section.orValue(self.metadata.name)]",message="cannot be changed, because the volumes belong to it; without the field, the name of the CinderBackend is in effect",fieldPath=".spec.names.section"
+// +kubebuilder:validation:XValidation:rule="self.spec.?names.?volumeBackendName.orValue(self.metadata.name) in [oldSelf.spec.?names.?volumeBackendName.orValue(self.metadata.name)]",message="cannot be changed, because volume types and pools use it; without the field, the name of the CinderBackend is in effect",fieldPath=".spec.names.volumeBackendName"
 type CinderBackend struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard object metadata. The name is a DNS label and
-	// becomes the backend's name in Cinder.
+	// metadata is the standard object metadata. The name is a DNS label. It is
+	// the backend's name in Cinder, unless spec.names has another one.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 

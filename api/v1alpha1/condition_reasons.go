@@ -59,6 +59,7 @@ const (
 	ReasonWaitingForConfig      = "WaitingForConfig"
 	ReasonImageReleaseMismatch  = "ImageReleaseMismatch"
 	ReasonDBSyncFailed          = "DBSyncFailed"
+	ReasonDatabaseInUse         = "DatabaseInUse"
 	ReasonDBSyncInProgress      = "DBSyncInProgress"
 	ReasonVersionParseError     = "VersionParseError"
 	ReasonDowngradeNotSupported = "DowngradeNotSupported"
@@ -199,6 +200,7 @@ const (
 const (
 	ReasonConfigProjected      = "ConfigProjected"
 	ReasonChangeWaits          = "ChangeWaits"
+	ReasonHostAccessNotAllowed = "HostAccessNotAllowed"
 	ReasonWaitingForProjection = "WaitingForProjection"
 )
 

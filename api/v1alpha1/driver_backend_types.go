@@ -3,9 +3,9 @@
 
 package v1alpha1
 
-// DriverBackendSpec is any volume driver of Cinder. Its pod has no privileges. That
-// is enough to call the management API of an array, and to use NFS and Ceph. It is
-// not enough to copy data over iSCSI, Fibre Channel or NVMe.
+// DriverBackendSpec is any volume driver of Cinder. By default its pod has no
+// privileges. That is enough to call the management API of an array, and to use NFS
+// and Ceph.
 type DriverBackendSpec struct {
 	// class is the Python class of the driver, such as
 	// cinder.volume.drivers.netapp.common.NetAppDriver. At most 256 characters.
@@ -58,6 +58,12 @@ type DriverBackendSpec struct {
 	// stays ready if the array fails after the start of the driver.
 	// +optional
 	Probe *DriverProbe `json:"probe,omitempty"`
+
+	// hostAccess makes the pod root on its node. Cinder needs that to copy data over
+	// iSCSI, Fibre Channel or NVMe, and for LVM. It works only in the namespaces that
+	// hostAccessNamespaces of the cluster's registration lists. Defaults to no access.
+	// +optional
+	HostAccess *HostAccessSpec `json:"hostAccess,omitempty"`
 }
 
 // DriverSecretOption is an option whose value is in a Secret.
@@ -130,7 +136,7 @@ type DriverSection struct {
 	SecretOptions []DriverSecretOption `json:"secretOptions,omitempty"`
 }
 
-// DriverExport is an NFS export of a driver.
+// DriverExport is an NFS export in a list.
 type DriverExport struct {
 	// The fields are those of NFSExportSpec. In a list, the API server needs their maximum lengths to
 	// accept the cost of their rules.

@@ -3,6 +3,11 @@
 
 package v1alpha1
 
+import (
+	"slices"
+	"strings"
+)
+
 // NFSExportSpec names an NFS export and how it is mounted.
 type NFSExportSpec struct {
 	// server is the NFS server's name or IPv4 address.
@@ -31,13 +36,33 @@ type NFSExportSpec struct {
 }
 
 // CephHost is a monitor's address: a host name or an IPv4 address with an
-// optional :port.
+// optional :port, or an address as "ceph mon dump" prints it.
 //
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=253
-// +kubebuilder:validation:Pattern=`^[A-Za-z0-9.-]+(:[0-9]{1,5})?$`
-// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[A-Za-z0-9.-]+(:[0-9]{1,5})?$')`,message="must be one host name or IPv4 address with an optional port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and 192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6 is not supported"
+// +kubebuilder:validation:Pattern=`^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$`
+// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$')`,message="must be one monitor: a host name or an IPv4 address with an optional port, or an address as Ceph prints it, in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]; IPv6 is not supported"
 type CephHost string
+
+// Addresses returns the addresses of the monitor, each as a host with an optional :port.
+func (h CephHost) Addresses() []string {
+	addresses := strings.Split(strings.Trim(string(h), "[]"), ",")
+	for i, address := range addresses {
+		if strings.Count(address, ":") == 2 && (strings.HasPrefix(address, "v1:") || strings.HasPrefix(address, "v2:")) {
+			address = address[len("v1:"):]
+		}
+		addresses[i], _, _ = strings.Cut(address, "/")
+	}
+	return addresses
+}
+
+// MixesMonitorForms reports whether the pool has a monitor with a host name, and one in the form that
+// Ceph prints. Ceph cannot read such a list.
+func (r RBDPoolSpec) MixesMonitorForms() bool {
+	printed := func(h CephHost) bool { return h.Addresses()[0] != string(h) }
+	named := func(h CephHost) bool { return strings.Trim(h.Addresses()[0], "0123456789.:") != "" }
+	return slices.ContainsFunc(r.Monitors, printed) && slices.ContainsFunc(r.Monitors, named)
+}
 
 // IPv4CIDR is a network in its canonical form, such as 10.244.0.0/16.
 //
@@ -69,7 +94,8 @@ type RBDPoolSpec struct {
 
 	// monitors are the addresses of the cluster's monitors, each a host name or an
 	// IPv4 address with an optional :port. A bare address is tried on port 3300
-	// and then on port 6789. At most 16.
+	// and then on port 6789. If none has a host name, you can also write them as Ceph
+	// prints them, such as "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]". At most 16.
 	// +required
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1

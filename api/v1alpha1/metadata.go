@@ -76,6 +76,10 @@ const (
 	// Secret.
 	AnnotationAllowedNamespaces = "cinder.openstack.c5c3.io/allowed-namespaces"
 
+	// AnnotationHostAccessNamespaces carries, on a Cluster of Cluster API, what the key hostAccessNamespaces carries
+	// in a Secret.
+	AnnotationHostAccessNamespaces = "cinder.openstack.c5c3.io/host-access-namespaces"
+
 	// AnnotationAPIServerCIDRs carries, on a Cluster of Cluster API, what the key apiServerCIDRs carries in a Secret.
 	AnnotationAPIServerCIDRs = "cinder.openstack.c5c3.io/api-server-cidrs"
 
@@ -89,6 +93,10 @@ const (
 	// RegistrationKeyAllowedNamespaces is the key of a registration Secret that holds the hub's namespaces whose
 	// Cinders may use the cluster, separated by commas; "*" is all.
 	RegistrationKeyAllowedNamespaces = "allowedNamespaces"
+
+	// RegistrationKeyHostAccessNamespaces is the key of a registration Secret that holds the namespaces whose
+	// backends may be root on the nodes of the cluster, separated by commas.
+	RegistrationKeyHostAccessNamespaces = "hostAccessNamespaces"
 
 	// RegistrationKeyAPIServerCIDRs is the key of a registration Secret that holds the networks the target's API
 	// servers reach pods from, separated by commas.

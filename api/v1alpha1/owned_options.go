@@ -4,6 +4,7 @@
 package v1alpha1
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -109,4 +110,31 @@ func RefersToCredential(value string) bool {
 		}
 	}
 	return false
+}
+
+// FixedOption is an option of [DEFAULT] that has a field in the spec of a Cinder.
+//
+// +kubebuilder:object:generate=false
+type FixedOption struct {
+	// Name is the name of the option, and Default is Cinder's default.
+	Name, Default string
+	// Value is the value of the field. It is empty if the field is not set.
+	Value string
+}
+
+// The options that FixedOptions returns.
+const (
+	OptionVolumeNameTemplate   = "volume_name_template"
+	OptionSnapshotNameTemplate = "snapshot_name_template"
+	OptionStorageZone          = "storage_availability_zone"
+)
+
+// FixedOptions returns the options of spec.nameTemplates and spec.availabilityZone.
+func (s *CinderSpec) FixedOptions() []FixedOption {
+	templates := cmp.Or(s.NameTemplates, &NameTemplates{})
+	return []FixedOption{
+		{OptionVolumeNameTemplate, "volume-%s", string(templates.Volume)},
+		{OptionSnapshotNameTemplate, "snapshot-%s", string(templates.Snapshot)},
+		{OptionStorageZone, "nova", string(s.AvailabilityZone)},
+	}
 }

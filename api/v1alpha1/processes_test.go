@@ -141,7 +141,7 @@ func TestMountOptions_UnsafeOnesAreRemoved(t *testing.T) {
 }
 
 func TestStorageDefaults(t *testing.T) {
-	nfs := NFSBackendSpec{NFSExportSpec{Server: "nfs", Path: "/volumes"}}
+	nfs := NFSBackendSpec{NFSExportSpec: NFSExportSpec{Server: "nfs", Path: "/volumes"}}
 	if got := nfs.EffectiveMountOptions(); got != "nfsvers=4.1,soft,timeo=30,retrans=2" {
 		t.Errorf("unset mount options are %q", got)
 	}

@@ -30,6 +30,13 @@ func NextRelease(release string) (next string, ok bool) {
 	return fmt.Sprintf("%04d.1", year+1), err == nil
 }
 
+// CanUpgrade reports whether one upgrade leads from a release to another one. That is the next
+// release. Cinder 2025.1 can also skip 2025.2, which changes neither the schema nor an RPC version.
+func CanUpgrade(from, to string) bool {
+	next, ok := NextRelease(from)
+	return ok && to == next || from == "2025.1" && to == "2026.1"
+}
+
 // CheckUpgradePath returns a reason and a message if the wanted release does not follow the
 // installed one. The operator holds such an upgrade, and admission warns of it.
 func CheckUpgradePath(installed, wanted string) (reason, message string) {
@@ -42,7 +49,7 @@ func CheckUpgradePath(installed, wanted string) (reason, message string) {
 	case wanted < installed:
 		return ReasonDowngradeNotSupported, fmt.Sprintf(
 			"release %s is installed, and its database schema cannot be downgraded to %s: set spec.openStackRelease back to %s", installed, wanted, installed)
-	case wanted != next:
+	case !CanUpgrade(installed, wanted):
 		return ReasonUpgradePathInvalid, fmt.Sprintf("release %s is installed and %s skips a release: upgrade to %s first", installed, wanted, next)
 	}
 	return "", ""

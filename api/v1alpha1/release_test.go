@@ -18,6 +18,7 @@ func TestCheckUpgradePath_AllowsOnlyTheNextRelease(t *testing.T) {
 		"the first half of the next":       {"2026.2", "2027.1", "", ""},
 		"across a decade":                  {"2029.2", "2030.1", "", ""},
 		"half a year back":                 {"2026.2", "2026.1", ReasonDowngradeNotSupported, "back to 2026.2"},
+		"from 2025.1 past 2025.2":          {"2025.1", "2026.1", "", ""},
 		"years back":                       {"2027.1", "2025.2", ReasonDowngradeNotSupported, "back to 2027.1"},
 		"a whole year at once":             {"2026.1", "2027.1", ReasonUpgradePathInvalid, "upgrade to 2026.2 first"},
 		"the same half of the next":        {"2026.2", "2027.2", ReasonUpgradePathInvalid, "upgrade to 2027.1 first"},

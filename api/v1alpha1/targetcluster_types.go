@@ -53,6 +53,12 @@ type TargetClusterStatus struct {
 	// +listType=set
 	AllowedNamespaces []string `json:"allowedNamespaces,omitempty"`
 
+	// hostAccessNamespaces are the namespaces whose CinderBackends may use
+	// spec.driver.hostAccess, and so become root on the nodes. Empty means none.
+	// +optional
+	// +listType=set
+	HostAccessNamespaces []string `json:"hostAccessNamespaces,omitempty"`
+
 	// admits summarizes the allowed hub namespaces for kubectl get: "*" means all,
 	// "(none)" means none, and a long list ends in "+ N more...". The flag
 	// --require-allowed-namespaces is taken into account. Empty means that the

@@ -30,6 +30,9 @@ hubID: ""
 # -- Run Cinders without `spec.targetClusterRef` on the hub. With `false`, the operator refuses them. Its account then has no
 # access to workloads on the hub. It can read only the Secrets in `clusters.namespace`, and its own certificate
 hubWorkloads: true
+# -- Namespaces whose CinderBackends may be root on the nodes of the hub (`spec.driver.hostAccess`). A target cluster has this
+# list in its registration
+hubHostAccessNamespaces: []
 
 clusters:
   # -- Namespace of the Secrets that register target clusters; an empty value disables target clusters
@@ -60,7 +63,7 @@ policies:
   enabled: false
   # -- Limits for all namespaces, as lists: `images`, `priorityClasses`, `nfsExports`, `cephMonitors`, `cephNetworks`, `egress`, `hostnames`.
   # An omitted list allows all values, and an empty list allows none. The lists `serviceAccounts`, `userAndGroupIDs`,
-  # `podLabels`, `podAnnotations`, `storageClasses` and `driverClasses` allow no value if they are omitted
+  # `podLabels`, `podAnnotations`, `storageClasses`, `driverClasses` and `hostAccess` allow no value if they are omitted
   limits: {}
   # -- Limits for individual namespaces, as `NAMESPACE: {images: [...]}`. Each list replaces the list with the same name in `limits`
   namespaceLimits: {}

@@ -27,6 +27,7 @@ type options struct {
 	HubID      string
 
 	HubWorkloads             bool
+	HubHostAccessNamespaces  []string
 	ClustersNamespace        string
 	RequireAllowedNamespaces bool
 	AllowInsecureTargets     bool
@@ -115,6 +116,8 @@ func flagSet(o *options) *pflag.FlagSet {
 
 	fs.BoolVar(&o.HubWorkloads, "hub-workloads", o.HubWorkloads,
 		"run Cinders without spec.targetClusterRef on the hub; if false, the operator refuses them and needs no permissions for Secrets and workloads on the hub")
+	fs.StringSliceVar(&o.HubHostAccessNamespaces, "hub-host-access-namespaces", o.HubHostAccessNamespaces,
+		"`namespaces`, separated by commas, whose CinderBackends may be root on the nodes of the hub; defaults to none. A target cluster has this list in its registration")
 	fs.StringVar(&o.ClustersNamespace, "clusters-namespace", o.ClustersNamespace,
 		"hub `namespace` that holds the registrations of target clusters; an empty value disables target clusters")
 	fs.BoolVar(&o.RequireAllowedNamespaces, "require-allowed-namespaces", o.RequireAllowedNamespaces,
@@ -187,6 +190,11 @@ func (o *options) validate() error {
 		}
 		if len(validation.IsDNS1123Label(f.value)) > 0 {
 			fault(f.flag, "%q is not a valid namespace name: %s", f.value, nameRule)
+		}
+	}
+	for _, namespace := range o.HubHostAccessNamespaces {
+		if len(validation.IsDNS1123Label(namespace)) > 0 {
+			fault("hub-host-access-namespaces", "%q is not a valid namespace name: %s", namespace, nameRule)
 		}
 	}
 	if !o.HubWorkloads && o.ClustersNamespace == "" {

@@ -43,7 +43,7 @@ func TestHelpNamesEveryFlagAndDefault(t *testing.T) {
 func TestFlags_AreExactlyThese(t *testing.T) {
 	want := []string{
 		"kubeconfig", "namespace", "hub-id",
-		"hub-workloads", "clusters-namespace", "require-allowed-namespaces", "allow-insecure-targets", "allow-local-targets",
+		"hub-workloads", "hub-host-access-namespaces", "clusters-namespace", "require-allowed-namespaces", "allow-insecure-targets", "allow-local-targets",
 		"abandon-after", "connect-grace", "probe-interval", "probe-timeout", "probe-failures",
 		"default-image-pull-policy", "max-concurrent-reconciles",
 		"leader-elect", "leader-election-namespace",

@@ -105,13 +105,14 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 			Permissions:     needs,
 			Logger:          log.WithName("clusters"),
 		},
-		Hub:                 local,
-		Recorder:            recorder,
-		ClustersNamespace:   o.ClustersNamespace,
-		WithoutHubWorkloads: !o.HubWorkloads,
-		OperatorNamespaces:  []string{h.namespace, o.WebhookNamespace},
-		OnDeregistered:      projector.ForgetCluster,
-		Metrics:             crmetrics.Registry,
+		Hub:                     local,
+		Recorder:                recorder,
+		ClustersNamespace:       o.ClustersNamespace,
+		WithoutHubWorkloads:     !o.HubWorkloads,
+		HubHostAccessNamespaces: o.HubHostAccessNamespaces,
+		OperatorNamespaces:      []string{h.namespace, o.WebhookNamespace},
+		OnDeregistered:          projector.ForgetCluster,
+		Metrics:                 crmetrics.Registry,
 	})
 	if err != nil {
 		return fmt.Errorf("set up the registry of target clusters: %w", err)

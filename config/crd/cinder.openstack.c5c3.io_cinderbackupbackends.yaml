@@ -201,21 +201,22 @@ spec:
                     description: |-
                       monitors are the addresses of the cluster's monitors, each a host name or an
                       IPv4 address with an optional :port. A bare address is tried on port 3300
-                      and then on port 6789. At most 16.
+                      and then on port 6789. If none has a host name, you can also write them as Ceph
+                      prints them, such as "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]". At most 16.
                     items:
                       description: |-
                         CephHost is a monitor's address: a host name or an IPv4 address with an
-                        optional :port.
+                        optional :port, or an address as "ceph mon dump" prints it.
                       maxLength: 253
                       minLength: 1
-                      pattern: ^[A-Za-z0-9.-]+(:[0-9]{1,5})?$
+                      pattern: ^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be one host name or IPv4 address with an optional
-                          port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and
-                          192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6
-                          is not supported'
-                        rule: self.matches(r'^[A-Za-z0-9.-]+(:[0-9]{1,5})?$')
+                      - message: 'must be one monitor: a host name or an IPv4 address
+                          with an optional port, or an address as Ceph prints it,
+                          in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0];
+                          IPv6 is not supported'
+                        rule: self.matches(r'^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$')
                     maxItems: 16
                     minItems: 1
                     type: array

@@ -1119,6 +1119,17 @@ spec:
                   rule: has(self.targetCPUUtilization) || has(self.targetMemoryUtilization)
                 - message: minReplicas must not exceed maxReplicas
                   rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
+              availabilityZone:
+                description: |-
+                  availabilityZone is the zone of the backends that name none, and of new volumes
+                  that name none. It cannot be changed, but you can add it later with the value that
+                  is in effect. Defaults to nova. At most 255 characters.
+                maxLength: 255
+                type: string
+                x-kubernetes-validations:
+                - message: must be one zone of letters, digits, dots, underscores
+                    and hyphens, with single spaces between words
+                  rule: self.matches(r'^[A-Za-z0-9._-]+( [A-Za-z0-9._-]+)*$')
               backup:
                 description: |-
                   backup configures the backup service. It runs only while a CinderBackupBackend
@@ -3242,6 +3253,32 @@ spec:
                 x-kubernetes-validations:
                 - message: exactly one of clusterRef or secretRef must be set
                   rule: has(self.clusterRef) != has(self.secretRef)
+              nameTemplates:
+                description: |-
+                  nameTemplates say how Cinder names volumes and snapshots on the storage. Set them
+                  to take over the volumes of an existing Cinder.
+                properties:
+                  snapshot:
+                    description: |-
+                      snapshot is the option snapshot_name_template. At most 64 characters. Defaults to
+                      snapshot-%s.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must have exactly one %s for the ID, and otherwise
+                        only letters, digits, dots, underscores and hyphens
+                      rule: self.matches(r'^[A-Za-z0-9._-]*%s[A-Za-z0-9._-]*$')
+                  volume:
+                    description: |-
+                      volume is the option volume_name_template. At most 64 characters. Defaults to
+                      volume-%s.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must have exactly one %s for the ID, and otherwise
+                        only letters, digits, dots, underscores and hyphens
+                      rule: self.matches(r'^[A-Za-z0-9._-]*%s[A-Za-z0-9._-]*$')
+                type: object
               networkPolicy:
                 description: |-
                   networkPolicy limits the connections to and from the pods. By default all
@@ -5564,6 +5601,51 @@ spec:
                 spec.autoscaling scales the same Deployment
               rule: '!(has(self.autoscaling) && has(self.api) && has(self.api.deployment)
                 && has(self.api.deployment.verticalAutoscaling))'
+            - fieldPath: .nameTemplates.volume
+              message: cannot be changed, because Cinder would not find its volumes;
+                without the field, volume_name_template in extraConfig is in effect,
+                or else volume-%s
+              rule: '!self.?nameTemplates.?volume.hasValue() && !oldSelf.?nameTemplates.?volume.hasValue()
+                || self.?nameTemplates.?volume.orValue(self.?secretConfig.?DEFAULT.?volume_name_template.hasValue()
+                ? ''?'' : self.?extraConfig.?DEFAULT.?volume_name_template.orValue(''volume-%s''))
+                in [oldSelf.?nameTemplates.?volume.orValue(oldSelf.?secretConfig.?DEFAULT.?volume_name_template.hasValue()
+                ? ''?'' : oldSelf.?extraConfig.?DEFAULT.?volume_name_template.orValue(''volume-%s''))]'
+            - fieldPath: .nameTemplates.volume
+              message: conflicts with volume_name_template in extraConfig or secretConfig;
+                remove that option
+              rule: '!self.?nameTemplates.?volume.hasValue() || !self.?secretConfig.?DEFAULT.?volume_name_template.hasValue()
+                && self.?extraConfig.?DEFAULT.?volume_name_template.orValue(self.nameTemplates.volume)
+                in [self.nameTemplates.volume]'
+            - fieldPath: .nameTemplates.snapshot
+              message: cannot be changed, because Cinder would not find its snapshots;
+                without the field, snapshot_name_template in extraConfig is in effect,
+                or else snapshot-%s
+              rule: '!self.?nameTemplates.?snapshot.hasValue() && !oldSelf.?nameTemplates.?snapshot.hasValue()
+                || self.?nameTemplates.?snapshot.orValue(self.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue()
+                ? ''?'' : self.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(''snapshot-%s''))
+                in [oldSelf.?nameTemplates.?snapshot.orValue(oldSelf.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue()
+                ? ''?'' : oldSelf.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(''snapshot-%s''))]'
+            - fieldPath: .nameTemplates.snapshot
+              message: conflicts with snapshot_name_template in extraConfig or secretConfig;
+                remove that option
+              rule: '!self.?nameTemplates.?snapshot.hasValue() || !self.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue()
+                && self.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(self.nameTemplates.snapshot)
+                in [self.nameTemplates.snapshot]'
+            - fieldPath: .availabilityZone
+              message: cannot be changed, because the volumes keep their zone; without
+                the field, storage_availability_zone in extraConfig is in effect,
+                or else nova
+              rule: '!self.?availabilityZone.hasValue() && !oldSelf.?availabilityZone.hasValue()
+                || self.?availabilityZone.orValue(self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue()
+                ? ''?'' : self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue(''nova''))
+                in [oldSelf.?availabilityZone.orValue(oldSelf.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue()
+                ? ''?'' : oldSelf.?extraConfig.?DEFAULT.?storage_availability_zone.orValue(''nova''))]'
+            - fieldPath: .availabilityZone
+              message: conflicts with storage_availability_zone in extraConfig or
+                secretConfig; remove that option
+              rule: '!self.?availabilityZone.hasValue() || !self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue()
+                && self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue(self.availabilityZone)
+                in [self.availabilityZone]'
           status:
             default:
               observedGeneration: -1
@@ -5882,7 +5964,7 @@ spec:
                     host:
                       description: |-
                         host is the service's name in Cinder's service registry, as
-                        <host>@<backend>.
+                        <host>@<section>.
                       type: string
                     migrationWarning:
                       description: |-

@@ -22,7 +22,7 @@ data:
   egress: 10.0.0.0/8 fd00::/8 monitoring
   # Host names of gateways, with or without a path.
   hostnames: "*.storage.example.org api.example.org/volume"
-  # Each of these six lists permits nothing if it is left out.
+  # Each of these seven lists permits nothing if it is left out.
   serviceAccounts: cinder
   userAndGroupIDs: Fixed
   # Keys with any value, keys with one value, and all keys with a prefix.
@@ -30,6 +30,8 @@ data:
   podAnnotations: monitoring.example.org/*
   storageClasses: scratch
   driverClasses: cinder.volume.drivers.netapp.common.NetAppDriver
+  # Only "*" permits spec.driver.hostAccess.
+  hostAccess: ""
   # For the namespace openstack.
   openstack.images: registry.example.org/openstack registry.example.org/testing
   openstack.nfsExports: "*"

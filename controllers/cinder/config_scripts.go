@@ -21,7 +21,7 @@ import (
 func applyScripts(ctx context.Context, p *pass.Pass) error {
 	var detaching []string
 	for _, b := range p.Facts.DeletedBackends() {
-		detaching = append(detaching, b.Name)
+		detaching = append(detaching, b.ServiceHost())
 	}
 	base, current := render.ScriptsName(p.Cinder.Name), scripts.ConfigMap(p.Cinder, detaching...)
 	apply := func(version *corev1.ConfigMap) error {

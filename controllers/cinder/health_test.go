@@ -10,7 +10,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/internal/report"
 )
 
@@ -50,7 +49,7 @@ func (h *health) begun(namespace string) int {
 }
 
 type probedRegistry struct {
-	cinder.Registry
+	*clusters.Registry
 	health *health
 }
 

@@ -264,7 +264,6 @@ func TestManagedDatabase_SwitchKeepsTheFormerDatabase(t *testing.T) {
 	}
 	for _, gvk := range sqlKinds {
 		f.awaitField(gvk, cinderName, "mariadb-2", "spec", "mariaDbRef", "name")
-		f.awaitField(gvk, cinderName, nil, "spec", "cleanupPolicy")
 	}
 	f.readySQL(sqlKinds...)
 	if got := f.secretValue("cinder-db-connection", "connection"); got != used {
@@ -274,6 +273,9 @@ func TestManagedDatabase_SwitchKeepsTheFormerDatabase(t *testing.T) {
 	f.eventually("the new connection", func(context.Context) error {
 		return contains(f.secretValue("cinder-db-connection", "connection"), "@mariadb-2.")
 	})
+	for _, gvk := range sqlKinds {
+		f.awaitField(gvk, cinderName, nil, "spec", "cleanupPolicy")
+	}
 }
 
 func TestManagedDatabase_IsKeptAfterASwitchToAHost(t *testing.T) {
@@ -310,6 +312,7 @@ func TestManagedDatabase_IsKeptAfterASwitchToAHost(t *testing.T) {
 			f.readySQL(sqlKinds...)
 			f.endJob("cinder-db-sync", true)
 			f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionTrue, v1alpha1.ReasonDatabaseSynced)
+			f.awaitField(projection.MariaDBDatabase, cinderName, nil, "spec", "cleanupPolicy")
 			hold := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":["k8s.mariadb.com/finalizer"]}}`))
 			for _, gvk := range sqlKinds {
 				if err := f.children.Patch(t.Context(), f.objectOf(gvk, cinderName), hold); err != nil {

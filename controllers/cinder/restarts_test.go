@@ -152,6 +152,15 @@ var otherRestarts = []restart{
 		s.edit(s.rbd, func() { s.rbd.Spec.ExtraOptions = map[string]string{"rbd_max_clone_depth": "3"} })
 	}},
 	{"CinderBackend, attached or detached", "b", "the backup service mounts its export or its keyring", nil, func(s *storage) { s.backend("nfs-new") }},
+	{"CinderBackend spec.nfs.additionalExports", "vb", "", nil, func(s *storage) {
+		s.edit(s.nfs, func() {
+			s.nfs.Spec.NFS.AdditionalExports = &[]v1alpha1.DriverExport{{Server: s.nfsServer(), Path: "/more"}}
+		})
+	}},
+	{"CinderBackend spec.nfs.snapshots", "v", "", nil, func(s *storage) { s.edit(s.nfs, func() { s.nfs.Spec.NFS.Snapshots = true }) }},
+	{"CinderBackend spec.availabilityZone, .names.cluster", "v", "when you add them", nil, func(s *storage) {
+		s.edit(s.rbd, func() { s.rbd.Spec.AvailabilityZone = "nova" })
+	}},
 	{"CinderBackend spec.migrateTo", "v", "only the source", nil, func(s *storage) {
 		s.edit(s.rbd, func() { s.rbd.Spec.MigrateTo = []string{"nfs-a"} })
 	}},
@@ -400,6 +409,8 @@ func (s *storage) wantRestarts(line restart, before map[string]string, volumes .
 
 // noLine lists the fields that are not in the table, with the reason.
 var noLine = map[string]string{
+	"Cinder.availabilityZone":       "keeps the value in effect",
+	"Cinder.nameTemplates":          "keeps the values in effect",
 	"Cinder.openStackRelease":       "an upgrade, of which the page says more",
 	"Cinder.secretStoreRef":         "a gate in front of the credentials, which no pod knows of",
 	"Cinder.targetClusterRef":       "immutable",

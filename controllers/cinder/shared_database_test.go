@@ -8,11 +8,9 @@ import (
 	"errors"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -53,7 +51,8 @@ func TestSharedDatabase_IsKeptWhenOneCinderIsDeleted(t *testing.T) {
 			f.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running")
 			cr := f.cinder(managedDatabase)
 			f.readySQL(sqlKinds...)
-			f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDBSyncInProgress)
+			f.endJob("cinder-db-sync", true)
+			f.awaitField(projection.MariaDBDatabase, cinderName, nil, "spec", "cleanupPolicy")
 			share(f)
 			hold := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":["k8s.mariadb.com/finalizer"]}}`))
 			if err := f.children.Patch(t.Context(), f.objectOf(projection.MariaDBDatabase, cinderName), hold); err != nil {

@@ -31,6 +31,11 @@ func waitingForProjection(format string, args ...any) conditionResult {
 // service's Deployment mounts a Secret with the current configuration of the satellite. It does not
 // wait for the rollout.
 func (r *reconciler) configProjected(ctx context.Context, target clusters.Target, parent *v1alpha1.Cinder, s satellite, values storage.Values) (conditionResult, error) {
+	if s.needsHostAccess {
+		if refusal, err := clusters.HostAccessRefusal(r.Registry, parent.Spec.TargetClusterRef, s.GetNamespace()); err != nil || refusal != "" {
+			return conditionResult{metav1.ConditionFalse, v1alpha1.ReasonHostAccessNotAllowed, refusal}, err
+		}
+	}
 	files, err := s.files(parent, values)
 	if err != nil {
 		// The Cinder controller skips a satellite that cannot be rendered.

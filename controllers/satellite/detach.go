@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/internal/render"
 )
 
 const (
@@ -170,7 +169,7 @@ func (r *reconciler) releaseAbandoned(ctx context.Context, s satellite, parent *
 	}
 	return r.removeFinalizer(ctx, s, corev1.EventTypeWarning, eventRemoteChildrenAbandoned, fmt.Sprintf(
 		"abandoned by annotation: the service %s and its volumes stay in the database of Cinder %s; Deployment %s and the revisions of Secret %s stay in namespace %s on %s until the operator reaches them",
-		render.VolumeHost(parent.Name, s.GetName()), parent.Name, r.kind.deployment(parent.Name, s.GetName()),
+		s.serviceHost, parent.Name, r.kind.deployment(parent.Name, s.GetName()),
 		r.kind.revisionBase(parent.Name, s.GetName()), s.GetNamespace(), where))
 }
 

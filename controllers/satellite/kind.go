@@ -54,6 +54,9 @@ type satellite struct {
 
 	cinder, typ string
 	driver      storage.Driver
+	// serviceHost and needsHostAccess are set only for a volume backend.
+	serviceHost     string
+	needsHostAccess bool
 	// files renders the configuration.
 	files func(*v1alpha1.Cinder, storage.Values) (map[string]string, error)
 	// ignoredOptions says which options are not rendered; empty if all are.
@@ -70,6 +73,7 @@ func satelliteOf(o any) satellite {
 	if b, ok := o.(*v1alpha1.CinderBackend); ok {
 		return satellite{
 			Object: b, cinder: b.Spec.CinderRef.Name, typ: string(b.Spec.Type), driver: storage.ForBackend(b),
+			serviceHost: b.ServiceHost(), needsHostAccess: b.Spec.HostAccess() != nil,
 			files:          func(c *v1alpha1.Cinder, v storage.Values) (map[string]string, error) { return conf.Backend(c, b, v) },
 			ignoredOptions: conf.LeftOutOfBackend(b),
 			conditions:     &b.Status.Conditions, observedGeneration: &b.Status.ObservedGeneration, reason: &b.Status.Reason,

@@ -161,7 +161,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 	if err != nil {
 		return r.handleError(s, v1alpha1.ConditionConfigProjected, err)
 	}
-	if !projected.isTrue() {
+	if projected.reason == v1alpha1.ReasonWaitingForProjection {
 		projected.message += r.projectionBlocker(parent)
 	}
 	if s.ignoredOptions != "" {

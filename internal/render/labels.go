@@ -46,6 +46,8 @@ const (
 	// AnnotationRerunKey is the reason for which a Job runs. A Job that succeeded runs again when
 	// the value changes.
 	AnnotationRerunKey = "cinder.c5c3.io/rerun-key"
+	// AnnotationLastCheck is the time at which the predecessor of a db-sync Job found heartbeats.
+	AnnotationLastCheck = "cinder.c5c3.io/last-heartbeat-check"
 	// AnnotationBackendUID is the UID of the CinderBackend that a service-remove Job removes from
 	// the service registry.
 	AnnotationBackendUID = "cinder.c5c3.io/backend-uid"

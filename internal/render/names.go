@@ -110,9 +110,6 @@ func BackendUsageName(cinder, backend string) string {
 	return FitName(MaxName, cinder, backend, "usage")
 }
 
-// VolumeHost returns the host name of a backend in the service registry of Cinder.
-func VolumeHost(cinder, backend string) string { return cinder + "@" + backend }
-
 // BackupHost returns the host name of the backup service in the service registry of Cinder. It does
 // not contain the name of the backup target, so existing backups stay usable when the target is
 // replaced.

@@ -17,6 +17,8 @@ const (
 	VolumeDir       = "/etc/cinder/volume.conf.d"
 	BackupDir       = "/etc/cinder/backup.conf.d"
 	ScriptsDir      = "/etc/cinder/scripts"
+	// HostCommandsDir has the commands that run on the node. The script start puts it on PATH.
+	HostCommandsDir = "/etc/cinder/host-commands"
 	// ReporterDir has the Python package of the reporter.
 	ReporterDir   = "/etc/cinder-reporter"
 	StateDir      = storage.StateDir

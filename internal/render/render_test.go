@@ -36,7 +36,6 @@ func TestNamesOfChildren(t *testing.T) {
 		render.DBContractName("cinder"):             "cinder-db-contract",
 		render.DBPurgeName("cinder"):                "cinder-db-purge",
 		render.ServiceRemoveName("cinder", "nfs-a"): "cinder-nfs-a-service-remove",
-		render.VolumeHost("cinder", "nfs-a"):        "cinder@nfs-a",
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -42,7 +42,7 @@ func withKey(ref v1alpha1.KeyRefSpec, fallback string) v1alpha1.KeyRefSpec {
 
 // sections returns the backend's own section, and then the extra ones.
 func (d anyDriver) sections() []v1alpha1.DriverSection {
-	return append([]v1alpha1.DriverSection{{Name: d.backend.Name, SecretOptions: d.spec.SecretOptions}}, d.spec.ExtraSections...)
+	return append([]v1alpha1.DriverSection{{Name: d.backend.EffectiveNames().Section, SecretOptions: d.spec.SecretOptions}}, d.spec.ExtraSections...)
 }
 
 // Secrets returns the values of the options and the contents of the files.
@@ -118,6 +118,7 @@ func (d anyDriver) Plan(values Values) Plan {
 		// The renderer fills this file.
 		plan.Pod.Files = []File{{Key: KeySecretOptions, Path: BackendsDir + "/" + KeySecretOptions}}
 	}
+	plan.Pod.Host, plan.DataPath.Host = d.spec.HostAccess, d.spec.HostAccess
 	d.addExports(&plan)
 	d.addProbe(&plan)
 	for _, spec := range d.spec.Files {
@@ -150,14 +151,8 @@ func (d anyDriver) addExports(plan *Plan) {
 	if len(d.spec.Exports) == 0 {
 		return
 	}
-	shares := File{Key: "shares", Path: BackendsDir + "/" + d.backend.Name + ".shares"}
-	for _, spec := range d.spec.Exports {
-		export := v1alpha1.NFSExportSpec(spec)
-		shares.Content += export.Export() + "\n"
-		plan.Pod.Exports = append(plan.Pod.Exports, nfs{export}.plan("", "export-", volumeMounts).Pod.Exports...)
-	}
-	plan.Pod.Files, plan.DataPath.Exports = append(plan.Pod.Files, shares), plan.Pod.Exports
-	plan.Options = append(plan.Options, Option{Name: "nfs_mount_point_base", Value: volumeMounts}, Option{Name: "nfs_shares_config", Value: shares.Path})
+	shares := plan.addShares(d.backend.Name, d.backend.Spec.Exports())
+	plan.Options = append(plan.Options, Option{Name: "nfs_mount_point_base", Value: volumeMounts}, Option{Name: "nfs_shares_config", Value: shares})
 }
 
 func (d anyDriver) addProbe(plan *Plan) {

@@ -14,7 +14,7 @@ import (
 
 func volumeDrivers(b *v1alpha1.CinderBackend) map[v1alpha1.CinderBackendType]Driver {
 	return map[v1alpha1.CinderBackendType]Driver{
-		v1alpha1.CinderBackendTypeNFS:    nfsVolumes{nfs{orEmpty(b.Spec.NFS).NFSExportSpec}, b.Name},
+		v1alpha1.CinderBackendTypeNFS:    nfsVolumes{nfs{orEmpty(b.Spec.NFS).NFSExportSpec}, b},
 		v1alpha1.CinderBackendTypeRBD:    rbdVolumes{rbd{orEmpty(b.Spec.RBD).RBDPoolSpec}, orEmpty(b.Spec.RBD).SecretUUID},
 		v1alpha1.CinderBackendTypeDriver: anyDriver{b, orEmpty(b.Spec.Driver)},
 	}

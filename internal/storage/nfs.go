@@ -4,6 +4,7 @@
 package storage
 
 import (
+	"cmp"
 	"crypto/md5"
 	"encoding/hex"
 	"errors"
@@ -50,43 +51,81 @@ func validateExport(field string, export v1alpha1.NFSExportSpec) error {
 	return nil
 }
 
-// plan mounts the export where Cinder expects it: below base, in a directory that is named after
+// mount puts the export where Cinder expects it: below base, in a directory that is named after
 // the MD5 of `server:path`. This digest has no security purpose.
-func (n nfs) plan(class, volumePrefix, base string) Plan {
+func (n nfs) mount(volumePrefix, base string) Export {
 	sum := md5.Sum([]byte(n.export.Export()))
 	hash := hex.EncodeToString(sum[:])
-	plan := Plan{
-		Class:  class,
-		Pod:    Needs{Exports: []Export{{NFSExportSpec: n.export, Volume: volumePrefix + hash, MountPath: base + "/" + hash}}},
-		Egress: Egress{Protocol: "NFS", Ports: []PortRange{{First: 2049}}},
-	}
+	return Export{NFSExportSpec: n.export, Volume: volumePrefix + hash, MountPath: base + "/" + hash}
+}
+
+func (n nfs) plan(class string) Plan {
+	return Plan{Class: class, Egress: Egress{Protocol: "NFS", Ports: []PortRange{{First: 2049}}}, Ignored: n.ignored("spec.nfs")}
+}
+
+func (n nfs) ignored(field string) []string {
 	if denied := n.export.DeniedMountOptions(); len(denied) > 0 {
-		plan.Ignored = []string{fmt.Sprintf("a part of spec.nfs.mountOptions is ignored: %q is not allowed; remove it", strings.Join(denied, ","))}
+		return []string{fmt.Sprintf("a part of %s.mountOptions is ignored: %q is not allowed; remove it", field, strings.Join(denied, ","))}
 	}
-	return plan
+	return nil
+}
+
+// addShares mounts the exports of a volume backend, and lists them in a shares file. It returns the path
+// of that file.
+func (p *Plan) addShares(backend string, exports []v1alpha1.NFSExportSpec) string {
+	shares := File{Key: "shares", Path: BackendsDir + "/" + backend + ".shares"}
+	for _, export := range exports {
+		shares.Content += export.Export() + "\n"
+		p.Pod.Exports = append(p.Pod.Exports, nfs{export}.mount("export-", volumeMounts))
+	}
+	p.Pod.Files, p.DataPath.Exports = append(p.Pod.Files, shares), p.Pod.Exports
+	return shares.Path
 }
 
 type nfsVolumes struct {
 	nfs
 
-	backend string
+	backend *v1alpha1.CinderBackend
 }
 
-// Plan lists the export in a shares file.
+// Validate checks each export.
+func (n nfsVolumes) Validate(values Values) error {
+	err := n.nfs.Validate(values)
+	for field, other := range n.additional {
+		err = cmp.Or(err, validateExport(field, other.export))
+	}
+	return err
+}
+
+// additional yields the additional exports, each with its field.
+func (n nfsVolumes) additional(yield func(string, nfs) bool) {
+	for i, export := range n.backend.Spec.Exports() {
+		if i > 0 && !yield(fmt.Sprintf("spec.nfs.additionalExports[%d]", i-1), nfs{export}) {
+			return
+		}
+	}
+}
+
+// Plan implements Driver.
 func (n nfsVolumes) Plan(Values) Plan {
-	shares := File{Key: "shares", Path: BackendsDir + "/" + n.backend + ".shares", Content: n.export.Export() + "\n"}
-	plan := n.plan("cinder.volume.drivers.nfs.NfsDriver", "export-", volumeMounts)
+	plan := n.plan("cinder.volume.drivers.nfs.NfsDriver")
+	shares := plan.addShares(n.backend.Name, n.backend.Spec.Exports())
+	for field, other := range n.additional {
+		plan.Ignored = append(plan.Ignored, other.ignored(field)...)
+	}
+	// With snapshots, the driver starts only if it may run commands as root. The script sudo runs them
+	// as the service's own user.
+	snapshots := orEmpty(n.backend.Spec.NFS).Snapshots
 	plan.Options = []Option{
-		{Name: "nas_secure_file_operations", Value: "true"},
+		{Name: "nas_secure_file_operations", Value: strconv.FormatBool(!snapshots)},
 		{Name: "nas_secure_file_permissions", Value: "true"},
 		{Name: "nfs_mount_options", Value: n.export.EffectiveMountOptions()},
 		{Name: "nfs_mount_point_base", Value: volumeMounts},
 		{Name: "nfs_qcow2_volumes", Value: "false"},
-		{Name: "nfs_shares_config", Value: shares.Path},
-		{Name: "nfs_snapshot_support", Value: "false"},
+		{Name: "nfs_shares_config", Value: shares},
+		{Name: "nfs_snapshot_support", Value: strconv.FormatBool(snapshots)},
 		{Name: "nfs_sparsed_volumes", Value: "true"},
 	}
-	plan.Pod.Files, plan.DataPath.Exports = []File{shares}, plan.Pod.Exports
 	plan.Probe = Probe{ProbeSharesFile, []string{"nfs_shares_config", "nfs_mount_point_base"}}
 	return plan
 }
@@ -99,7 +138,8 @@ type nfsBackups struct {
 
 // Plan names the export in an option, because the backup driver reads no shares file.
 func (n nfsBackups) Plan(Values) Plan {
-	plan := n.plan("cinder.backup.drivers.nfs.NFSBackupDriver", "backup-export-", backupMounts)
+	plan := n.plan("cinder.backup.drivers.nfs.NFSBackupDriver")
+	plan.Pod.Exports = []Export{n.mount("backup-export-", backupMounts)}
 	plan.Options = []Option{
 		{Name: "backup_compression_algorithm", Value: string(n.spec.EffectiveCompression())},
 		{Name: "backup_file_size", Value: strconv.FormatInt(n.spec.EffectiveFileSize(), 10)},

@@ -77,6 +77,8 @@ type Needs struct {
 	Env     []corev1.EnvVar
 	// Connections are allowed for this pod alone. Plan.Egress is allowed for all pods of a Cinder.
 	Connections []v1alpha1.DriverEgress
+	// Host is the access to the node, or nil.
+	Host *v1alpha1.HostAccessSpec
 }
 
 // File is a file in the pod. Its directory must have no other content, unless it is BackendsDir.

@@ -73,9 +73,12 @@ func (r rbd) Validate(values Values) error {
 		return errors.New("spec.rbd: clusterName, user or a monitor contains a character that Ceph reads as syntax")
 	}
 	for i, monitor := range r.pool.Monitors {
-		if monitorPort(monitor) == 0 {
+		if slices.Contains(monitorPorts(monitor), 0) {
 			return fmt.Errorf("spec.rbd.monitors[%d]: the port must be between 1 and 65535", i)
 		}
+	}
+	if r.pool.MixesMonitorForms() {
+		return errors.New("spec.rbd.monitors has a host name and an address as Ceph prints it, and Ceph cannot read such a list; use one of the two forms")
 	}
 	// With an invalid network, the API server would refuse the whole NetworkPolicy.
 	for i, network := range r.pool.Networks {
@@ -86,16 +89,19 @@ func (r rbd) Validate(values Values) error {
 	return nil
 }
 
-// monitorPort returns the first port that Ceph tries, or zero if the port is invalid.
-func monitorPort(monitor v1alpha1.CephHost) int32 {
-	_, text, named := strings.Cut(string(monitor), ":")
-	if !named {
-		return cephMessenger2
+// monitorPorts returns the first port that Ceph tries for each address of a monitor. An invalid port is zero.
+func monitorPorts(monitor v1alpha1.CephHost) (ports []int32) {
+	for _, address := range monitor.Addresses() {
+		port := int32(cephMessenger2)
+		if _, text, named := strings.Cut(address, ":"); named {
+			port = 0
+			if number, err := strconv.ParseUint(text, 10, 16); err == nil {
+				port = int32(number)
+			}
+		}
+		ports = append(ports, port)
 	}
-	if port, err := strconv.ParseUint(text, 10, 16); err == nil {
-		return int32(port)
-	}
-	return 0
+	return ports
 }
 
 func (r rbd) confPath() string { return cephDir + r.pool.EffectiveClusterName() + ".conf" }
@@ -116,9 +122,7 @@ func (r rbd) plan(class string, values Values) Plan {
 		Ports: []PortRange{{First: cephMessenger2}, {First: cephMessenger1}, {First: cephFirst, Last: cephLast}},
 	}
 	for _, monitor := range r.pool.Monitors {
-		if port := monitorPort(monitor); port != 0 {
-			egress.CustomPorts = append(egress.CustomPorts, port)
-		}
+		egress.CustomPorts = append(egress.CustomPorts, slices.DeleteFunc(monitorPorts(monitor), func(port int32) bool { return port == 0 })...)
 	}
 	// Cinder's driver opens the ceph.conf of the destination as the user of the destination, and fails
 	// if it cannot. Backends with the same cluster name share that file, but it names only one keyring.

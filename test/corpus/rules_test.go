@@ -35,7 +35,7 @@ var shared = map[string]verbs{
 // admissionRules are the rules of the webhooks by kind. docs/reference/fields.md describes them.
 var admissionRules = map[string]map[string]verbs{
 	"cinder": {
-		"oldest-release":         both,       // 2026.1 or later
+		"oldest-release":         both,       // 2025.1 or later
 		"name-length":            createOnly, // 43 characters
 		"name-label":             createOnly, // a DNS-1035 label
 		"name-account":           createOnly, // of a managed database: not an account of the database server
@@ -75,6 +75,9 @@ var admissionRules = map[string]map[string]verbs{
 		"name-label":              createOnly, // a DNS-1123 label
 		"name-length":             createOnly, // 35 characters
 		"name-length-with-cinder": createOnly, // 47 characters
+		"section-of-cinder":       createOnly, // spec.names.section
+		"same-host":               createOnly, // as another backend of the Cinder
+		"monitor-forms":           both,       // no host name beside an address as Ceph prints it
 		"migrate-to-itself":       both,
 		"driver-credential":       both, // not in the resource
 		"driver-option-twice":     both, // the option of a file has no other value

@@ -153,7 +153,7 @@ func collect(t *testing.T, schema *apiextensionsv1.JSONSchemaProps, path string)
 		if rule.Message == "" {
 			t.Errorf("the CEL rule %q at %s has no message", rule.Rule, path)
 		}
-		add(path+rule.FieldPath, "rule: "+rule.Message, rule.Message)
+		add(strings.TrimPrefix(path+rule.FieldPath, "."), "rule: "+rule.Message, rule.Message)
 	}
 	isForeign := slices.ContainsFunc(strings.Split(strings.NewReplacer("[]", "", "{}", "").Replace(path), "."), func(part string) bool {
 		return slices.Contains(foreign, part)

@@ -165,6 +165,10 @@ func cinderBackend(reader client.Reader) func(_ context.Context, obj, old *v1alp
 		if list := (&v1alpha1.CinderBackupBackendList{}); admission.AsksForBackupBackends(obj, old) && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
 			facts.BackupBackends = list
 		}
+		// Without this list, the Cinder controller still refuses a second backend with the same host.
+		if list := (&v1alpha1.CinderBackendList{}); old == nil && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
+			facts.Siblings = list
+		}
 		warnings, errs := admission.ValidateCinderBackend(obj, old, facts)
 		return warnings, errs, nil
 	}

@@ -75,6 +75,18 @@ spec:
           spec:
             description: spec is the storage.
             properties:
+              availabilityZone:
+                description: |-
+                  availabilityZone is the zone of this backend and its volumes. It cannot be changed,
+                  but you can add it later with the value that is in effect. Defaults to the option
+                  backend_availability_zone in extraOptions, and otherwise to the zone of the Cinder.
+                  At most 255 characters.
+                maxLength: 255
+                type: string
+                x-kubernetes-validations:
+                - message: must be one zone of letters, digits, dots, underscores
+                    and hyphens, with single spaces between words
+                  rule: self.matches(r'^[A-Za-z0-9._-]+( [A-Za-z0-9._-]+)*$')
               cinderRef:
                 description: |-
                   cinderRef names the Cinder in this namespace that serves the backend. It
@@ -727,7 +739,7 @@ spec:
                       service and for the backup service. The operator lists them in the file of the
                       option nfs_shares_config. At most 16.
                     items:
-                      description: DriverExport is an NFS export of a driver.
+                      description: DriverExport is an NFS export in a list.
                       properties:
                         mountOptions:
                           description: |-
@@ -921,6 +933,90 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  hostAccess:
+                    description: |-
+                      hostAccess makes the pod root on its node. Cinder needs that to copy data over
+                      iSCSI, Fibre Channel or NVMe, and for LVM. It works only in the namespaces that
+                      hostAccessNamespaces of the cluster's registration lists. Defaults to no access.
+                    properties:
+                      backups:
+                        description: |-
+                          backups gives the backup service the same access, so that it can back up and
+                          restore the volumes of this backend. Defaults to false.
+                        type: boolean
+                      hostCommands:
+                        description: |-
+                          hostCommands are more commands that run on the node instead of in the image, such
+                          as lvcreate. At most 32.
+                        items:
+                          description: HostCommand is the name of a command without
+                            its directory. At most 64 characters.
+                          maxLength: 64
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be the name of a command without directory
+                              and arguments, such as lvcreate
+                            rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
+                          - message: Cinder needs this command from its image; remove
+                              it
+                            rule: '!self.matches(r''^(sh|env|sudo|nsenter|python[0-9.]*|privsep-helper|cinder-.*)$'')'
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: set
+                      hostNetwork:
+                        description: |-
+                          hostNetwork runs the pod in the network of its node. NetworkPolicies do not apply
+                          to such a pod. Defaults to false.
+                        type: boolean
+                      hostPaths:
+                        description: |-
+                          hostPaths are more files and directories of the node, which the pod gets at the
+                          same paths. They must exist. At most 16.
+                        items:
+                          description: HostPath is a file or a directory of the node.
+                          properties:
+                            path:
+                              description: |-
+                                path is the absolute path, at most 256 characters. It cannot be a path that the pod
+                                itself needs, such as /etc/cinder.
+                              maxLength: 256
+                              type: string
+                              x-kubernetes-validations:
+                              - message: must be an absolute path without white space,
+                                  without .. and without a slash at the end, such
+                                  as /etc/storpool.conf
+                                rule: self.matches(r'^(/[.]?[A-Za-z0-9_-][A-Za-z0-9._-]*)+$')
+                              - message: the pod needs this path for itself; name
+                                  only the files and directories of the driver
+                                rule: '!self.matches(r''^/((etc|usr|lib|bin|sbin|var|var/lib|tmp)$|(proc|etc/cinder[^/]*|etc/rabbitmq-ca|var/lib/cinder|var/lib/openstack)(/|$))'')'
+                            readOnly:
+                              description: readOnly mounts the path read-only. Defaults
+                                to false.
+                              type: boolean
+                          required:
+                          - path
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - path
+                        x-kubernetes-list-type: map
+                      protocols:
+                        description: |-
+                          protocols are the protocols over which the pod attaches volumes to its node:
+                          iSCSI, FibreChannel and NVMeoF. The node needs their kernel modules and tools. At
+                          most 3.
+                        items:
+                          description: HostProtocol is a protocol for block devices.
+                          enum:
+                          - iSCSI
+                          - FibreChannel
+                          - NVMeoF
+                          type: string
+                        maxItems: 3
+                        type: array
+                        x-kubernetes-list-type: set
+                    type: object
                   probe:
                     description: |-
                       probe is an address of the array. The driver starts when the address accepts TCP
@@ -1114,10 +1210,99 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: set
+              names:
+                description: |-
+                  names are the names under which Cinder knows this backend. Set them to take over
+                  the volumes of an existing Cinder.
+                properties:
+                  cluster:
+                    description: |-
+                      cluster is the option cluster of this volume service, at most 127 characters.
+                      Cinder's NFS driver does not start in a cluster. Defaults to the option in
+                      spec.extraConfig of the Cinder, and otherwise to no cluster.
+                    maxLength: 127
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be the part of the cluster before the @, such
+                        as ceph: letters, digits, dots, colons, underscores and hyphens'
+                      rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._:-]*$')
+                  host:
+                    description: |-
+                      host is the option backend_host, at most 127 characters. Defaults to the name of
+                      the Cinder.
+                    maxLength: 127
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be the part of the host before the @, such as
+                        rbd:volumes: letters, digits, dots, colons, underscores and
+                        hyphens'
+                      rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._:-]*$')
+                  section:
+                    description: |-
+                      section is the section of the backend in cinder.conf, at most 63 characters.
+                      Defaults to the name of the CinderBackend.
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be the part of the host between the @ and the
+                        #, such as Ceph_SSD: letters, digits, dots, underscores and
+                        hyphens'
+                      rule: self.matches(r'^[A-Za-z0-9._-]+$')
+                  volumeBackendName:
+                    description: |-
+                      volumeBackendName is the option volume_backend_name, by which volume types select
+                      the backend. Backends can share it. At most 63 characters. Defaults to the name of
+                      the CinderBackend.
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must consist of letters, digits, dots, colons, underscores
+                        and hyphens, with single spaces between words
+                      rule: self.matches(r'^[A-Za-z0-9._:-]+( [A-Za-z0-9._:-]+)*$')
+                type: object
               nfs:
                 description: nfs is the export that holds the volumes. Required if
                   type is NFS.
                 properties:
+                  additionalExports:
+                    description: |-
+                      additionalExports are more exports of the same backend. Cinder puts each new volume
+                      on the export with the least allocated space. If you remove an export, Cinder cannot
+                      find its volumes. At most 15.
+                    items:
+                      description: DriverExport is an NFS export in a list.
+                      properties:
+                        mountOptions:
+                          description: |-
+                            mountOptions are the mount options of the export, as in nfs(5). Options that
+                            reach another host or directory are rejected. Defaults to
+                            nfsvers=4.1,soft,timeo=30,retrans=2.
+                          type: string
+                        path:
+                          description: |-
+                            path is the exported path: absolute, in printable ASCII without spaces, and at
+                            most 1024 characters.
+                          maxLength: 1024
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be an absolute path in printable ASCII without
+                              white space, such as /exports/cinder
+                            rule: self.matches(r'^/[!-~]*$')
+                        server:
+                          description: server is the NFS server's name or IPv4 address.
+                          maxLength: 253
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a host name or an IPv4 address, without
+                              port, path and white space; IPv6 is not supported
+                            rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                      required:
+                      - path
+                      - server
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
                   mountOptions:
                     default: nfsvers=4.1,soft,timeo=30,retrans=2
                     description: |-
@@ -1150,6 +1335,12 @@ spec:
                     - message: must be a host name or an IPv4 address, without port,
                         path and white space; IPv6 is not supported
                       rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                  snapshots:
+                    description: |-
+                      snapshots allows snapshots of the volumes. While a volume has a snapshot, a backup
+                      needs space for a temporary copy, and no backup can be restored into the volume. Once
+                      set, it cannot be switched off. Defaults to false.
+                    type: boolean
                 required:
                 - path
                 - server
@@ -1194,21 +1385,22 @@ spec:
                     description: |-
                       monitors are the addresses of the cluster's monitors, each a host name or an
                       IPv4 address with an optional :port. A bare address is tried on port 3300
-                      and then on port 6789. At most 16.
+                      and then on port 6789. If none has a host name, you can also write them as Ceph
+                      prints them, such as "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]". At most 16.
                     items:
                       description: |-
                         CephHost is a monitor's address: a host name or an IPv4 address with an
-                        optional :port.
+                        optional :port, or an address as "ceph mon dump" prints it.
                       maxLength: 253
                       minLength: 1
-                      pattern: ^[A-Za-z0-9.-]+(:[0-9]{1,5})?$
+                      pattern: ^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be one host name or IPv4 address with an optional
-                          port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and
-                          192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6
-                          is not supported'
-                        rule: self.matches(r'^[A-Za-z0-9.-]+(:[0-9]{1,5})?$')
+                      - message: 'must be one monitor: a host name or an IPv4 address
+                          with an optional port, or an address as Ceph prints it,
+                          in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0];
+                          IPv6 is not supported'
+                        rule: self.matches(r'^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$')
                     maxItems: 16
                     minItems: 1
                     type: array
@@ -1292,6 +1484,38 @@ spec:
                 rbd for RBD, driver for Driver'
               rule: (self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD')
                 == has(self.rbd) && (self.type == 'Driver') == has(self.driver)
+            - fieldPath: .names.host
+              message: cannot be changed, because the volumes belong to it; without
+                the field, the name of the Cinder is in effect
+              rule: self.?names.?host.orValue(oldSelf.cinderRef.name) in [oldSelf.?names.?host.orValue(oldSelf.cinderRef.name)]
+            - fieldPath: .names.cluster
+              message: cannot be changed or removed, because the volumes belong to
+                it
+              rule: '!oldSelf.?names.?cluster.hasValue() || self.?names.?cluster in
+                [oldSelf.?names.?cluster]'
+            - fieldPath: .availabilityZone
+              message: cannot be changed or removed, because the volumes keep their
+                zone
+              rule: '!oldSelf.?availabilityZone.hasValue() || self.?availabilityZone
+                in [oldSelf.?availabilityZone]'
+            - fieldPath: .availabilityZone
+              message: differs from backend_availability_zone in extraOptions; remove
+                that option
+              rule: '!has(self.availabilityZone) || self.?extraOptions.?backend_availability_zone.orValue(self.availabilityZone)
+                in [self.availabilityZone]'
+            - fieldPath: .availabilityZone
+              message: can be added only with the value that backend_availability_zone
+                in extraOptions has had
+              rule: '!has(self.availabilityZone) || oldSelf.?extraOptions.?backend_availability_zone.orValue(self.availabilityZone)
+                in [self.availabilityZone]'
+            - fieldPath: .names.cluster
+              message: Cinder's NFS driver does not start in a cluster; remove this
+                field
+              rule: self.type != 'NFS' || !self.?names.?cluster.hasValue()
+            - fieldPath: .nfs.snapshots
+              message: cannot be switched off, because Cinder could not delete the
+                existing snapshots
+              rule: '!oldSelf.?nfs.?snapshots.orValue(false) || self.?nfs.?snapshots.orValue(false)'
           status:
             default:
               observedGeneration: -1
@@ -1391,6 +1615,16 @@ spec:
         required:
         - spec
         type: object
+        x-kubernetes-validations:
+        - fieldPath: .spec.names.section
+          message: cannot be changed, because the volumes belong to it; without the
+            field, the name of the CinderBackend is in effect
+          rule: self.spec.?names.?section.orValue(self.metadata.name) in [oldSelf.spec.?names.?section.orValue(self.metadata.name)]
+        - fieldPath: .spec.names.volumeBackendName
+          message: cannot be changed, because volume types and pools use it; without
+            the field, the name of the CinderBackend is in effect
+          rule: self.spec.?names.?volumeBackendName.orValue(self.metadata.name) in
+            [oldSelf.spec.?names.?volumeBackendName.orValue(self.metadata.name)]
     served: true
     storage: true
     subresources:

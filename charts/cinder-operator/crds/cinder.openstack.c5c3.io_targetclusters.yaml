@@ -181,6 +181,14 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              hostAccessNamespaces:
+                description: |-
+                  hostAccessNamespaces are the namespaces whose CinderBackends may use
+                  spec.driver.hostAccess, and so become root on the nodes. Empty means none.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
               kubernetesVersion:
                 description: kubernetesVersion is the version of the API server.
                 type: string

@@ -56,6 +56,9 @@ spec:
         {{- end }}
         - --hub-workloads=false
         {{- end }}
+        {{- with .Values.hubHostAccessNamespaces }}
+        - --hub-host-access-namespaces={{ join "," . }}
+        {{- end }}
         {{- if .Values.clusters.requireAllowedNamespaces }}
         - --require-allowed-namespaces
         {{- end }}

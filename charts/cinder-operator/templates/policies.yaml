@@ -59,6 +59,8 @@ spec:
     expression: params.?data[?request.namespace + '.storageClasses'].or(params.?data[?'storageClasses']).orValue('').findAll('\\S+')
   - name: driverClasses
     expression: params.?data[?request.namespace + '.driverClasses'].or(params.?data[?'driverClasses']).orValue('').findAll('\\S+')
+  - name: hostAccess
+    expression: params.?data[?request.namespace + '.hostAccess'].or(params.?data[?'hostAccess']).orValue('').findAll('\\S+')
   # What is refused, as sentences.
   - name: refusedImages
     expression: >-
@@ -81,6 +83,11 @@ spec:
       (variables.spec.?driver.?class == variables.old.?driver.?class ? [] : [variables.spec.driver.class])
       .filter(name, !('*' in variables.driverClasses || name in variables.driverClasses))
       .map(name, 'spec.driver.class: ' + name + ' is not permitted. Permitted: [' + variables.driverClasses.join(', ') + '].')
+  # Root on a node can do everything, so there is nothing to permit in part.
+  - name: refusedHostAccess
+    expression: >-
+      !variables.spec.?driver.?hostAccess.hasValue() || variables.spec.?driver.?hostAccess == variables.old.?driver.?hostAccess
+      || '*' in variables.hostAccess ? [] : ['spec.driver.hostAccess: it is not permitted.']
   - name: refusedDriverEgress
     expression: >-
       variables.spec.?driver.?egress.orValue([])
@@ -94,6 +101,7 @@ spec:
     expression: >-
       '*' in variables.nfsExports ? []
       : (variables.spec.?nfs == variables.old.?nfs ? [] : [variables.spec.nfs])
+        + variables.spec.?nfs.?additionalExports.orValue([]).filter(nfs, !(nfs in variables.old.?nfs.?additionalExports.orValue([])))
         + variables.spec.?driver.?exports.orValue([]).filter(nfs, !(nfs in variables.old.?driver.?exports.orValue([])))
   # A path with .. leads out of the permitted one, and one with // may be read as a URL of another server.
   - name: refusedExports
@@ -117,11 +125,14 @@ spec:
       .filter(options, size(options) > 0)
       .map(options, variables.exportsPath + '.mountOptions: ' + options.join(', ') + ' is not permitted. Permitted: ['
         + variables.mountOptions.join(', ') + '].')
+  # Ceph prints a monitor as [v2:ADDRESS:PORT/0,v1:ADDRESS:PORT/0]. Each address must be permitted.
   - name: refusedMonitors
     expression: >-
       variables.spec.?rbd.?monitors.orValue([])
-      .filter(name, !(name in variables.old.?rbd.?monitors.orValue([])) && !variables.cephMonitors.exists(entry,
-        entry == '*' || name.lowerAscii() == entry || name.lowerAscii().startsWith(entry + ':')))
+      .filter(name, !(name in variables.old.?rbd.?monitors.orValue([]))
+        && !name.lowerAscii().findAll('[a-z0-9.:-]+(/[0-9]+)?').map(part, part.split('/')[0])
+          .map(part, part.matches('^v[12]:.*:') ? part.substring(3) : part)
+          .all(address, variables.cephMonitors.exists(entry, entry == '*' || address == entry || address.startsWith(entry + ':'))))
       .map(name, 'spec.rbd.monitors: ' + name + ' is not permitted. Permitted: [' + variables.cephMonitors.join(', ') + '].')
   - name: refusedNetworks
     expression: >-
@@ -213,7 +224,7 @@ spec:
     expression: >-
       variables.refusedImages + variables.refusedPriorityClasses + variables.refusedExports + variables.refusedMountOptions
       + variables.refusedMonitors + variables.refusedNetworks + variables.refusedEgress
-      + variables.refusedDrivers + variables.refusedDriverEgress
+      + variables.refusedDrivers + variables.refusedHostAccess + variables.refusedDriverEgress
       + variables.refusedHostnames + variables.refusedAnnotations
       + variables.refusedServiceAccounts + variables.refusedIDs + variables.refusedPodMetadata + variables.refusedStorageClasses
   validations:

@@ -38,6 +38,8 @@ type rawRegistration struct {
 	// Missing says why there is no kubeconfig. It becomes the message of the refusal.
 	Missing                                       string
 	Namespaces, AllowedNamespaces, APIServerCIDRs *string
+	// HostAccess lists namespaces. An absent key and an empty one both mean none.
+	HostAccess string
 	// ListsInAnnotations says that the lists are annotations of a Cluster of Cluster API.
 	ListsInAnnotations bool
 	// UnknownKeys lists the keys of the Secret that the operator does not read.

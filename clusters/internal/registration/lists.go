@@ -34,28 +34,27 @@ const separators = "separated by commas or one per line"
 //
 // A refusal names an entry by its position, because the entry may be a misplaced credential.
 func (p *kubeconfigParser) parseLists(data rawRegistration) *Refusal {
-	keys := [...]string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs}
+	keys := [...]string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs, v1alpha1.RegistrationKeyHostAccessNamespaces}
 	if data.ListsInAnnotations {
-		keys = [...]string{v1alpha1.AnnotationNamespaces, v1alpha1.AnnotationAllowedNamespaces, v1alpha1.AnnotationAPIServerCIDRs}
+		keys = [...]string{v1alpha1.AnnotationNamespaces, v1alpha1.AnnotationAllowedNamespaces, v1alpha1.AnnotationAPIServerCIDRs, v1alpha1.AnnotationHostAccessNamespaces}
 	}
 	var refusals [len(keys)]*Refusal
-	p.out.Namespaces, refusals[0] = parseNamespaces(keys[0], data.Namespaces, false)
-	p.out.AllowedNamespaces, refusals[1] = parseNamespaces(keys[1], data.AllowedNamespaces, true)
+	p.out.Namespaces, refusals[0] = parseNamespaces(keys[0], data.Namespaces, "For all namespaces, remove the key", false)
+	p.out.AllowedNamespaces, refusals[1] = parseNamespaces(keys[1], data.AllowedNamespaces, "For all namespaces, write "+AllNamespaces, true)
 	p.out.APIServerCIDRs, refusals[2] = parseNetworks(keys[2], data.APIServerCIDRs)
+	if len(SplitList(data.HostAccess)) > 0 {
+		p.out.HostAccessNamespaces, refusals[3] = parseNamespaces(keys[3], &data.HostAccess, "There is no entry for all namespaces", false)
+	}
 	return cmp.Or(refusals[:]...)
 }
 
 // parseNamespaces returns the sorted entries of value, or nil if the key is absent.
-func parseNamespaces(key string, value *string, allowWildcard bool) ([]string, *Refusal) {
+func parseNamespaces(key string, value *string, hint string, allowWildcard bool) ([]string, *Refusal) {
 	if value == nil {
 		return nil, nil
 	}
 	refuse := func(message string) ([]string, *Refusal) {
-		forAll := "remove the key"
-		if allowWildcard {
-			forAll = "write " + AllNamespaces
-		}
-		return nil, &Refusal{v1alpha1.ReasonNamespacesInvalid, key, fmt.Sprintf("%s, %s. For all namespaces, %s", message, separators, forAll)}
+		return nil, &Refusal{v1alpha1.ReasonNamespacesInvalid, key, fmt.Sprintf("%s, %s. %s", message, separators, hint)}
 	}
 	names := SplitList(*value)
 	if len(names) == 0 {

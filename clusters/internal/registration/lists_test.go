@@ -41,3 +41,13 @@ func TestParseLists_SaysWhatToWrite(t *testing.T) {
 		}
 	}
 }
+
+func TestParseLists_GivesHostAccessOnlyByName(t *testing.T) {
+	k := document(t, nil, nil)
+	for list, want := range map[string]string{"": "[]", " ,\n": "[]", "b,\na": "[a b]"} {
+		if reg, refusal := parseKubeconfig(rawRegistration{Kubeconfig: k, HostAccess: list}, ParseOptions{}); refusal != nil || fmt.Sprint(reg.HostAccessNamespaces) != want {
+			t.Errorf("%q gives %+v and %v, want %s", list, reg, refusal, want)
+		}
+	}
+	checkRefused(t, rawRegistration{Kubeconfig: k, HostAccess: "*"}, ParseOptions{}, v1alpha1.ReasonNamespacesInvalid, "hostAccessNamespaces")
+}

@@ -211,6 +211,7 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 		Namespaces:         optionalValue(annotations, v1alpha1.AnnotationNamespaces),
 		AllowedNamespaces:  optionalValue(annotations, v1alpha1.AnnotationAllowedNamespaces),
 		APIServerCIDRs:     optionalValue(annotations, v1alpha1.AnnotationAPIServerCIDRs),
+		HostAccess:         annotations[v1alpha1.AnnotationHostAccessNamespaces],
 		ListsInAnnotations: true,
 	}
 	// A Cluster that was moved from another hub may have lost its status. It is registered in any

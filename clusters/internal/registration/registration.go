@@ -28,6 +28,8 @@ type Registration struct {
 	// AllowedNamespaces are the namespaces of the hub whose custom resources may use the cluster,
 	// sorted. The entry "*" allows all. It is nil if the registration does not set it.
 	AllowedNamespaces []string
+	// HostAccessNamespaces are the namespaces whose backends may be root on the nodes, sorted.
+	HostAccessNamespaces []string
 	// APIServerCIDRs are the networks from which the target's API servers reach pods. If empty, the
 	// operator asks the cluster for the addresses of its API servers.
 	APIServerCIDRs []netip.Prefix
@@ -85,7 +87,7 @@ func (r *Registration) Host() string { return r.Server.Scheme + "://" + r.Server
 // differ, because a connection can change its token.
 func (r *Registration) SameConnection(o *Registration) bool {
 	other := *o
-	other.Token, other.AllowedNamespaces = r.Token, r.AllowedNamespaces
+	other.Token, other.AllowedNamespaces, other.HostAccessNamespaces = r.Token, r.AllowedNamespaces, r.HostAccessNamespaces
 	return (r.Token == "") == (o.Token == "") && reflect.DeepEqual(*r, other)
 }
 
@@ -140,13 +142,14 @@ func rawFromSecret(secret *corev1.Secret) rawRegistration {
 	// The condition Accepted names unknown keys. A misspelled allowedNamespaces would otherwise open
 	// the cluster to all namespaces without a word.
 	unknown := sets.KeySet(secret.Data).Delete(v1alpha1.RegistrationKeyKubeconfig, v1alpha1.RegistrationKeyNamespaces,
-		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs)
+		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyHostAccessNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs)
 	return rawRegistration{
 		Kubeconfig:        secret.Data[v1alpha1.RegistrationKeyKubeconfig],
 		Missing:           missing,
 		Namespaces:        optionalValue(secret.Data, v1alpha1.RegistrationKeyNamespaces),
 		AllowedNamespaces: optionalValue(secret.Data, v1alpha1.RegistrationKeyAllowedNamespaces),
 		APIServerCIDRs:    optionalValue(secret.Data, v1alpha1.RegistrationKeyAPIServerCIDRs),
+		HostAccess:        string(secret.Data[v1alpha1.RegistrationKeyHostAccessNamespaces]),
 		UnknownKeys:       strings.Join(sets.List(unknown), ", "),
 	}
 }

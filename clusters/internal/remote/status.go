@@ -140,10 +140,12 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	tc.Labels = maps.Clone(parsed.Labels)
 	status := &tc.Status
 	status.Source, status.Server, status.Namespaces, status.AllowedNamespaces, status.Admits = parsed.Source, "", nil, nil, ""
+	status.HostAccessNamespaces = nil
 	if parsed.Reg != nil {
 		status.Server = parsed.Reg.Host()
 		status.Namespaces = slices.Clone(parsed.Reg.Namespaces)
 		status.AllowedNamespaces = slices.Clone(parsed.Reg.AllowedNamespaces)
+		status.HostAccessNamespaces = slices.Clone(parsed.Reg.HostAccessNamespaces)
 		status.Admits = parsed.Reg.AllowedSummary(st.opts.RequireAllowedNamespaces)
 	}
 	info := st.Info()

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Dell PowerStore over iSCSI. The Secret powerstore has the keys login, password and ca.crt.
-# The pod has no privileges, so it cannot copy data over iSCSI: no volumes from images, no backups, no migration.
+# Without hostAccess, the pod has no privileges and cannot copy data: no volumes from images, no backups, no migration.
 # No array has run this sample. It passes admission, and Cinder reads its options.
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
@@ -23,6 +23,7 @@ spec:
     egress:
       - {cidr: 192.0.2.40/32, ports: [443]}
     probe: {host: 192.0.2.40, port: 443}
+    # hostAccess: {protocols: [iSCSI], backups: true}
   extraOptions:
     san_ip: 192.0.2.40
     driver_ssl_cert_verify: "true"

@@ -3,7 +3,7 @@
 
 # HPE 3PAR, Primera or Alletra over Fibre Channel, with zoning. The image adds python-3parclient. The Secret hpe has
 # the keys login and password, and the Secret fabric-a has the key password.
-# The pod has no privileges, so it cannot copy data over Fibre Channel: no volumes from images, no backups, no migration.
+# Without hostAccess, the pod has no privileges and cannot copy data: no volumes from images, no backups, no migration.
 # No array has run this sample. It passes admission, and Cinder reads its options.
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
@@ -37,6 +37,7 @@ spec:
       - {cidr: 192.0.2.50/32, ports: [22, 8080]}
       - {cidr: 192.0.2.51/32, ports: [443]}
     probe: {host: 192.0.2.50, port: 8080}
+    # hostAccess: {protocols: [FibreChannel], backups: true}
   extraOptions:
     hpe3par_api_url: https://192.0.2.50:8080/api/v1
     hpe3par_cpg: openstack

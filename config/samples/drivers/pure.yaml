@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Pure Storage FlashArray over iSCSI. The image adds py-pure-client. The Secret pure has the keys token and ca.crt.
-# The pod has no privileges, so it cannot copy data over iSCSI: no volumes from images, no backups, no migration.
+# Without hostAccess, the pod has no privileges and cannot copy data: no volumes from images, no backups, no migration.
 # No array has run this sample. It passes admission, and Cinder reads its options.
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
@@ -25,6 +25,7 @@ spec:
     egress:
       - {cidr: 192.0.2.30/32, ports: [443]}
     probe: {host: 192.0.2.30, port: 443}
+    # hostAccess: {protocols: [iSCSI], backups: true}
   extraOptions:
     san_ip: 192.0.2.30
     driver_ssl_cert_verify: "true"

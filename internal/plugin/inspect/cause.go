@@ -147,7 +147,7 @@ func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 		return fmt.Sprintf("kubectl describe cinderbackends -n %s", c.Namespace), ""
 	case v1alpha1.ReasonWaitingForBackupBackend, v1alpha1.ReasonMultipleBackupBackends:
 		return fmt.Sprintf("kubectl describe cinderbackupbackends -n %s", c.Namespace), ""
-	case v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonDBSyncInProgress:
+	case v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonDBSyncInProgress, v1alpha1.ReasonDatabaseInUse:
 		return job(render.DBSyncName(c.Name))
 	case v1alpha1.ReasonExpandFailed, v1alpha1.ReasonExpandInProgress:
 		return job(render.DBExpandName(c.Name))

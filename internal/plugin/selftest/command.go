@@ -73,7 +73,7 @@ func prepare(ctx context.Context, env *cli.Env, name string) (*run, error) {
 	r := &run{env: env, hub: hub, s: s, progress: output.NewProgress(env.ErrOut)}
 	for i := range s.Backends {
 		if b := &s.Backends[i]; b.DeletionTimestamp.IsZero() {
-			r.backends = append(r.backends, b.Name)
+			r.backends = append(r.backends, b)
 		} else {
 			r.progress.Warn("CinderBackend %s is being deleted, and is not tested", b.Name)
 		}

@@ -41,10 +41,10 @@ func runTime(step time.Duration, backends int) time.Duration {
 // newJob renders the Job from the pod template of the purge. That template has the image, the
 // configuration, the credentials and the pod settings that the operator gives to Jobs, whichever
 // version of the operator runs.
-func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []string, step time.Duration) *batchv1.Job {
+func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []*v1alpha1.CinderBackend, step time.Duration) *batchv1.Job {
 	hosts := make([]string, len(backends))
 	for i, backend := range backends {
-		hosts[i] = render.VolumeHost(c.Name, backend)
+		hosts[i] = backend.ServiceHost() + "#" + backend.EffectiveNames().VolumeBackendName
 	}
 	labels := render.SelectorLabels(c.Name, render.ComponentJob)
 	labels[labelRun] = name

@@ -52,11 +52,11 @@ func (r *run) print(res result) error {
 	table, failed := output.Table{Header: []string{"BACKEND", "RESULT", "MESSAGE"}}, 0
 	for i, b := range res.Backends {
 		if b.Error == "" {
-			table.Add(r.backends[i], output.Cell{Text: "Passed", Style: output.Good}, fmt.Sprintf("created and deleted a volume in %ds", b.Seconds))
+			table.Add(r.backends[i].Name, output.Cell{Text: "Passed", Style: output.Good}, fmt.Sprintf("created and deleted a volume in %ds", b.Seconds))
 			continue
 		}
 		failed++
-		table.Add(r.backends[i], output.Cell{Text: "Failed", Style: output.Bad}, line(b.Error))
+		table.Add(r.backends[i].Name, output.Cell{Text: "Failed", Style: output.Bad}, line(b.Error))
 	}
 	table.Print(r.env.Out, output.NewPainter(r.env.Out))
 	if failed > 0 {

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/plugin/output"
@@ -32,7 +33,7 @@ type run struct {
 	hub      *cli.Cluster
 	s        *inspect.Subject
 	purge    *batchv1.CronJob
-	backends []string
+	backends []*v1alpha1.CinderBackend
 	step     time.Duration
 
 	job *batchv1.Job

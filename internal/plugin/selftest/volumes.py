@@ -3,9 +3,10 @@
 
 """Creates and deletes a volume on each backend of a Cinder, through its API.
 
-  volumes.py URL SECONDS RESULT_FILE HOST[,HOST...] OPTION...
+  volumes.py URL SECONDS RESULT_FILE HOST#NAME[,HOST#NAME...] OPTION...
 
-SECONDS limits each step. The options name the configuration files of Cinder.
+NAME is the volume_backend_name of HOST. SECONDS limits each step.
+The options name the configuration files of Cinder.
 
 Only a volume type can choose a backend. So each volume gets a private type, and both
 have one name that ends with a random number. The name also says when they expire.
@@ -156,9 +157,11 @@ class Test:
 
     api: API
 
-    def __init__(self, seconds: float) -> None:
+    def __init__(self, seconds: float, backend_names: dict[str, str]) -> None:
         self.seconds = seconds
+        self.backend_names = backend_names
         self.stopped = False
+        self.warning = ""
         self.services: dict[str, Object] = {}
 
     def connect(self, url: str, options: list[str]) -> None:
@@ -210,7 +213,7 @@ class Test:
         common = {"name": name, "description": DESCRIPTION}
         body: Object = common | {
             "os-volume-type-access:is_public": False,
-            "extra_specs": {"volume_backend_name": host.partition("@")[2]},
+            "extra_specs": {"volume_backend_name": self.backend_names[host]},
         }
         volume_type = self.api.call("POST", "/types", {"volume_type": body})
         body = common | {
@@ -234,7 +237,15 @@ class Test:
         if volume["status"] != "available":
             raise Failure(f"the volume is not created: {self.reason(volume)}")
         actual = (volume.get("os-vol-host-attr:host") or host).partition("#")[0]
-        if actual != host:
+        if (
+            actual != host
+            and self.backend_names.get(actual) == self.backend_names[host]
+        ):
+            self.warning = (
+                f"the scheduler has put the volume for {host} on {actual}: "
+                "a volume type cannot choose between backends with the same volumeBackendName"
+            )
+        elif actual != host:
             raise Failure(
                 f"the scheduler has put the volume on {actual}; "
                 "add CapabilitiesFilter to scheduler_default_filters"
@@ -342,7 +353,8 @@ def encode(result: Object) -> str:
 
 def main(url: str, seconds: str, result_file: str, hosts: str, *options: str) -> int:
     """Run the test, and write the result. Its backends have the order of the hosts."""
-    test = Test(float(seconds))
+    names = dict(entry.partition("#")[::2] for entry in hosts.split(","))
+    test = Test(float(seconds), names)
     # The grace period of the pod is the time to delete the current volume.
     signal.signal(signal.SIGTERM, lambda *_: setattr(test, "stopped", True))
     result: Object = {"backends": []}
@@ -353,13 +365,15 @@ def main(url: str, seconds: str, result_file: str, hosts: str, *options: str) ->
     else:
         # Old volumes go first, because they count against the quota.
         test.remove_expired(result)
-        for host in hosts.split(","):
+        for host in (entry.partition("#")[0] for entry in hosts.split(",")):
             start = time.monotonic()
             try:
                 test.check(host)
                 result["backends"].append({"seconds": round(time.monotonic() - start)})
             except Failure as failure:
                 result["backends"].append({"error": str(failure)})
+    if test.warning:
+        result.setdefault("warning", test.warning)
     print(json.dumps(result, indent=2))
     with open(result_file, "w", encoding="ascii") as file:
         file.write(encode(result))

@@ -144,7 +144,11 @@ func (m *mockAPI) run(t *testing.T, seconds string, started func(*os.Process), b
 	server := httptest.NewServer(m)
 	defer server.Close()
 	file := filepath.Join(t.TempDir(), "result")
-	cmd := exec.CommandContext(t.Context(), "python3", "-c", script, server.URL, seconds, file, "cinder@"+strings.Join(backends, ",cinder@"))
+	var hosts []string
+	for _, backend := range backends {
+		hosts = append(hosts, "cinder@"+backend+"#"+backend)
+	}
+	cmd := exec.CommandContext(t.Context(), "python3", "-c", script, server.URL, seconds, file, strings.Join(hosts, ","))
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	m.mu.Lock()

@@ -89,6 +89,9 @@ func describe(env *cli.Env, tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinde
 	}
 	t.Add("Open to:", openTo(&tc.Status))
 	t.Add("Limited to:", listOr(tc.Status.Namespaces, "no limit: all namespaces of the cluster"))
+	if allowed := tc.Status.HostAccessNamespaces; len(allowed) > 0 {
+		t.Add("Host access for:", strings.Join(allowed, ", "))
+	}
 	t.Add("Used by:", listOr(cinderNames(cinders), "no Cinder"))
 	if c := tc.Status.Capabilities; c != nil {
 		has, lacks := reported(c)

@@ -48,10 +48,7 @@ func (r *register) print(account *access) error {
 		},
 		StringData: map[string]string{},
 	}
-	for _, key := range []string{
-		v1alpha1.RegistrationKeyKubeconfig, v1alpha1.RegistrationKeyNamespaces,
-		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs,
-	} {
+	for _, key := range append([]string{v1alpha1.RegistrationKeyKubeconfig}, listKeys...) {
 		if value, ok := r.registration.secret.Data[key]; ok {
 			shown.StringData[key] = string(value)
 		}

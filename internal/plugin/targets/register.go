@@ -40,6 +40,7 @@ type register struct {
 	serverName        string
 	namespaces        []string
 	allowedNamespaces []string
+	hostAccess        []string
 	labels            []string
 	createNamespaces  bool
 	allowLocal        bool
@@ -106,6 +107,7 @@ Flags that you omit keep their registered values.`,
 
 func (r *register) scope(flags *pflag.FlagSet) {
 	cli.ListVar(flags, &r.allowedNamespaces, "allowed-namespaces", "Namespaces of the hub whose Cinders may use the cluster; * means all")
+	cli.ListVar(flags, &r.hostAccess, "host-access-namespaces", "Namespaces whose CinderBackends may be root on the nodes of the cluster; \"\" means none")
 	cli.ListVar(flags, &r.namespaces, "namespaces", "Namespaces of the target that the account is limited to; * means all")
 	flags.BoolVar(&r.createNamespaces, "create-namespaces", false, "Create the namespaces that are missing: --namespaces on the target, --allowed-namespaces on both")
 }
@@ -193,15 +195,21 @@ func (r *register) prepare(ctx context.Context) error {
 	}
 	r.endpoint.token = "to-be-made"
 	draft := &registration{secret: &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.env.ClustersNamespace, Name: r.name}}}
-	for _, key := range []string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces} {
+	for _, key := range []string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyHostAccessNamespaces} {
 		draft.setList(key, r.registration.list(key), false)
 	}
-	draft.setList(v1alpha1.RegistrationKeyNamespaces, r.namespaces, slices.Contains(r.namespaces, clusters.AllNamespaces))
-	draft.setList(v1alpha1.RegistrationKeyAllowedNamespaces, r.allowedNamespaces, false)
+	r.setLists(draft)
 	if err := draft.connectTo(r.endpoint); err != nil {
 		return err
 	}
 	return draft.validate(r.allowLocal)
+}
+
+// setLists writes the lists that the flags name into a registration.
+func (r *register) setLists(to *registration) {
+	to.setList(v1alpha1.RegistrationKeyNamespaces, r.namespaces, slices.Contains(r.namespaces, clusters.AllNamespaces))
+	to.setList(v1alpha1.RegistrationKeyAllowedNamespaces, r.allowedNamespaces, false)
+	to.setList(v1alpha1.RegistrationKeyHostAccessNamespaces, r.hostAccess, r.hostAccess != nil && len(r.hostAccess) == 0)
 }
 
 // leadsToTarget reports whether the previous registration belongs to the target cluster. It returns
@@ -262,8 +270,7 @@ func (r *register) check(ctx context.Context) error {
 		r.progress.Done("The server %s answers, and its certificate is valid for this name", r.endpoint.server)
 	}
 	before := r.registration.scope()
-	r.registration.setList(v1alpha1.RegistrationKeyNamespaces, r.namespaces, slices.Contains(r.namespaces, clusters.AllNamespaces))
-	r.registration.setList(v1alpha1.RegistrationKeyAllowedNamespaces, r.allowedNamespaces, false)
+	r.setLists(r.registration)
 	if r.registration.registers() {
 		if err := checkScope(r.name, before, r.registration.scope(), cinders); err != nil {
 			return err

@@ -69,11 +69,11 @@ func (r *registration) list(key string) []string {
 	return []string{""}
 }
 
-// setList stores values as a comma-separated value of the Secret. If all is true, it removes the
-// key, because a missing key means no limit. If values is nil, it changes nothing.
-func (r *registration) setList(key string, values []string, all bool) {
+// setList stores values as a comma-separated value of the Secret. If remove is true, it removes the
+// key. If values is nil, it changes nothing.
+func (r *registration) setList(key string, values []string, remove bool) {
 	switch {
-	case all:
+	case remove:
 		delete(r.secret.Data, key)
 	case values != nil:
 		r.set(key, []byte(strings.Join(values, ",")))
@@ -137,11 +137,17 @@ func (r *registration) endpoint() *endpoint {
 	return e
 }
 
+// listKeys are the keys of a registration apart from its kubeconfig.
+var listKeys = []string{
+	v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces,
+	v1alpha1.RegistrationKeyHostAccessNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs,
+}
+
 // connection parses the kubeconfig of the registration. It ignores the other values, because the
 // user may run the command to correct them.
 func (r *registration) connection() (*clusters.Registration, *clusters.Refusal) {
 	only := r.secret.DeepCopy()
-	for _, key := range []string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs} {
+	for _, key := range listKeys {
 		delete(only.Data, key)
 	}
 	return cli.ParseRegistration(only)

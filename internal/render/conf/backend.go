@@ -17,31 +17,39 @@ import (
 // volume.conf and the files of the driver. It returns an error if the backend has the name of a
 // section that Cinder uses for something else, or if a value is invalid.
 func Backend(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend, values storage.Values) (map[string]string, error) {
-	if err := checkName(c, b.Name); err != nil {
+	names := b.EffectiveNames()
+	section := names.Section
+	if err := checkName(c, section); err != nil {
 		return nil, err
 	}
 	doc := ini.New()
-	addOptions(doc, b.Name, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
+	addOptions(doc, section, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
 	if err := addExtraSections(doc, c, b.Spec.Driver); err != nil {
 		return nil, err
 	}
-	doc.Set(b.Name, "backend_host", c.Name)
-	doc.Set(b.Name, "volume_backend_name", b.Name)
+	doc.Set(section, "backend_host", names.Host)
+	doc.Set(section, "volume_backend_name", names.VolumeBackendName)
+	if zone := b.Spec.AvailabilityZone; zone != "" {
+		doc.Set(section, "backend_availability_zone", string(zone))
+	}
 	if cache := b.Spec.ImageVolumeCache; cache != nil && cache.Enabled {
-		doc.Set(b.Name, "image_volume_cache_enabled", "true")
+		doc.Set(section, "image_volume_cache_enabled", "true")
 		if cache.MaxCount != nil {
-			doc.Set(b.Name, "image_volume_cache_max_count", strconv.Itoa(int(*cache.MaxCount)))
+			doc.Set(section, "image_volume_cache_max_count", strconv.Itoa(int(*cache.MaxCount)))
 		}
 		if cache.MaxSizeGB != nil {
-			doc.Set(b.Name, "image_volume_cache_max_size_gb", strconv.Itoa(int(*cache.MaxSizeGB)))
+			doc.Set(section, "image_volume_cache_max_size_gb", strconv.Itoa(int(*cache.MaxSizeGB)))
 		}
 	}
-	data, err := withDriver(doc, render.KeyBackendConf, b.Name, "volume_driver", storage.ForBackend(b), values)
+	data, err := withDriver(doc, render.KeyBackendConf, section, "volume_driver", storage.ForBackend(b), values)
 	if err != nil {
 		return nil, err
 	}
 	enabled := ini.New()
-	enabled.Set(ini.DefaultSection, "enabled_backends", b.Name)
+	enabled.Set(ini.DefaultSection, "enabled_backends", section)
+	if names.Cluster != "" {
+		enabled.Set(ini.DefaultSection, "cluster", names.Cluster)
+	}
 	if data[render.KeyVolumeConf], err = enabled.Render(); err != nil {
 		return nil, fmt.Errorf("render %s: %w", render.KeyVolumeConf, err)
 	}
@@ -53,6 +61,12 @@ func Backend(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend, values storage.Value
 func Backup(c *v1alpha1.Cinder, b *v1alpha1.CinderBackupBackend, values storage.Values) (map[string]string, error) {
 	doc := ini.New()
 	addOptions(doc, ini.DefaultSection, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
+	for _, option := range c.Spec.FixedOptions() {
+		if option.Value != "" && option.Name != v1alpha1.OptionStorageZone && doc.Has(ini.DefaultSection, option.Name) {
+			// With a template of its own, the backup service would not find the volumes.
+			doc.Set(ini.DefaultSection, option.Name, option.Value)
+		}
+	}
 	doc.Set(ini.DefaultSection, "backup_use_same_host", "false")
 	doc.Set(ini.DefaultSection, "host", render.BackupHost(c.Name))
 	return withDriver(doc, render.KeyBackupConf, ini.DefaultSection, "backup_driver", storage.ForBackup(b), values)

@@ -90,6 +90,12 @@ func setDefaults(doc *ini.Document, c *v1alpha1.Cinder) {
 	set("state_path", render.StateDir)
 	set("use_stderr", "true")
 	setStart(set)
+	for _, option := range c.Spec.FixedOptions() {
+		// A field that is added with Cinder's default must not restart the pods.
+		if option.Value != "" && option.Value != option.Default {
+			set(option.Name, option.Value)
+		}
+	}
 	if c.Spec.GlanceEndpoint != "" {
 		set("glance_api_servers", strings.TrimSpace(c.Spec.GlanceEndpoint))
 	}

@@ -32,6 +32,8 @@ const notHonoured = " (not honoured)"
 // tunable are the options for which the operator only sets a default. Another value is no conflict.
 var tunable = []string{
 	"[DEFAULT] service_down_time",
+	// The schema allows these three only with the value of their field.
+	"[DEFAULT] snapshot_name_template", "[DEFAULT] storage_availability_zone", "[DEFAULT] volume_name_template",
 	"[database] max_overflow", "[database] max_pool_size", "[database] pool_timeout",
 	"[glance] auth_section",
 	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] service_type",

@@ -41,6 +41,7 @@ from datetime import datetime, timedelta, timezone
 from cinder import exception
 def register_all(): pass
 class Service:
+    cluster_name = None
     disabled = os.environ.get('SERVICE') == 'disabled'
     def get_by_args(context, host, binary):
         if os.environ.get('SERVICE') == 'missing':

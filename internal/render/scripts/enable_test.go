@@ -20,8 +20,8 @@ func TestHealth_EnablesAServiceWhoseBackendIsAttachedAgain(t *testing.T) {
 		want      string
 	}{
 		"the operator disabled it":              {ours, nil, "0 None"},
-		"another backend is being detached":     {ours, []string{"nfs-b"}, "0 None"},
-		"the backend is still being detached":   {ours, []string{"nfs-a", "nfs-b"}, "1 " + ours},
+		"another backend is being detached":     {ours, []string{"cinder@nfs-b"}, "0 None"},
+		"the backend is still being detached":   {ours, []string{"cinder@nfs-a", "cinder@nfs-b"}, "1 " + ours},
 		"a person disabled it":                  {"disk replacement", nil, "1 disk replacement"},
 		"a person disabled it without a reason": {"", nil, "1 "},
 	} {

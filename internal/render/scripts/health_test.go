@@ -62,7 +62,7 @@ func newPod(t *testing.T, binary string) *pod {
 	} else {
 		backend := rendertest.NFSBackend("nfs-a")
 		files, err = conf.Backend(rendertest.Cinder(), backend, nil)
-		export, host = storage.ForBackend(backend).Plan(nil).Pod.Exports[0].MountPath, render.VolumeHost("cinder", "nfs-a")
+		export, host = storage.ForBackend(backend).Plan(nil).Pod.Exports[0].MountPath, backend.ServiceHost()
 		override = "[nfs-a]\nnfs_mount_point_base = " + dir + "/mnt\nnfs_shares_config = " + dir + "/etc/shares\n"
 	}
 	if err != nil {

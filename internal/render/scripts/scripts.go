@@ -23,7 +23,8 @@ import (
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
-//go:embed backend-usage cinder_driver.py cinder_heartbeat.py cinder_objects.py health keystone sitecustomize.py start sudo
+//go:embed backend-usage check-heartbeats cinder_driver.py cinder_heartbeat.py cinder_nfs.py cinder_objects.py
+//go:embed health host-access.conf keystone on-host sitecustomize.py start sudo
 var files embed.FS
 
 // keyDetaching is a file next to the scripts. Each line is the host name of a backend that is being
@@ -33,7 +34,7 @@ const keyDetaching = "detaching"
 // keyProbes is a file next to the scripts. It has the probe of each driver, by Python class.
 const keyProbes = "probes.json"
 
-// ConfigMap renders the ConfigMap with all scripts of this directory. detaching are the names of
+// ConfigMap renders the ConfigMap with all scripts of this directory. detaching are the hosts of
 // the volume backends that are being deleted.
 func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
 	return Version(c, render.ScriptsName(c.Name)+"-"+digest(), fixed(), detaching...)
@@ -44,8 +45,8 @@ func Version(c *v1alpha1.Cinder, name string, scripts map[string]string, detachi
 	data := map[string]string{}
 	maps.Copy(data, scripts)
 	delete(data, keyDetaching)
-	for _, backend := range detaching {
-		data[keyDetaching] += render.VolumeHost(c.Name, backend) + "\n"
+	for _, host := range detaching {
+		data[keyDetaching] += host + "\n"
 	}
 	return &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},

@@ -177,7 +177,7 @@ func TestStart_ChecksAnImage(t *testing.T) {
 	i.write("bin/python3", `#!/bin/sh
 case "$2" in *"'rbd'"*) exit 1 ;; esac
 `)
-	for _, command := range []string{"cinder-manage", "cinder-status", "cinder-scheduler", "cinder-backup", "uwsgi", "qemu-img", "rbd"} {
+	for _, command := range []string{"cinder-manage", "cinder-status", "cinder-scheduler", "cinder-backup", "uwsgi", "qemu-img", "rbd", "nsenter"} {
 		i.write("bin/"+command, "")
 	}
 	i.write("etc/cinder/api-paste.ini", "")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Correct four faults of Cinder that no option avoids, and note its state, when it imports their modules.
+"""Correct the faults of Cinder that no option avoids, and note its state, when it imports their modules.
 
 Python imports this module at its start, because the script start puts the folder on PYTHONPATH.
 It must not import Cinder or threading: eventlet has not patched them yet.
@@ -70,6 +70,39 @@ def keep_migrated_file(nfs: ModuleType) -> None:
     nfs.NfsDriver.update_migrated_volume = update_migrated_volume
 
 
+def correct_nfs(nfs: ModuleType) -> None:
+    """Apply all corrections of the NFS driver."""
+    keep_migrated_file(nfs)
+    importlib.import_module("cinder_nfs").install(nfs)
+
+
+def keep_owners(utils: ModuleType) -> None:
+    """Let a backup open a file of another user, such as a hypervisor, through its group.
+
+    Cinder would change the owner first. Only root can do that, and many NFS servers refuse it too.
+    """
+    vars(utils)["temporary_chown"] = lambda *_, **__: contextlib.nullcontext()
+
+
+def serve_all_zones(module: ModuleType) -> None:
+    """Let the one backup service work for all availability zones. It mounts all backends.
+
+    The API and the scheduler would look for a backup service in the zone of the volume.
+    """
+    owner = getattr(module, "HostManager", None) or module.API
+    choose = owner._get_available_backup_service_host
+
+    def in_any_zone(self: Any, host: Any, az: Any, *args: Any, **kwargs: Any) -> Any:
+        return choose(self, host, None, *args, **kwargs)
+
+    owner._get_available_backup_service_host = in_any_zone
+
+
+def learn_zones(api: ModuleType) -> None:
+    """Let the API accept a new availability zone within seconds. By default it needs an hour."""
+    api.CONF.set_default("az_cache_duration", 10)
+
+
 def wait_for_volume_services(backup: ModuleType) -> None:
     """Make a backup or a restore wait for a volume service that restarts.
 
@@ -124,10 +157,14 @@ def note_driver_failure(manager: ModuleType) -> None:
 
 CORRECTIONS = {
     BASE: keep_pool,
+    "cinder.backup.api": serve_all_zones,
     "cinder.backup.drivers.swift": connect_to_swift,
     "cinder.backup.manager": wait_for_volume_services,
+    "cinder.scheduler.host_manager": serve_all_zones,
     "cinder.service": note_heartbeats,
-    "cinder.volume.drivers.nfs": keep_migrated_file,
+    "cinder.utils": keep_owners,
+    "cinder.volume.api": learn_zones,
+    "cinder.volume.drivers.nfs": correct_nfs,
     "cinder.volume.manager": note_driver_failure,
 }
 

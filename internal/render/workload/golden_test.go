@@ -116,8 +116,9 @@ func objects(c *v1alpha1.Cinder, f render.Facts) map[string]object {
 	}
 	for _, backend := range f.Backends {
 		out["volume-"+backend.Name] = workload.Volume(c, f, backend)
-		out["service-remove-"+backend.Name] = workload.ServiceRemove(c, f, backend.Name, "5d8c9e6e-0000-4000-8000-000000000001", false)
-		out["usage-"+backend.Name] = workload.BackendUsage(c, f, backend.Name, "5d8c9e6e-0000-4000-8000-000000000001", "")
+		b := backendOf(c, backend.Name, "5d8c9e6e-0000-4000-8000-000000000001")
+		out["service-remove-"+backend.Name] = workload.ServiceRemove(c, f, b, false)
+		out["usage-"+backend.Name] = workload.BackendUsage(c, f, b, "")
 	}
 	if f.Backup != nil {
 		out["backup"], _ = workload.Backup(c, f)

@@ -9,11 +9,11 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -75,8 +75,8 @@ const recountScript = backendUsage + ` "$@" || exit
 // backendUsage is the path of the script that counts the volumes and snapshots on a host.
 const backendUsage = render.ScriptsDir + "/backend-usage"
 
-// exitInUse is the exit code of backendUsage if the host still has volumes or snapshots. A retry
-// would give the same result. So the Job fails at once, with the reason
+// exitInUse is the exit code of backendUsage if the host still has volumes or snapshots, and of
+// check-heartbeats if it finds any. A retry would give the same result. So the Job fails at once, with the reason
 // batchv1.JobReasonPodFailurePolicy.
 const exitInUse int32 = 10
 
@@ -88,16 +88,34 @@ const detachDeadline int64 = 600
 // DBSync renders the Job that applies all pending schema migrations. After the Job succeeded, it
 // runs again only for another image or another database. This Job and the Jobs of an upgrade have
 // no deadline, because an interrupted schema migration may not be repeatable.
-func DBSync(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job {
+func DBSync(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job { return job(c, f, syncIntent(c, f)) }
+
+// FirstDBSync is DBSync for a database that the services have not used yet. The Job migrates nothing while
+// the database has a service with a heartbeat, except on ownHosts. It then fails at once: see FoundHeartbeats.
+// lastCheck distinguishes the Job from one that has failed in this way.
+func FirstDBSync(c *v1alpha1.Cinder, f render.Facts, ownHosts []string, lastCheck string) *batchv1.Job {
+	intent := syncIntent(c, f)
+	intent.command = append([]string{render.ScriptsDir + "/check-heartbeats", strings.Join(ownHosts, ",")}, intent.command...)
+	intent.failsAtOnce = []int32{exitInUse}
+	if lastCheck != "" {
+		intent.annotations[render.AnnotationLastCheck] = lastCheck
+	}
+	return job(c, f, intent)
+}
+
+// FoundHeartbeats reports whether a Job of FirstDBSync failed because other services use the database.
+func FoundHeartbeats(j *batchv1.Job) bool { return FoundVolumes(j) }
+
+func syncIntent(c *v1alpha1.Cinder, f render.Facts) jobIntent {
 	database, _ := render.DatabaseID(c)
 	command := manage("db", "sync")
 	if !c.Spec.Database.Managed() {
 		command = append([]string{"/bin/sh", "-c", syncScript, "db-sync"}, command...)
 	}
-	return job(c, f, jobIntent{
+	return jobIntent{
 		name: render.DBSyncName(c.Name), command: command,
 		rerun: c.Spec.Image.Reference() + " " + database, env: migration(c), annotations: connectsWith(f.MigrationHash),
-	})
+	}
 }
 
 // connectsWith returns an annotation with the digest of the database URL. A failed Job is replaced
@@ -151,33 +169,33 @@ func DBContract(c *v1alpha1.Cinder, f render.Facts, installed, target string) *b
 // and snapshots. The Job succeeds if it finds none. Otherwise it fails with the reason
 // batchv1.JobReasonPodFailurePolicy, and the termination message contains the numbers. The Job
 // counts again when rerun changes.
-func BackendUsage(c *v1alpha1.Cinder, f render.Facts, backend string, uid types.UID, rerun string) *batchv1.Job {
+func BackendUsage(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend, rerun string) *batchv1.Job {
 	return job(c, f, jobIntent{
-		name:        render.BackendUsageName(c.Name, backend),
-		command:     append([]string{backendUsage, render.VolumeHost(c.Name, backend)}, sharedConfAlone()...),
+		name:        render.BackendUsageName(c.Name, b.Name),
+		command:     append([]string{backendUsage, b.ServiceHost()}, sharedConfAlone()...),
 		rerun:       rerun,
-		annotations: map[string]string{render.AnnotationCountedBackendUID: string(uid)},
+		annotations: map[string]string{render.AnnotationCountedBackendUID: string(b.UID)},
 		deadline:    detachDeadline,
 		failsAtOnce: []int32{exitInUse},
 	})
 }
 
 // ServiceRemove renders the Job that removes the volume service of a backend from the service
-// registry. uid is the UID of the CinderBackend, and distinguishes the Job from the Job of a
+// registry. The UID of the CinderBackend distinguishes the Job from the Job of a
 // deleted backend with the same name. If withVolumes is false, the Job first counts again, and
 // fails in the same way as BackendUsage if it finds volumes or snapshots.
-func ServiceRemove(c *v1alpha1.Cinder, f render.Facts, backend string, uid types.UID, withVolumes bool) *batchv1.Job {
+func ServiceRemove(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend, withVolumes bool) *batchv1.Job {
 	script := recountScript + serviceRemoveScript
 	if withVolumes {
 		script = serviceRemoveScript
 	}
 	return job(c, f, jobIntent{
-		name: render.ServiceRemoveName(c.Name, backend),
+		name: render.ServiceRemoveName(c.Name, b.Name),
 		command: append([]string{
-			"/bin/sh", "-c", script, "service-remove", render.VolumeHost(c.Name, backend),
+			"/bin/sh", "-c", script, "service-remove", b.ServiceHost(),
 		}, sharedConfAlone()...),
 		env:         busEnv(c, f),
-		annotations: map[string]string{render.AnnotationBackendUID: string(uid)},
+		annotations: map[string]string{render.AnnotationBackendUID: string(b.UID)},
 		deadline:    detachDeadline,
 		failsAtOnce: []int32{exitInUse},
 	})

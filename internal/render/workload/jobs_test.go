@@ -15,6 +15,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -162,7 +163,7 @@ func TestServiceRemove_CountsVolumesAgain(t *testing.T) {
 		"they cannot be counted":        {false, 1, 1, ""},
 		"the detach may ignore volumes": {true, 10, 0, remove},
 	} {
-		job := workload.ServiceRemove(c, f, "nfs-a", "uid", tc.withVolumes)
+		job := workload.ServiceRemove(c, f, backendOf(c, "nfs-a", "uid"), tc.withVolumes)
 		if code, args, _ := runCounted(t, job, "cinder-manage", 0, tc.counted); code != tc.code || args != tc.args {
 			t.Errorf("%s: exit %d, args %q; want %d, %q", name, code, args, tc.code, tc.args)
 		}
@@ -172,7 +173,7 @@ func TestServiceRemove_CountsVolumesAgain(t *testing.T) {
 func TestServiceRemove_AcceptsAnUnknownHost(t *testing.T) {
 	c, f := plain()
 	for exit, want := range map[int]int{0: 0, 1: 1, 2: 0, 3: 3} {
-		code, args, _ := runScript(t, workload.ServiceRemove(c, f, "nfs-a", "uid", false), "cinder-manage", exit)
+		code, args, _ := runScript(t, workload.ServiceRemove(c, f, backendOf(c, "nfs-a", "uid"), false), "cinder-manage", exit)
 		if code != want || args != alone+" service remove cinder-volume cinder@nfs-a" {
 			t.Errorf("exit %d becomes %d, args %q", exit, code, args)
 		}
@@ -223,7 +224,7 @@ func TestJob_IsReplacedWhenItsCommandOrImageChanges(t *testing.T) {
 	if workload.SameJob(workload.DBExpand(c, f, "2026.1", "2026.2"), workload.DBExpand(c, f, "2026.2", "2027.1")) {
 		t.Error("two upgrades share a Job")
 	}
-	if workload.SameJob(workload.ServiceRemove(c, f, "b", "uid-1", false), workload.ServiceRemove(c, f, "b", "uid-2", false)) {
+	if workload.SameJob(workload.ServiceRemove(c, f, backendOf(c, "b", "uid-1"), false), workload.ServiceRemove(c, f, backendOf(c, "b", "uid-2"), false)) {
 		t.Error("two backends of one name share a Job")
 	}
 	job := workload.DBExpand(c, f, "2026.1", "2026.2")
@@ -273,7 +274,7 @@ func TestJob_SucceededRunsAgainOnlyForANewPurpose(t *testing.T) {
 		})
 	}
 	cr, f := plain()
-	if job := ended(workload.ServiceRemove(cr, f, "b", "uid", false), batchv1.JobComplete); workload.Done(job, job) {
+	if job := ended(workload.ServiceRemove(cr, f, backendOf(cr, "b", "uid"), false), batchv1.JobComplete); workload.Done(job, job) {
 		t.Error("a Job without a key of its own is compared by it")
 	}
 }
@@ -310,4 +311,10 @@ func TestDBPurge_FollowsTheSpecAndHasADeadline(t *testing.T) {
 	if cron := workload.DBPurge(c, f); cron.Spec.Schedule != "@weekly" || !*cron.Spec.Suspend {
 		t.Errorf("the settings are not taken: %+v", cron.Spec)
 	}
+}
+
+func backendOf(c *v1alpha1.Cinder, name string, uid types.UID) *v1alpha1.CinderBackend {
+	b := &v1alpha1.CinderBackend{Spec: v1alpha1.CinderBackendSpec{CinderRef: v1alpha1.CinderRefSpec{Name: c.Name}}}
+	b.Name, b.UID = name, uid
+	return b
 }

@@ -4,6 +4,9 @@
 package workload
 
 import (
+	"cmp"
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
@@ -61,6 +64,10 @@ func finishContainer(c *v1alpha1.Cinder, f render.Facts, container *corev1.Conta
 	container.Image = c.Spec.Image.Reference()
 	container.ImagePullPolicy = c.Spec.Image.EffectivePullPolicy(f.PullPolicy)
 	container.SecurityContext = containerSecurity()
+	if cmp.Or(c.Spec.Image.Release(), c.Spec.OpenStackRelease) < "2026.1" {
+		// On Python 3.13, the PyMySQL of these releases cannot be imported by a user without a name.
+		container.Env = append(slices.Clip(container.Env), corev1.EnvVar{Name: "USER", Value: "cinder"})
+	}
 	// A failed process reports the reason only in its log. Kubernetes copies the end of the log to
 	// the status of the pod, and the operator copies it to the conditions of the Cinder.
 	container.TerminationMessagePolicy = corev1.TerminationMessageFallbackToLogsOnError

@@ -40,7 +40,7 @@ func busService(c *v1alpha1.Cinder, f render.Facts, s service, m *mounts, comman
 	for _, dir := range dirs {
 		s.container.Command = append(s.container.Command, "--config-dir", dir)
 	}
-	return deployment(c, f, s)
+	return withHostAccess(c, f, deployment(c, f, s), m.host)
 }
 
 // sharedConfAlone returns the arguments of a process that reads only cinder.conf and secret.conf.
@@ -110,6 +110,9 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict)
 	m.addNeeds(*f.Backup, f.Backup.Pod, "")
 	for _, b := range backends {
 		m.addFiles(b, b.DataPath.Files)
+		if access := b.DataPath.Host; access != nil && access.Backups {
+			m.host = append(m.host, access)
+		}
 	}
 	m.env = append(m.env, fewArenas)
 	s := service{name: render.BackupName(c.Name), component: v1alpha1.ComponentBackup, label: render.ComponentBackup, onlyOne: true}

@@ -99,6 +99,10 @@ func (m *mounts) addNeeds(b render.Backend, needs storage.Needs, volumePrefix st
 		m.addExports(b, []storage.Export{export})
 	}
 	m.addFiles(b, needs.Files)
+	// A destination must not make a pod privileged.
+	if needs.Host != nil && (volumePrefix != destinationPrefix || len(m.host) > 0) {
+		m.host = append(m.host, needs.Host)
+	}
 	for _, variable := range needs.Env {
 		if !slices.Contains(m.env, variable) {
 			m.env = append(m.env, variable)

@@ -45,6 +45,8 @@ type mounts struct {
 	owners    map[string]pathOwner
 	conflicts []Conflict
 	env       []corev1.EnvVar
+	// host is what each backend needs from the node.
+	host []*v1alpha1.HostAccessSpec
 }
 
 func (m *mounts) add(name, path string, readOnly bool, source corev1.VolumeSource) {

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: oldest-release
-# expect: spec.openStackRelease: must be 2026.1 or later: this operator does not support older releases
+# expect: spec.openStackRelease: must be 2025.1 or later: this operator does not support older releases
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:
   name: cinder
 spec:
-  openStackRelease: '2025.2'
+  openStackRelease: '2024.2'
   image:
     repository: registry.example.org/openstack/cinder
     tag: '2026.1'

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: all-at-once
-# expect: spec.openStackRelease: must be 2026.1 or later: 
+# expect: spec.openStackRelease: must be 2025.1 or later: 
 # expect: spec.glanceEndpoint: must be a URL with a host
 # expect: spec.api.uwsgi.harakiri: harakiri must be strictly less than the drain window of 25 seconds (terminationGracePeriodSeconds minus preStopSleepSeconds)
 # expect: spec.api.deployment.priorityClassName: PriorityClass "nobody-has-it" does not exist
@@ -13,7 +13,7 @@ kind: Cinder
 metadata:
   name: cinder
 spec:
-  openStackRelease: '2025.2'
+  openStackRelease: '2024.2'
   image:
     repository: registry.example.org/openstack/cinder
     tag: '2026.1'

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.rbd.monitors[0]: should match '^[A-Za-z0-9.-]+(:[0-9]{1,5})?$'
-# expect: spec.rbd.monitors[0]: must be one host name or IPv4 address with an optional port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and 192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6 is not supported
+# expect: spec.rbd.monitors[0]: should match
+# expect: spec.rbd.monitors[0]: must be one monitor
 # valid: {spec: {rbd: {monitors: ["192.0.2.1:3300", "ceph-mon-a:6789"]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.rbd.monitors[0]: should be at least 1 chars long
-# expect: spec.rbd.monitors[0]: must be one host name or IPv4 address with an optional port: write 192.0.2.1:3300 for v2:192.0.2.1:3300/0, and 192.0.2.1 for [v2:192.0.2.1:3300,v1:192.0.2.1:6789]; IPv6 is not supported
+# expect: spec.rbd.monitors[0]: must be one monitor
 # valid: {spec: {rbd: {monitors: [m]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

@@ -14,7 +14,16 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-var backendCases = []reasonCase{{"backends", onPlain, (*caseFixture).backends}}
+var backendCases = []reasonCase{{"backends", onPlain, (*caseFixture).backends}, {"host-access", onPlain, (*caseFixture).hostAccess}}
+
+// hostAccess checks a backend that asks for more than its registration allows.
+func (f *caseFixture) hostAccess() {
+	f.createCinder()
+	b := harness.Backend(f.cinder, "array")
+	b.Spec.Type, b.Spec.NFS, b.Spec.Driver = v1alpha1.CinderBackendTypeDriver, nil, &v1alpha1.DriverBackendSpec{Class: "vendor.Driver", HostAccess: &v1alpha1.HostAccessSpec{}}
+	f.lab.Hub.Create(f, b)
+	f.wait(b, satelliteKind(v1alpha1.KindCinderBackend).isFalse(v1alpha1.ConditionConfigProjected, v1alpha1.ReasonHostAccessNotAllowed)...)
+}
 
 const cephKey = "AQBzm0VoQ2x9JBAAeT1n6hV4cRk8yL2oWq5dXg=="
 

@@ -20,6 +20,14 @@ import (
 var databaseCases = []reasonCase{
 	{"managed-database", onHub, (*caseFixture).managedDatabase},
 	{"migration", onPlain, (*caseFixture).migration},
+	{"database-in-use", onPlain, (*caseFixture).databaseInUse},
+}
+
+// databaseInUse checks a Cinder whose first Job finds the heartbeat of another Cinder.
+func (f *caseFixture) databaseInUse() {
+	f.lab.Run(f, "job-end", f.cluster.Name, "--namespace", f.ns, "--job", "cinder-db-sync", "--exit-code", "10", "--message", "cinder-volume old@rbd")
+	f.createCinder()
+	f.waitCinder(isFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseInUse))
 }
 
 // managedDatabase checks a Cinder that waits for a MariaDB server, and then for its database there.

@@ -81,7 +81,7 @@ var reasonTable = slices.Concat(
 	isFalse(v1alpha1.ConditionBackupBackendReady, v1alpha1.ReasonWaitingForBackupBackend, v1alpha1.ReasonMultipleBackupBackends),
 	isTrue(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseSynced),
 	isFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonClusterNotReady, v1alpha1.ReasonWaitingForDatabase, v1alpha1.ReasonWaitingForConfig, v1alpha1.ReasonImageReleaseMismatch,
-		v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonDBSyncInProgress, v1alpha1.ReasonVersionParseError, v1alpha1.ReasonDowngradeNotSupported, v1alpha1.ReasonUpgradePathInvalid,
+		v1alpha1.ReasonDatabaseInUse, v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonDBSyncInProgress, v1alpha1.ReasonVersionParseError, v1alpha1.ReasonDowngradeNotSupported, v1alpha1.ReasonUpgradePathInvalid,
 		v1alpha1.ReasonUpgradeTargetChanged, v1alpha1.ReasonExpandInProgress, v1alpha1.ReasonMigrateInProgress, v1alpha1.ReasonUpgradeRollingUpdate,
 		v1alpha1.ReasonContractInProgress, v1alpha1.ReasonExpandFailed, v1alpha1.ReasonMigrateFailed, v1alpha1.ReasonContractFailed,
 		v1alpha1.ReasonStaleServices),
@@ -126,6 +126,7 @@ var reasonTable = slices.Concat(
 	nameConflicts(),
 
 	satelliteRows(v1alpha1.KindCinderBackend),
+	reasonRows(v1alpha1.KindCinderBackend, v1alpha1.ConditionConfigProjected, metav1.ConditionFalse, v1alpha1.ReasonHostAccessNotAllowed),
 	reasonRows(v1alpha1.KindCinderBackend, v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonDetaching),
 	satelliteRows(v1alpha1.KindCinderBackupBackend),
 

@@ -80,7 +80,7 @@ func (a *array) setPassword(password string) {
 func (a *array) size(v volume) int64 {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.sizes[v.storageName()]
+	return a.sizes["volume-"+v.id]
 }
 
 func (a *array) ServeHTTP(w http.ResponseWriter, r *http.Request) {

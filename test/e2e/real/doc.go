@@ -11,5 +11,6 @@
 //	make lab-down
 //
 // For `make e2e-tempest`, start it with `make real-up EXTRA_IMAGES='glance tempest'`. TEMPEST_TESTS is a
-// regular expression that picks some of Tempest's tests. TestObjectStorage needs EXTRA_IMAGES=radosgw.
+// regular expression that picks some of Tempest's tests. TestObjectStorage needs EXTRA_IMAGES=radosgw, and
+// TestTakeover EXTRA_IMAGES=2025.1 and a new environment.
 package real

@@ -28,6 +28,7 @@ import (
 const (
 	namespace            = "openstack"
 	release, nextRelease = "2026.1", "2026.2"
+	oldestRelease        = "2025.1"
 	// timeout limits each wait for a rollout or for Cinder's own work.
 	timeout = 5 * time.Minute
 	// The nodes of up.sh.

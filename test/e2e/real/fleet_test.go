@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/gophercloud/gophercloud/v2"
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/snapshots"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -78,22 +77,16 @@ func (f *fixture) asksForAToken(t *testing.T) {
 	}
 }
 
-// NFS backends have no snapshots.
 func (f *fixture) keepsDataInASnapshot(t *testing.T) {
 	source := f.createVolume(t, "rbd-a")
 	f.fill(t, source)
 	want := f.checksum(t, source)
-	s, err := snapshots.Create(t.Context(), f.api, snapshots.CreateOpts{VolumeID: source.id}).Extract()
-	if err != nil {
-		t.Fatal(err)
-	}
-	snapshot := resource{"snapshots", s.ID}
-	f.waitStatus(t, "available", snapshot)
+	snapshot := f.createSnapshot(t, source)
 	f.fill(t, source)
 	if f.checksum(t, source) == want {
 		t.Fatal("other data has the same checksum")
 	}
-	clone := f.requestVolume(t, "rbd-a", volumes.CreateOpts{SnapshotID: s.ID})
+	clone := f.requestVolume(t, "rbd-a", volumes.CreateOpts{SnapshotID: snapshot.id})
 	f.waitStatus(t, "available", clone.resource)
 	f.expectChecksum(t, clone, want)
 	for _, r := range []resource{clone.resource, snapshot, source.resource} {

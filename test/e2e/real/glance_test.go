@@ -25,10 +25,7 @@ func (f *fixture) prepareGlance(t *testing.T) {
 	}
 	f.sql(t, "CREATE DATABASE glance CHARACTER SET utf8mb3; GRANT ALL ON glance.* TO glance IDENTIFIED BY 'glance'")
 	f.exec(t, "ceph-0", "sh", "-c", "ceph osd pool create images 4 && rbd pool init images")
-	// The Ceph client of Debian trixie knows only the older type of keys.
-	f.exec(t, "ceph-0", "ceph", "mon", "set", "auth_allowed_ciphers", "aes,aes256k")
-	f.exec(t, "ceph-0", "ceph", "config", "set", "mon", "mon_auth_allow_insecure_key", "true")
-	f.createCephUser(t, "glance", "images", "--key-type", "aes")
+	f.createOldCephUser(t, "glance", "images")
 	// This is the command of docs/how-to/cache-images.md.
 	f.exec(t, "ceph-0", "ceph", "auth", "caps", "client.volumes", "mon", "profile rbd", "mgr", "profile rbd pool=volumes",
 		"osd", "profile rbd pool=volumes, profile rbd-read-only pool=images")
@@ -79,7 +76,7 @@ func (f *fixture) clonesAnImage(t *testing.T, image string, member *gophercloud.
 	asMember.api = &gophercloud.ServiceClient{ProviderClient: member.ProviderClient, Endpoint: f.api.Endpoint}
 	v := asMember.requestVolume(t, "rbd-a", volumes.CreateOpts{ImageID: image})
 	asMember.waitStatus(t, "available", v.resource)
-	info := f.exec(t, "ceph-0", "rbd", "info", "volumes/"+v.storageName())
+	info := f.exec(t, "ceph-0", "rbd", "info", "volumes/"+f.storageName(v))
 	if want := "parent: images/" + image + "@snap"; !strings.Contains(info, want) {
 		t.Errorf("the volume is no clone, want %q in:\n%s", want, info)
 	}

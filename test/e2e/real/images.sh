@@ -58,9 +58,10 @@ readonly only_kubernetes="sed -i '/^\t_ /{/\/kubernetes\"/!d}'"
 
 for name; do
   case ${name} in
+    2025.1) cinder 2025.1 26 trixie ;;
     2026.1) cinder 2026.1 28 forky ;;
     2026.2) cinder 2026.2 29 sid ;;
-    node) lab containerd runc containernetworking-plugins nftables iproute2 mariadb-server rabbitmq-server ;;
+    node) lab containerd runc containernetworking-plugins nftables iproute2 lvm2 mariadb-server rabbitmq-server ;;
     client) lab python3-openstackclient memcached dnsmasq-base ;;
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
     # Debian forky has no Glance.

@@ -117,7 +117,7 @@ func (f *fixture) retype(t *testing.T, v volume, backend string) {
 func (f *fixture) migrate(t *testing.T, v volume, backend string) {
 	t.Helper()
 	f.sql(t, "UPDATE cinder.volumes SET volume_type_id = (SELECT id FROM cinder.volume_types WHERE name = '__DEFAULT__') WHERE id = '"+v.id+"'")
-	body := map[string]any{"os-migrate_volume": map[string]string{"host": render.VolumeHost("cinder", backend) + "#" + backend}}
+	body := map[string]any{"os-migrate_volume": map[string]string{"host": "cinder@" + backend + "#" + backend}}
 	if _, err := f.api.Post(t.Context(), f.api.ServiceURL("volumes", v.id, "action"), body, nil, &gophercloud.RequestOpts{OkCodes: []int{202}}); err != nil { //nolint:bodyclose // Post closes it
 		t.Fatal(err)
 	}
@@ -126,11 +126,11 @@ func (f *fixture) migrate(t *testing.T, v volume, backend string) {
 // waitMoved waits until a volume is on a backend, and Cinder has deleted its old copy.
 func (f *fixture) waitMoved(t *testing.T, v volume, backend string) {
 	t.Helper()
-	want := "available success " + render.VolumeHost("cinder", backend) + "#" + backend
+	want := "available success cinder@" + backend + "#" + backend
 	harness.Eventually(t, timeout, fmt.Sprint(v, " moves to ", backend), harness.Seldom(func(context.Context) error {
 		got := f.sql(t, "SELECT CONCAT_WS(' ', status, migration_status, host) FROM cinder.volumes "+
 			"WHERE NOT deleted AND (id = '"+v.id+"' OR migration_status = 'target:"+v.id+"')")
-		if got == "available error "+render.VolumeHost("cinder", v.backend)+"#"+v.backend {
+		if got == "available error cinder@"+v.backend+"#"+v.backend {
 			t.Fatalf("the migration from %s to %s has failed", v.backend, backend)
 		}
 		if got != want {

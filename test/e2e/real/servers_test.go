@@ -111,6 +111,14 @@ func (f *fixture) createCephUser(t *testing.T, user, pool string, flags ...strin
 	f.target.Create(t, &corev1.Secret{ObjectMeta: named("ceph-" + user), StringData: map[string]string{"userKey": key}})
 }
 
+// createOldCephUser is createCephUser for the Ceph client of Debian trixie, which knows only the older type of keys.
+func (f *fixture) createOldCephUser(t *testing.T, user, pool string) {
+	t.Helper()
+	f.exec(t, "ceph-0", "ceph", "mon", "set", "auth_allowed_ciphers", "aes,aes256k")
+	f.exec(t, "ceph-0", "ceph", "config", "set", "mon", "mon_auth_allow_insecure_key", "true")
+	f.createCephUser(t, user, pool, "--key-type", "aes")
+}
+
 // sql runs statements as the administrator of MariaDB.
 func (f *fixture) sql(t *testing.T, statements string) string {
 	t.Helper()
@@ -131,11 +139,11 @@ func (f *fixture) fill(t *testing.T, v volume) {
 import os, rados, rbd, sys
 with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx(sys.argv[2]), sys.argv[1]) as image:
     for offset in 64, 512:
-        image.write(os.urandom(16 << 20), offset << 20)`, v.storageName(), v.pool())
+        image.write(os.urandom(16 << 20), offset << 20)`, f.storageName(v), v.pool())
 		return
 	}
 	for _, offset := range []string{"64", "512"} {
-		command(t, "dd", "if=/dev/urandom", "of="+filepath.Join(f.export(v.backend), v.storageName()), "bs=1M", "count=16", "seek="+offset, "conv=notrunc")
+		command(t, "dd", "if=/dev/urandom", "of="+filepath.Join(f.export(v.backend), f.storageName(v)), "bs=1M", "count=16", "seek="+offset, "conv=notrunc")
 	}
 }
 
@@ -143,9 +151,9 @@ with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx(sys.argv[2]), s
 func (f *fixture) checksum(t *testing.T, v volume) string {
 	t.Helper()
 	if v.onCeph() {
-		return f.exec(t, "ceph-0", "sh", "-c", `rbd export --no-progress "$2/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, v.storageName(), sparseChecksum, v.pool())
+		return f.exec(t, "ceph-0", "sh", "-c", `rbd export --no-progress "$2/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, f.storageName(v), sparseChecksum, v.pool())
 	}
-	return command(t, "python3", "-c", sparseChecksum, filepath.Join(f.export(v.backend), v.storageName()))
+	return command(t, "python3", "-c", sparseChecksum, filepath.Join(f.export(v.backend), f.storageName(v)))
 }
 
 // sparseChecksum hashes the size of a file and each MiB that has data, with its offset. It does not

@@ -32,13 +32,16 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	f.expectSince(t, time.Now(), namedWithin, healthy...)
 	f.expectService(t, smallBackend, v1alpha1.ServiceUp)
 	f.restoreAndDelete(t, f.restartsAfterABackup(t, operator, full))
+	t.Run("a second Cinder leaves the database alone", f.refusesASecondCinder)
+	f.addSnapshotBackend(t)
+	t.Run("snapshots on NFS, in a second zone", f.keepsDataWithSnapshots)
 }
 
 // The backends of the small Cinder, as Deploy of the harness names them.
 const smallBackend, smallBackups = "cinder-nfs", "cinder-backups"
 
 // newSmallCinder returns a Cinder that is Ready. It needs only the hub, one node and two images.
-func newSmallCinder(t *testing.T) (*fixture, *harness.Operator) {
+func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
 	t.Helper()
 	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
 	if len(images) == 0 {
@@ -51,19 +54,43 @@ func newSmallCinder(t *testing.T) (*fixture, *harness.Operator) {
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
 	f.cinder.Spec.Database.Host = databaseIP
 	f.cinder.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}} // it starts sooner
+	for _, change := range changes {
+		change(f.cinder)
+	}
 	runServices(t, lab.Hub, f.cinder)
 	f.exportFolder = f.cinder.Namespace // as in harness.Backend
-	for _, dir := range []string{f.export(smallBackend), lab.Path("exports", "nfs.example.org", smallBackups)} {
-		if err := errors.Join(os.MkdirAll(dir, 0o755), os.Chown(dir, cinderUser, cinderUser)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	operator := lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent") // there is no registry
+	createExports(t, f.export(smallBackend), lab.Path("exports", "nfs.example.org", smallBackups))
+	// There is no registry.
+	operator := lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent", "--hub-host-access-namespaces="+namespace)
 	lab.Deploy(t, f.cinder)
 	f.waitReady(t)
 	f.api = blockStorage(t, lab.Hub, f.cinder)
 	f.createVolumeTypes(t, smallBackend)
 	return f, operator
+}
+
+func createExports(t *testing.T, folders ...string) {
+	t.Helper()
+	for _, folder := range folders {
+		if err := errors.Join(os.MkdirAll(folder, 0o755), os.Chown(folder, cinderUser, cinderUser)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// attach adds a backend to the small Cinder, with a volume type of the same name.
+func (f *fixture) attach(t *testing.T, b *v1alpha1.CinderBackend) {
+	t.Helper()
+	f.lab.Hub.Create(t, b)
+	f.lab.WaitFor(t, timeout, b, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue})
+	harness.Eventually(t, timeout, "the service of "+b.Name+" is up", harness.Seldom(func(context.Context) error {
+		if status := f.status(t); status.ServiceOf(v1alpha1.ServiceVolume, b.Name).State != v1alpha1.ServiceUp {
+			return fmt.Errorf("%+v, %s", status.Services, status.Reason)
+		}
+		return nil
+	}))
+	f.waitReady(t)
+	f.createVolumeTypes(t, b.Name)
 }
 
 // blockStorage returns a client of the Cinder API. It goes through the API server to the Service.

@@ -15,6 +15,9 @@ import (
 
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 	"github.com/gophercloud/gophercloud/v2/openstack/image/v2/images"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 const (
@@ -27,6 +30,10 @@ func TestTempest(t *testing.T) {
 	mayFail := readMayFail(t)
 	f := newFleet(t, "glance", "tempest")
 	f.deploy(t)
+	// The volume types of the tests of groups name no backend, so the scheduler may choose NFS.
+	for _, name := range []string{"nfs-a", "nfs-b"} {
+		harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackend{ObjectMeta: named(name)}, func(b *v1alpha1.CinderBackend) { b.Spec.NFS.Snapshots = true })
+	}
 	f.allowMigration(t, "rbd-a", "nfs-a") // testdata/start/tempest.sh names this pair
 	f.prepareGlance(t)
 	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/tempest.yaml")
@@ -79,8 +86,8 @@ func (f *fixture) runTempest(t *testing.T, image, pattern string) []tempestResul
 	return results
 }
 
-// mayFailLine has the name of a test, and one of the two causes that are accepted.
-var mayFailLine = regexp.MustCompile(`^(\S+) +# (?:fault of Cinder|NFS snapshot): \S`)
+// mayFailLine has the name of a test, and the only cause that is accepted.
+var mayFailLine = regexp.MustCompile(`^(\S+) +# fault of Cinder: \S`)
 
 // readMayFail returns the full names of the tests that may fail.
 func readMayFail(t *testing.T) []string {

@@ -37,7 +37,13 @@ func (v volume) pool() string {
 	return "volumes"
 }
 
-func (v volume) storageName() string { return "volume-" + v.id }
+// storageName returns the name of a volume on its storage.
+func (f *fixture) storageName(v volume) string {
+	if templates := f.cinder.Spec.NameTemplates; templates != nil {
+		return fmt.Sprintf(string(templates.Volume), v.id)
+	}
+	return "volume-" + v.id
+}
 
 // state has the fields that all three kinds of resources share.
 type state struct {
@@ -117,7 +123,7 @@ func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
 // requestVolume asks for a volume, by default of 1 GiB, and does not wait for it.
 func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.CreateOpts) volume {
 	t.Helper()
-	opts.Size, opts.VolumeType = cmp.Or(opts.Size, 1), backend
+	opts.Size, opts.VolumeType, opts.AvailabilityZone = cmp.Or(opts.Size, 1), backend, zones[backend]
 	v, err := volumes.Create(t.Context(), f.api, opts, nil).Extract()
 	if err != nil {
 		t.Fatal(err)

@@ -4,6 +4,7 @@
 package backends
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,11 +56,20 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 		return ctrl.Result{RequeueAfter: p.Intervals.SecretPolling}, nil
 	}
 
+	taken, err := takenHosts(ctx, p)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
 	var waiting []string
 	var errs []error
 	keepSecrets, keepWarnings := map[string]bool{}, map[string]bool{}
 	for i := range list {
-		b := &backend{CinderBackend: &list[i]}
+		b := &backend{CinderBackend: &list[i], refusal: taken[list[i].Name]}
+		if b.refusal != "" && !b.DeletionTimestamp.IsZero() {
+			// A detach would disable and remove the service of the other backend.
+			errs = append(errs, removeFinalizer(ctx, p, b.CinderBackend))
+			continue
+		}
 		if err := b.inspect(ctx, p); err != nil {
 			return ctrl.Result{}, err
 		}
@@ -110,6 +120,8 @@ type backend struct {
 	// problem says why the configuration is not rendered. skipped says that the credentials are ready.
 	problem string
 	skipped bool
+	// refusal says why the current spec must not run, although it can be rendered.
+	refusal string
 	// err is a failure to render that concerns only this backend.
 	err error
 }
@@ -124,11 +136,16 @@ func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
 			return err
 		}
 	}
+	if b.Spec.HostAccess() != nil {
+		b.refusal = cmp.Or(b.refusal, p.Facts.HostAccessRefusal)
+	}
 	var credentials credentialState
-	switch credentials, b.problem = credentialStateOf(b.Status.Conditions); credentials {
-	case credentialsWaiting:
+	switch credentials, b.problem = credentialStateOf(b.Status.Conditions); {
+	case b.refusal != "":
+		b.skip(p, b.refusal)
+	case credentials == credentialsWaiting:
 		b.state.config = configInvalid
-	case credentialsReady:
+	case credentials == credentialsReady:
 		switch err := b.applySecret(ctx, p); {
 		case pass.EndsPass(err):
 			return err
@@ -138,11 +155,15 @@ func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
 			b.state.config = configRendered
 			return nil
 		default:
-			b.state.config, b.skipped = configInvalid, true
-			b.problem = warnSkipped(p, v1alpha1.EventCinderBackendSkipped, v1alpha1.KindCinderBackend, b.Name, b.problem)
+			b.skip(p, b.problem)
 		}
 	}
 	return b.readMounted(ctx, p)
+}
+
+func (b *backend) skip(p *pass.Pass, problem string) {
+	b.state.config, b.skipped = configInvalid, true
+	b.problem = warnSkipped(p, v1alpha1.EventCinderBackendSkipped, v1alpha1.KindCinderBackend, b.Name, problem)
 }
 
 // applySecret renders the configuration and applies its Secret, or sets the problem.
@@ -168,13 +189,20 @@ func (b *backend) readMounted(ctx context.Context, p *pass.Pass) error {
 		b.state.mounted = mountedSecretMissing
 	case err != nil:
 		return err
-	case conf.MayStay(p.Cinder, b.Name, string(secret.Data[render.KeyBackendConf])+string(secret.Data[storage.KeySecretOptions])):
+	case conf.MayStay(p.Cinder, b.EffectiveNames().Section, string(secret.Data[render.KeyBackendConf])+string(secret.Data[storage.KeySecretOptions])):
 		b.state.mounted = mountedUsable
 	default:
 		b.state.mounted = mountedRefused
 	}
 	planned := render.Backend{Name: b.Name, SecretName: name, Plan: storage.ForBackend(b.CinderBackend).Plan(nil)}
 	b.config = workload.KeptBackend(planned, live.Spec.Template, secret.Data)
+	if p.Facts.HostAccessRefusal != "" {
+		// A service that has never had host access runs on without it.
+		b.config.Pod.Host, b.config.DataPath.Host = nil, nil
+		if workload.HasHostAccess(live.Spec.Template) {
+			b.state.mounted = mountedRefused
+		}
+	}
 	return nil
 }
 

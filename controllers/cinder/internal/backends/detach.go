@@ -100,7 +100,7 @@ func (r *Reconciler) detach(ctx context.Context, p *pass.Pass, b *v1alpha1.Cinde
 	}
 	if !jobs.Succeeded(job) {
 		// A successful Job is not replaced, even if it would be rendered differently now.
-		if job, err = jobs.Ensure(ctx, p, workload.ServiceRemove(p.Cinder, p.Facts.Facts, b.Name, b.UID, detachWithVolumes(b))); err != nil {
+		if job, err = jobs.Ensure(ctx, p, workload.ServiceRemove(p.Cinder, p.Facts.Facts, b, detachWithVolumes(b))); err != nil {
 			return stage, progress, err
 		}
 	}
@@ -160,6 +160,10 @@ func (r *Reconciler) release(ctx context.Context, p *pass.Pass, b *v1alpha1.Cind
 	if err := r.reportRemoval(ctx, p, b, job); err != nil {
 		return err
 	}
+	return removeFinalizer(ctx, p, b)
+}
+
+func removeFinalizer(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) error {
 	return client.IgnoreNotFound(p.PatchMetadata(ctx, b.DeepCopy(), "finalizers", func(obj client.Object) {
 		controllerutil.RemoveFinalizer(obj, v1alpha1.FinalizerServiceRemove)
 	}))
@@ -177,7 +181,7 @@ func (r *Reconciler) reportRemoval(ctx context.Context, p *pass.Pass, b *v1alpha
 		p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventServiceRemoveJobFailed, "Job %s of CinderBackend %s failed: %s", job.Name, b.Name, jobs.Failure(ctx, p, job).Message)
 	default:
 		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventServiceRemoved, "Job %s removed %s, the volume service of CinderBackend %s, from the database",
-			job.Name, render.VolumeHost(p.Cinder.Name, b.Name), b.Name)
+			job.Name, b.ServiceHost(), b.Name)
 	}
 	return err
 }

@@ -62,6 +62,8 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 			problem(name, "that CinderBackend is being deleted: name another one")
 		case !usable:
 			problem(name, "that CinderBackend has no usable configuration: read its conditions")
+		case destination.DataPath.Host != nil && source.Pod.Host == nil:
+			problem(name, "only a pod with host access can copy data there: use a backend with spec.driver.hostAccess as the source, or remove the entry")
 		}
 		if usable {
 			source.Destinations = append(source.Destinations, destination)

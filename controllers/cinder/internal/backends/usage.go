@@ -74,7 +74,7 @@ func countVolumes(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) 
 				_, err = p.Scope.Delete(ctx, job, metav1.DeletePropagationBackground)
 			}
 		}
-		return stillAttached(p, b, "Cinder created volumes there after the last count; the operator counts again"), err
+		return stillAttached(b, "Cinder created volumes there after the last count; the operator counts again"), err
 	}
 	if count == nil {
 		// The cached copies may be stale. Do not start a Job for a backend or a Cinder that is gone,
@@ -99,7 +99,7 @@ func countVolumes(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) 
 			rerun = jobs.EndTime(count).UTC().Format(time.RFC3339)
 		}
 	}
-	job, err := jobs.Ensure(ctx, p, workload.BackendUsage(p.Cinder, p.Facts.Facts, b.Name, b.UID, rerun))
+	job, err := jobs.Ensure(ctx, p, workload.BackendUsage(p.Cinder, p.Facts.Facts, b, rerun))
 	if err != nil {
 		return jobs.Description{}, err
 	}
@@ -111,20 +111,20 @@ func countVolumes(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) 
 func describeCount(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend, job *batchv1.Job) (jobs.Description, error) {
 	switch was := lastProgress(p, b); {
 	case job == nil:
-		return stillAttached(p, b, "the operator waits for the end of an earlier Job that counts the volumes there"), nil
+		return stillAttached(b, "the operator waits for the end of an earlier Job that counts the volumes there"), nil
 	case !jobs.Failed(job) && was.Message != "" && job.Annotations[render.AnnotationRerunKey] != "":
 		return was, nil
 	case !jobs.Failed(job):
-		return jobs.Progress(ctx, p, job, "counts the volumes there").Within(stillAttached(p, b, "").Message, ""), nil
+		return jobs.Progress(ctx, p, job, "counts the volumes there").Within(stillAttached(b, "").Message, ""), nil
 	case !workload.FoundVolumes(job):
-		return jobs.Failure(ctx, p, job).Within(stillAttached(p, b, "Job "+job.Name+" could not count the volumes there (").Message,
+		return jobs.Failure(ctx, p, job).Within(stillAttached(b, "Job "+job.Name+" could not count the volumes there (").Message,
 			"); it is tried again every few minutes, and at once when you delete the Job"), nil
 	}
 	output, err := jobs.Output(ctx, p, job)
 	left := "volumes or snapshots"
 	var volumes, snapshots, migrations int
 	if _, scanErr := fmt.Sscanf(output, "volumes=0 snapshots=0 migrations=%d", &migrations); scanErr == nil {
-		return stillAttached(p, b, fmt.Sprintf("Cinder is migrating %s, possibly to this backend; the detach continues after the migration has ended or is one day old",
+		return stillAttached(b, fmt.Sprintf("Cinder is migrating %s, possibly to this backend; the detach continues after the migration has ended or is one day old",
 			plural(migrations, "volume"))), nil
 	}
 	if _, err := fmt.Sscanf(output, "volumes=%d snapshots=%d", &volumes, &snapshots); err == nil {
@@ -134,7 +134,7 @@ func describeCount(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend,
 	if len(b.Spec.MigrateTo) > 0 {
 		how = "Its spec.migrateTo names " + strings.Join(b.Spec.MigrateTo, ", ")
 	}
-	return stillAttached(p, b, fmt.Sprintf("Cinder still has %s there; delete or migrate them. %s. The annotation %s=true on the CinderBackend detaches it at once, but then nobody can use or delete them",
+	return stillAttached(b, fmt.Sprintf("Cinder still has %s there; delete or migrate them. %s. The annotation %s=true on the CinderBackend detaches it at once, but then nobody can use or delete them",
 		left, how, v1alpha1.AnnotationDetachWithVolumes)), err
 }
 
@@ -148,8 +148,8 @@ func lastProgress(p *pass.Pass, b *v1alpha1.CinderBackend) jobs.Description {
 	return jobs.Description{}
 }
 
-func stillAttached(p *pass.Pass, b *v1alpha1.CinderBackend, why string) jobs.Description {
-	return jobs.Description{Message: fmt.Sprintf("CinderBackend %s is being deleted and stays attached as %s: %s", b.Name, render.VolumeHost(p.Cinder.Name, b.Name), why)}
+func stillAttached(b *v1alpha1.CinderBackend, why string) jobs.Description {
+	return jobs.Description{Message: fmt.Sprintf("CinderBackend %s is being deleted and stays attached as %s: %s", b.Name, b.ServiceHost(), why)}
 }
 
 func plural(n int, noun string) string {

@@ -56,7 +56,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 	errs := []error{deleteStoppedServices(ctx, p)}
 	for _, b := range p.Facts.VolumeBackends {
 		i := slices.IndexFunc(p.Facts.Backends, func(config render.Backend) bool { return config.Name == b.Name })
-		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: render.VolumeHost(p.Cinder.Name, b.Name), MigrationWarning: b.MigrationWarning}
+		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: b.ServiceHost(), MigrationWarning: b.MigrationWarning}
 		if i >= 0 {
 			config := p.Facts.Backends[i]
 			missing, err := runVolumeService(ctx, p, b, config, &report)

@@ -30,8 +30,10 @@ func (r *run) noteUnattached(served restarts.Specs) {
 func (r *run) releaseUnattached(ctx context.Context) error {
 	p := r.p
 	var others []v1alpha1.CinderBackend
+	// The service in the database then belongs to the other Cinder.
+	neverStarted := p.Cinder.Status.InstalledRelease == "" && p.HadReason(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseInUse)
 	for _, b := range p.Backends {
-		if b.DeletionTimestamp.IsZero() || !slices.Contains(r.Unattached, b.Name) || r.services[render.VolumeName(p.Cinder.Name, b.Name)] != "" {
+		if b.DeletionTimestamp.IsZero() || !neverStarted && !slices.Contains(r.Unattached, b.Name) || r.services[render.VolumeName(p.Cinder.Name, b.Name)] != "" {
 			others = append(others, b)
 			continue
 		}

@@ -16,7 +16,6 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 // Reconciler has the steps of this package.
@@ -83,9 +82,15 @@ func (r *Reconciler) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Resul
 		setSynced(text)
 		return ctrl.Result{}, nil
 	}
-	job, err := jobs.Ensure(ctx, p, workload.DBSync(p.Cinder, p.Facts.Facts))
+	job, err := syncJob(ctx, p)
+	if err == nil {
+		job, err = jobs.Ensure(ctx, p, job)
+	}
 	if err != nil {
 		return ctrl.Result{}, err
+	}
+	if reportHeartbeats(ctx, p, job) {
+		return wait, nil
 	}
 	if job == nil {
 		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "Job %s still runs for an earlier image, database or configuration; the next migration begins when it has ended%s",

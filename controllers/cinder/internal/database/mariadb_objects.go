@@ -38,7 +38,8 @@ func mariaDBIntent(cr *v1alpha1.Cinder, gvk schema.GroupVersionKind, spec map[st
 
 func databaseIntent(cr *v1alpha1.Cinder) *unstructured.Unstructured {
 	spec := map[string]any{"name": cr.Spec.Database.Database}
-	if retainsDatabase(cr) {
+	// Until the first migration, the database may belong to another Cinder.
+	if retainsDatabase(cr) || usesNewDatabase(cr) {
 		spec["cleanupPolicy"] = cleanupSkip
 	}
 	return mariaDBIntent(cr, projection.MariaDBDatabase, spec)

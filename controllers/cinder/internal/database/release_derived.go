@@ -83,7 +83,7 @@ func releaseStateFromChildren(cinder string, deployments []appsv1.Deployment, by
 			continue
 		}
 		from, to, _ := strings.Cut(job.Annotations[render.AnnotationRerunKey], "-")
-		if next, ok := v1alpha1.NextRelease(from); !ok || to != next || from < s.Installed {
+		if !v1alpha1.CanUpgrade(from, to) || from < s.Installed {
 			continue
 		}
 		s = releaseState{Installed: from, Target: to, Phase: step.phase}

@@ -46,11 +46,10 @@ func parseReleaseState(text string) (releaseState, bool) {
 	if len(text) > maxReleaseState || json.Unmarshal([]byte(text), &s) != nil {
 		return releaseState{}, false
 	}
-	next, ok := v1alpha1.NextRelease(s.Installed)
 	_, hasJob := jobPhases[s.Phase]
-	upgrades := (hasJob || s.Phase == v1alpha1.UpgradePhaseRollingUpdate) && s.Target == next
+	upgrades := (hasJob || s.Phase == v1alpha1.UpgradePhaseRollingUpdate) && v1alpha1.CanUpgrade(s.Installed, s.Target)
 	rests := s.Phase == "" && s.Target == ""
-	if !ok || !upgrades && !rests || s.Schema != nil && s.Schema.Release != "" && !isRelease(s.Schema.Release) {
+	if !isRelease(s.Installed) || !upgrades && !rests || s.Schema != nil && s.Schema.Release != "" && !isRelease(s.Schema.Release) {
 		return releaseState{}, false
 	}
 	return s, true

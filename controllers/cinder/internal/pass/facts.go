@@ -23,6 +23,8 @@ type Facts struct {
 	// HeldBrokerChange says why the services keep their last port of the broker.
 	HeldBrokerChange string
 
+	// HostAccessRefusal says why no pod of this Cinder may be root on its node; empty if they may.
+	HostAccessRefusal string
 	// BackendsUnknown says that a step could not read the backends. Later steps must not run then:
 	// they would delete the services of all backends.
 	BackendsUnknown bool

@@ -63,7 +63,7 @@ func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	}
 	v := view{cinder: c.Name, now: now, report: last}
 	for _, s := range c.Status.Services {
-		v.services = append(v.services, newService(c.Name, s.Type, s.Backend))
+		v.services = append(v.services, newService(c.Name, s.Type, s.Backend, c.Status.VolumeServices))
 		send(serviceMetric, 1, strings.ToLower(string(s.Type)), s.Backend, string(s.State))
 	}
 	if last == nil {

@@ -67,7 +67,7 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 			return nil
 		}
 		for _, b := range p.Facts.VolumeBackends {
-			backends = append(backends, v1alpha1.VolumeServiceStatus{Backend: b.Name})
+			backends = append(backends, v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: b.ServiceHost()})
 		}
 	}
 	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, deployments)}
@@ -137,7 +137,7 @@ func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, repor
 func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, deployments map[string]*appsv1.Deployment) []service {
 	var services []service
 	add := func(typ v1alpha1.ServiceType, backend, deployment string, detaching bool) {
-		s := newService(cr.Name, typ, backend)
+		s := newService(cr.Name, typ, backend, backends)
 		s.ready, s.detaching = hasReadyPod(deployments[deployment]), detaching
 		services = append(services, s)
 	}

@@ -6,6 +6,7 @@ package state
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -37,11 +38,15 @@ type service struct {
 	ready, detaching bool
 }
 
-func newService(cinder string, typ v1alpha1.ServiceType, backend string) service {
+// newService returns a service. backends has the hosts of the volume services.
+func newService(cinder string, typ v1alpha1.ServiceType, backend string, backends []v1alpha1.VolumeServiceStatus) service {
 	s := service{typ: typ, backend: backend, host: render.SchedulerHost(cinder)}
 	switch typ {
 	case v1alpha1.ServiceVolume:
-		s.host = render.VolumeHost(cinder, backend)
+		s.host = ""
+		if i := slices.IndexFunc(backends, func(b v1alpha1.VolumeServiceStatus) bool { return b.Backend == backend }); i >= 0 {
+			s.host = backends[i].Host
+		}
 	case v1alpha1.ServiceBackup:
 		s.host = render.BackupHost(cinder)
 	}

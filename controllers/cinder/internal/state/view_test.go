@@ -137,6 +137,7 @@ func TestCollect_HasFewSeriesAndNoneForTheUnknown(t *testing.T) {
 	}}
 	for _, s := range v.services {
 		c.Status.Services = append(c.Status.Services, v1alpha1.ServiceStatus{Type: s.typ, Backend: s.backend})
+		c.Status.VolumeServices = append(c.Status.VolumeServices, v1alpha1.VolumeServiceStatus{Backend: s.backend, Host: s.host})
 	}
 	v.report.Pools.Items = append(v.report.Pools.Items, report.Pool{Host: "foreign@x", TotalGiB: new(1.0)})
 	// The release, the services and the times of the reads remain of an old report.

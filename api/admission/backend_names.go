@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package admission
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"c5c3.io/cinder-operator/api/catalog"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// backendNames has the rules for spec.names and spec.availabilityZone that need more than the object.
+// The schema has the others. old is nil on create.
+func (c *check) backendNames(path *field.Path, obj, old *v1alpha1.CinderBackend, facts CinderBackendFacts) {
+	names, at := obj.EffectiveNames(), path.Child("names")
+	if old == nil && names.Section != obj.Name && catalog.IsSection(names.Section) {
+		c.invalid(at.Child("section"), names.Section, "must not be a section of Cinder's own configuration")
+	}
+	if old == nil && facts.Siblings != nil {
+		for i := range facts.Siblings.Items {
+			if other := &facts.Siblings.Items[i]; other.Name != obj.Name && other.Spec.CinderRef == obj.Spec.CinderRef && strings.EqualFold(other.ServiceHost(), obj.ServiceHost()) {
+				c.invalid(at, obj.ServiceHost(), "CinderBackend %s has the same host and section; choose other names", other.Name)
+			}
+		}
+	}
+	if old == nil || facts.Parent == nil {
+		return
+	}
+	cinder := &facts.Parent.Spec
+	if cluster := defaultOption(cinder, "cluster"); names.Cluster != old.EffectiveNames().Cluster && old.EffectiveNames().Cluster == "" && names.Cluster != cluster {
+		c.invalid(at.Child("cluster"), names.Cluster, "can be added only with the value that is in effect, which is %q", cluster)
+	}
+	zone := cmp.Or(unquoted(old.Spec.ExtraOptions["backend_availability_zone"]), unquoted(cinder.ExtraConfig["backend_defaults"]["backend_availability_zone"]),
+		string(cinder.AvailabilityZone), defaultOption(cinder, v1alpha1.OptionStorageZone), "nova")
+	if is := string(obj.Spec.AvailabilityZone); old.Spec.AvailabilityZone == "" && is != "" && is != zone {
+		c.invalid(path.Child("availabilityZone"), is, "can be added only with the value that is in effect, which is %q, because the volumes keep their zone", zone)
+	}
+}
+
+func defaultOption(spec *v1alpha1.CinderSpec, name string) string {
+	return unquoted(spec.ExtraConfig[catalog.DefaultSection][name])
+}
+
+// removedExports warns if a backend loses one of several exports. Cinder stores the export of each volume.
+func (c *check) removedExports(path *field.Path, obj, old *v1alpha1.CinderBackend) {
+	if old == nil || len(old.Spec.Exports()) < 2 {
+		return
+	}
+	for _, was := range old.Spec.Exports() {
+		if !slices.ContainsFunc(obj.Spec.Exports(), func(is v1alpha1.NFSExportSpec) bool { return is.Export() == was.Export() }) {
+			c.warn("%s: the export %s is removed, so Cinder cannot use the volumes there; add it again if it has any", path, was.Export())
+		}
+	}
+}

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package clusters
+
+import (
+	"fmt"
+	"slices"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/target"
+)
+
+// HostAccessRefusal calls the method of this name. A registry without that method allows no host access.
+func HostAccessRefusal(registry any, ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error) {
+	if r, ok := registry.(interface {
+		HostAccessRefusal(ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error)
+	}); ok {
+		return r.HostAccessRefusal(ref, namespace)
+	}
+	return "spec.driver.hostAccess is not allowed by this operator; remove it", nil
+}
+
+// HostAccessRefusal says why the backends of a namespace must not be root on the nodes of a cluster, and
+// who can change that. It is empty if they may. A nil ref means the hub. If the registration is
+// unknown or refused, there is no answer, and the error is an *UnavailableError.
+func (r *Registry) HostAccessRefusal(ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error) {
+	cluster, allowed, list := "the hub", r.opts.HubHostAccessNamespaces, "the operator's flag --hub-host-access-namespaces"
+	if ref != nil {
+		st := r.status(ref.Name)
+		if st == nil || st.Registration.Reg == nil {
+			return "", target.UnreadRegistrations(ref.Name, CauseConnecting)
+		}
+		cluster, allowed, list = ref.Name, st.Registration.Reg.HostAccessNamespaces, v1alpha1.RegistrationKeyHostAccessNamespaces
+		if st.Registration.Source == v1alpha1.TargetClusterSourceClusterAPI {
+			list = "the annotation " + v1alpha1.AnnotationHostAccessNamespaces
+		}
+		list += " of the " + st.Registration.ObjectName()
+	}
+	if slices.Contains(allowed, namespace) {
+		return "", nil
+	}
+	return fmt.Sprintf("spec.driver.hostAccess is not allowed in namespace %s on %s; remove it, or ask an administrator to add the namespace to %s", namespace, cluster, list), nil
+}

@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"context"
+	"regexp"
+	"strings"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// usesNewDatabase reports whether the services have not run on the database of the spec yet. It may
+// then belong to another Cinder. A rebuilt hub learns the installed release from the children.
+func usesNewDatabase(cr *v1alpha1.Cinder) bool {
+	return cr.Status.InstalledRelease == "" || databaseChanged(cr)
+}
+
+// syncJob renders the db-sync Job. On a new database, the Job first looks for the heartbeats of other
+// services. If it finds some, another Job replaces it after a pause.
+func syncJob(ctx context.Context, p *pass.Pass) (*batchv1.Job, error) {
+	if !usesNewDatabase(p.Cinder) {
+		return workload.DBSync(p.Cinder, p.Facts.Facts), nil
+	}
+	last := &batchv1.Job{}
+	if err := p.Scope.Get(ctx, render.DBSyncName(p.Cinder.Name), last); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	lastCheck := last.Annotations[render.AnnotationLastCheck]
+	// The checks can go on for days, so an outage of the database must not end them.
+	again := workload.FoundHeartbeats(last) || lastCheck != "" && jobs.Failed(last) && jobs.Failure(ctx, p, last).Cause == v1alpha1.CauseDatabaseUnreachable
+	if end := jobs.EndTime(last); again && !p.Now().Before(end.Add(p.Intervals.DatabaseWait)) {
+		// A pass with a stale cache renders the same Job, and so does not start another one.
+		lastCheck = end.UTC().Format(time.RFC3339)
+	}
+	var own []string
+	if p.Cinder.Status.InstalledRelease != "" {
+		// The new address may lead to the database that the services use, or to its replica.
+		own = []string{render.SchedulerHost(p.Cinder.Name), render.BackupHost(p.Cinder.Name)}
+		for _, b := range p.Facts.VolumeBackends {
+			own = append(own, b.ServiceHost())
+		}
+	}
+	return workload.FirstDBSync(p.Cinder, p.Facts.Facts, own, lastCheck), nil
+}
+
+// serviceLine matches a service in the termination message of check-heartbeats. Other text is not quoted.
+var serviceLine = regexp.MustCompile(`(?m)^cinder-[a-z]{1,20} [\w.:@-]{1,255}$`)
+
+// reportHeartbeats sets DatabaseReady and returns true if the last check has found other services. The
+// condition stays as it is during the next check. job is nil while it is being replaced.
+func reportHeartbeats(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool {
+	const typ, reason = v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseInUse
+	if job != nil && workload.FoundHeartbeats(job) {
+		output, err := jobs.Output(ctx, p, job)
+		pass.LogUnread(ctx, err)
+		found := "services of another Cinder"
+		if names := serviceLine.FindAllString(output, 5); len(names) > 0 {
+			found += ", such as " + strings.Join(names, ", ")
+		}
+		p.SetFalse(typ, reason, "at the last check, the database had heartbeats from %s; stop them, or name another database in spec.database. "+
+			"The operator goes on by itself 150 seconds after the last heartbeat", found)
+		return true
+	}
+	checksAgain := job == nil || job.Annotations[render.AnnotationLastCheck] != "" && !jobs.Ended(job) && job.Status.Failed == 0
+	if checksAgain && p.HadReason(typ, reason) {
+		p.SetFalse(typ, reason, "%s", meta.FindStatusCondition(p.Stored, typ).Message)
+		return true
+	}
+	return false
+}

@@ -1,0 +1,21 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.nameTemplates.volume: conflicts with
+# expect: spec.nameTemplates.snapshot: conflicts with
+# expect: spec.availabilityZone: conflicts with
+# only: create
+# valid: {"spec": {"extraConfig": {"DEFAULT": {"volume_name_template": "%s", "snapshot_name_template": "snap-%s", "storage_availability_zone": "az1"}}}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: Cinder
+metadata:
+  name: cinder
+spec:
+  openStackRelease: "2026.1"
+  image: {"repository": "registry.example.org/openstack/cinder", "tag": "2026.1"}
+  database: {"host": "mariadb.example.org", "database": "cinder", "secretRef": {"name": "cinder-db"}}
+  cache: {"servers": ["memcached.example.org:11211"]}
+  messaging: {"secretRef": {"name": "cinder-bus"}}
+  nameTemplates: {"volume": "%s", "snapshot": "snap-%s"}
+  availabilityZone: "az1"
+  extraConfig: {"DEFAULT": {"volume_name_template": "v-%s", "snapshot_name_template": "s-%s", "storage_availability_zone": "az2"}}

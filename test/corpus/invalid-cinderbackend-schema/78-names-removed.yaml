@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackend
+metadata:
+  name: storage
+spec:
+  cinderRef: {"name": "cinder"}
+  type: "RBD"
+  rbd: {"pool": "volumes", "user": "cinder", "monitors": ["ceph-mon-a.example.org"], "networks": ["10.20.0.0/16"], "keySecretRef": {"name": "ceph"}}
+  names: {"host": "rbd:volumes", "section": "Ceph_SSD", "volumeBackendName": "SSD", "cluster": "ceph"}
+  availabilityZone: "az1"

@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.availabilityZone: differs from backend_availability_zone
+# only: create
+# valid: {"spec": {"extraOptions": {"backend_availability_zone": "az1"}}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackend
+metadata:
+  name: storage
+spec:
+  cinderRef: {"name": "cinder"}
+  type: "NFS"
+  nfs: {"server": "nfs.example.org", "path": "/volumes"}
+  availabilityZone: "az1"
+  extraOptions: {"backend_availability_zone": "az2"}

@@ -1,0 +1,15 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.names.cluster: does not start in a cluster
+# only: create
+# valid: {"spec": {"names": null}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackend
+metadata:
+  name: storage
+spec:
+  cinderRef: {"name": "cinder"}
+  type: "NFS"
+  nfs: {"server": "nfs.example.org", "path": "/volumes"}
+  names: {"cluster": "nfs"}

@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.nfs.snapshots: cannot be switched off
+# valid: {"spec": {"nfs": {"snapshots": true}}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackend
+metadata:
+  name: storage
+spec:
+  cinderRef: {"name": "cinder"}
+  type: "NFS"
+  nfs: {"server": "nfs.example.org", "path": "/volumes"}

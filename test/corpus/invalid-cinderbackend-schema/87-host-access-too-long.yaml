@@ -1,0 +1,14 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.driver.hostAccess.hostPaths[0].path: may not be more than 256
+# expect: spec.driver.hostAccess.hostCommands[0]: may not be more than 64
+# valid: {"spec": {"driver": {"hostAccess": {"hostPaths": [{"path": "/ppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppp"}], "hostCommands": ["cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc"]}}}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackend
+metadata:
+  name: storage
+spec:
+  cinderRef: {"name": "cinder"}
+  type: "Driver"
+  driver: {"class": "cinder.volume.drivers.netapp.common.NetAppDriver", "hostAccess": {"hostPaths": [{"path": "/pppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppppp"}], "hostCommands": ["ccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc"]}}
