@@ -5,7 +5,6 @@ package admission
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -33,7 +32,7 @@ func (c *check) backendNames(path *field.Path, obj, old *v1alpha1.CinderBackend,
 	}
 	cinder := &facts.Parent.Spec
 	if cluster := defaultOption(cinder, "cluster"); names.Cluster != old.EffectiveNames().Cluster && old.EffectiveNames().Cluster == "" && names.Cluster != cluster {
-		c.invalid(at.Child("cluster"), names.Cluster, "can be added only with the value that is in effect, which is %q", cluster)
+		c.invalid(at.Child("cluster"), names.Cluster, "can be added only with the value of cluster in spec.extraConfig of the Cinder, which is %q", cluster)
 	}
 	zone := cmp.Or(unquoted(old.Spec.ExtraOptions["backend_availability_zone"]), unquoted(cinder.ExtraConfig["backend_defaults"]["backend_availability_zone"]),
 		string(cinder.AvailabilityZone), defaultOption(cinder, v1alpha1.OptionStorageZone), "nova")
@@ -44,16 +43,4 @@ func (c *check) backendNames(path *field.Path, obj, old *v1alpha1.CinderBackend,
 
 func defaultOption(spec *v1alpha1.CinderSpec, name string) string {
 	return unquoted(spec.ExtraConfig[catalog.DefaultSection][name])
-}
-
-// removedExports warns if a backend loses one of several exports. Cinder stores the export of each volume.
-func (c *check) removedExports(path *field.Path, obj, old *v1alpha1.CinderBackend) {
-	if old == nil || len(old.Spec.Exports()) < 2 {
-		return
-	}
-	for _, was := range old.Spec.Exports() {
-		if !slices.ContainsFunc(obj.Spec.Exports(), func(is v1alpha1.NFSExportSpec) bool { return is.Export() == was.Export() }) {
-			c.warn("%s: the export %s is removed, so Cinder cannot use the volumes there; add it again if it has any", path, was.Export())
-		}
-	}
 }

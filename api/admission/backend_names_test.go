@@ -4,6 +4,7 @@
 package admission_test
 
 import (
+	"strings"
 	"testing"
 
 	"c5c3.io/cinder-operator/api/admission"
@@ -33,5 +34,17 @@ func TestCinderBackend_GetsAClusterOrAZoneLaterOnlyWithTheValueInEffect(t *testi
 		if _, errs := admission.ValidateCinderBackend(b, old, admission.CinderBackendFacts{Parent: parent}); len(errs) != c.errors {
 			t.Errorf("%s: the errors are %v, want %d", name, errs, c.errors)
 		}
+	}
+}
+
+func TestCinderBackend_WarnsOfARemovedAndOfARepeatedExport(t *testing.T) {
+	withSecond := func(path string) *v1alpha1.CinderBackend {
+		return &v1alpha1.CinderBackend{Spec: v1alpha1.CinderBackendSpec{Type: v1alpha1.CinderBackendTypeNFS, NFS: &v1alpha1.NFSBackendSpec{
+			NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs", Path: "/a"}, AdditionalExports: &[]v1alpha1.DriverExport{{Server: "nfs", Path: path}},
+		}}}
+	}
+	warnings, _ := admission.ValidateCinderBackend(withSecond("/a/"), withSecond("/b"), admission.CinderBackendFacts{})
+	if len(warnings) != 2 || !strings.Contains(warnings[0], "nfs:/a/ is listed twice") || !strings.Contains(warnings[1], "nfs:/b is removed") {
+		t.Errorf("the warnings are %q", warnings)
 	}
 }

@@ -115,3 +115,22 @@ func (c *check) cinderRef(path *field.Path, ref, before v1alpha1.CinderRefSpec) 
 		c.invalid(at, ref.Name, "cinderRef is immutable")
 	}
 }
+
+// exportList warns of an export that a backend has twice, and of one of several that it loses. Cinder
+// stores the export of each volume. old is nil on create.
+func (c *check) exportList(path *field.Path, obj, old *v1alpha1.CinderBackend) {
+	exports := exportsOf(&obj.Spec)
+	for i, export := range exports {
+		if slices.Contains(exports[:i], export) {
+			c.warn("%s: the export %s is listed twice, so Cinder counts its space twice; remove one entry", path, export)
+		}
+	}
+	if old == nil || len(old.Spec.Exports()) < 2 {
+		return
+	}
+	for _, was := range old.Spec.Exports() {
+		if !slices.ContainsFunc(obj.Spec.Exports(), func(is v1alpha1.NFSExportSpec) bool { return is.Export() == was.Export() }) {
+			c.warn("%s: the export %s is removed, so Cinder cannot use the volumes there; add it again if it has any", path, was.Export())
+		}
+	}
+}

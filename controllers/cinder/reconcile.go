@@ -21,7 +21,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/changes"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
@@ -113,10 +112,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveE
 		pipeline.LogEarlyEnd(ctx, "", "the user accepted another cluster, and the next pass creates the children there")
 		return ctrl.Result{RequeueAfter: r.Intervals.NextPass}, nil
 	}
-	if p.Facts.HostAccessRefusal, err = clusters.HostAccessRefusal(r.Registry, p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err == nil {
-		err = backends.WithdrawHostAccess(ctx, p)
-	}
-	if err != nil {
+	if p.Facts.HostAccessRefusal, err = clusters.HostAccessRefusal(r.Registry, p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err != nil {
 		return r.endPass(ctx, p, err)
 	}
 	return r.runSteps(ctx, p)

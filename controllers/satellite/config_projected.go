@@ -48,6 +48,11 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 	name := r.kind.deployment(parent.Name, s.GetName())
 	deployment := &appsv1.Deployment{}
 	if err := scope.Get(ctx, name, deployment); apierrors.IsNotFound(err) {
+		if r.kind.name == v1alpha1.KindCinderBackend && slices.ContainsFunc(parent.Status.Warnings, func(w v1alpha1.WarningStatus) bool {
+			return w.Reason == v1alpha1.EventCinderBackendSkipped && w.Subject == s.GetName()
+		}) {
+			return waitingForProjection("Cinder %s skips this backend, and its condition BackendsReady says why", parent.Name), nil
+		}
 		return waitingForProjection("Deployment %s/%s on %s does not exist yet", s.GetNamespace(), name, target), nil
 	} else if err != nil {
 		return conditionResult{}, err

@@ -17,7 +17,7 @@ import (
 
 // unreachable are messages of api/admission that no manifest can cause.
 var unreachable = map[string]string{
-	"can be added only with the value that is in effect, which is %q":                                      "it needs the Cinder of the backend; api/admission tests this rule",
+	"can be added only with the value of cluster in spec.extraConfig of the Cinder, which is %q":           "it needs the Cinder of the backend; api/admission tests this rule",
 	"can be added only with the value that is in effect, which is %q, because the volumes keep their zone": "the same",
 	"name must not contain @ or #": "API servers reject such a name before; api/admission tests this rule",
 	"%s (should match '%s')":       "the schemas reject such a value before; api/admission tests this rule with their manifests",

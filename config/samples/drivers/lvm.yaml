@@ -25,5 +25,5 @@ spec:
     target_helper: tgtadm
     volumes_dir: /var/lib/cinder-targets
   deployment:
-    # The volumes are on this node alone.
+    # Name the node that has the volume group. The node of the backup service needs open-iscsi too.
     nodeSelector: {kubernetes.io/hostname: storage-1}

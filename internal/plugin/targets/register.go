@@ -270,6 +270,11 @@ func (r *register) check(ctx context.Context) error {
 		r.progress.Done("The server %s answers, and its certificate is valid for this name", r.endpoint.server)
 	}
 	before := r.registration.scope()
+	for _, namespace := range r.registration.list(v1alpha1.RegistrationKeyHostAccessNamespaces) {
+		if namespace != "" && r.hostAccess != nil && !slices.Contains(r.hostAccess, namespace) {
+			r.progress.Warn("Namespace %s loses its host access, so the operator stops the services that use it there", namespace)
+		}
+	}
 	r.setLists(r.registration)
 	if r.registration.registers() {
 		if err := checkScope(r.name, before, r.registration.scope(), cinders); err != nil {
