@@ -5,6 +5,8 @@
 # lists every alert that fires: a scenario also proves that one cause is one alert.
 rule_files: [rules.yaml]
 evaluation_interval: 1m
+# Without an order promtool picks one at random, and alerts that read a rule of another group fire a minute late.
+group_eval_order: [cinder-operator, cinder-operator-clusters, cinder-operator-cinders, cinder-operator-rollouts]
 tests:
 - name: CinderOperatorDown fires after 5 minutes without an operator
   input_series:
