@@ -16,6 +16,7 @@ spec:
         - {name: CEPH_MONITOR, value: 198.18.0.102}
         - {name: VOLUMES_KEY, valueFrom: {secretKeyRef: {name: ceph-volumes, key: userKey}}}
         - {name: BACKUPS_KEY, valueFrom: {secretKeyRef: {name: ceph-backups, key: userKey}}}
+      securityContext: {privileged: true} # the backup service starts privsep
       resources: {requests: {cpu: 200m}}
       volumeMounts: [{name: start, mountPath: /start}]
   volumes: [{name: start, configMap: {name: start}}]
