@@ -32,10 +32,13 @@ class Service:
         self.manager = types.SimpleNamespace(is_working=lambda: not fault("no-ping"))
         self.database = sqlite3.connect(URL.path, isolation_level=None, timeout=60)
         self.database.execute(
-            "CREATE TABLE services (host, `binary`, report_count, deleted, disabled, disabled_reason)"
+            "CREATE TABLE services (host, `binary`, report_count, deleted, disabled, disabled_reason, cluster_name)"
         )
         self.database.execute(
-            "INSERT INTO services VALUES (?, ?, 7, 0, 0, NULL)",
+            "CREATE TABLE clusters (name, deleted, disabled, disabled_reason)"
+        )
+        self.database.execute(
+            "INSERT INTO services VALUES (?, ?, 7, 0, 0, NULL, NULL)",
             (os.environ["PLAYED_HOST"], self.binary),
         )
 
