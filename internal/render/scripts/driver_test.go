@@ -69,6 +69,7 @@ class VolumeManager:
             logging.getLogger(__name__).exception("Failed to initialize driver.")
     def init_host_with_rpc(self):
         time.sleep(600)
+os.write(2, b"a line without an end")
 `
 	for _, at := range []string{"constructor", "setup"} {
 		p := newDriverPod(t, listen(t).port)
