@@ -18,7 +18,7 @@ def main() -> None:
     folder = pathlib.Path(tempfile.mkdtemp())
     written = configparser.RawConfigParser(strict=False, default_section="none")
     for backend, files in backends.items():
-        for name in ("backend.conf", "secret.conf"):
+        for name in sorted(files.keys() & {"backend.conf", "secret.conf"}):
             (folder / f"{backend}-{name}").write_text(files[name], encoding="utf-8")
             written.read_string(files[name])
     manager = load("cinder.volume.manager")
