@@ -78,9 +78,13 @@ func (r *Routes) find(ctx context.Context, client kubernetes.Interface, ip strin
 // podsAt finds the pods that have an address and have not ended, the newest first. There can be several, since a
 // restarted kwok hands addresses out again.
 func podsAt(ctx context.Context, client kubernetes.Interface, ip string) ([]corev1.Pod, error) {
-	list, err := client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, metav1.ListOptions{
-		FieldSelector: fields.OneTermEqualSelector("status.podIP", ip).String(),
-	})
+	// The API server's cache answers first. If that cache lags, a consistent list reads all pods from etcd,
+	// and the probes of a large fleet exhaust its memory.
+	opts := metav1.ListOptions{FieldSelector: fields.OneTermEqualSelector("status.podIP", ip).String(), ResourceVersion: "0"}
+	list, err := client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, opts)
+	if opts.ResourceVersion = ""; err == nil && len(list.Items) == 0 {
+		list, err = client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, opts)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("list Pods at %s: %w", ip, err)
 	}
