@@ -98,12 +98,13 @@ func (in *intent) hashOf(obj client.Object) (sum [sha256.Size]byte, size int, er
 	if err != nil {
 		return sum, 0, err
 	}
-	size = len(data)
-	data = fmt.Append(data, in.ref, in.labels) // fmt sorts maps
+	hash := sha256.New() // an append to data would copy it
+	_, _ = hash.Write(data)
+	fmt.Fprint(hash, in.ref, in.labels) // fmt sorts maps
 	if in.owner != nil {
-		data = append(data, in.owner.UID...)
+		fmt.Fprint(hash, in.owner.UID)
 	}
-	return sha256.Sum256(data), size, nil
+	return [sha256.Size]byte(hash.Sum(nil)), len(data), nil
 }
 
 // encode returns an encoding that is equal for equal objects. The built-in kinds have a fast one.

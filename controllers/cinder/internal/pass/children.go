@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"sort"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -170,7 +171,7 @@ func SortedByName[T any, P interface {
 	*T
 	GetName() string
 }](items []T) []T {
-	slices.SortFunc(items, func(a, b T) int { return strings.Compare(P(&a).GetName(), P(&b).GetName()) })
+	sort.Slice(items, func(a, b int) bool { return P(&items[a]).GetName() < P(&items[b]).GetName() }) // SortFunc would copy the objects
 	return items
 }
 
