@@ -40,10 +40,6 @@ func configMapEvent(i, size int) string {
 		`"uid":"%d","resourceVersion":"%d"},"data":{"x":%q}}}`+"\n", i, i, i+1, strings.Repeat("x", size))
 }
 
-// initialEventsEnd is the event that ends the initial events of a watch.
-const initialEventsEnd = `{"type":"BOOKMARK","object":{"kind":"ConfigMap","apiVersion":"v1","metadata":{"resourceVersion":"1",` +
-	`"annotations":{"` + metav1.InitialEventsAnnotationKey + `":"true"}}}}` + "\n"
-
 // watchConfigMaps answers watches of ConfigMaps with the text that next returns, until it returns
 // an empty text. Then it leaves the watch open.
 func watchConfigMaps(next func(i int) string) func(w http.ResponseWriter, r *http.Request) bool {
@@ -52,8 +48,7 @@ func watchConfigMaps(next func(i int) string) func(w http.ResponseWriter, r *htt
 			return false
 		}
 		if !r.URL.Query().Has("watch") {
-			http.Error(w, "only watches here", http.StatusMethodNotAllowed)
-			return true
+			return false
 		}
 		w.Header().Set("Content-Type", "application/json")
 		for i := 0; ; i++ {
@@ -78,11 +73,8 @@ func TestLimits_AllowALargeFleet(t *testing.T) {
 		children, objects = 5000, 0
 	}
 	s := newStage(t, targetConfig, watchConfigMaps(func(i int) string {
-		switch {
-		case i < children:
+		if i < children {
 			return configMapEvent(i, 20<<10)
-		case i == children:
-			return initialEventsEnd
 		}
 		return ""
 	}))
@@ -97,10 +89,13 @@ func TestLimits_AllowALargeFleet(t *testing.T) {
 		target, err = f.resolve("edge", "default")
 		return err
 	})
-	list := &corev1.ConfigMapList{}
-	if err := target.Client().List(t.Context(), list); err != nil || len(list.Items) != children {
-		t.Errorf("%d children are cached, %v", len(list.Items), err)
-	}
+	eventually(t, 5*time.Minute, func(ctx context.Context) error {
+		list := &corev1.ConfigMapList{}
+		if err := target.Client().List(ctx, list, client.InNamespace("default")); err != nil || len(list.Items) != children {
+			return errors.Join(fmt.Errorf("%d children are cached", len(list.Items)), err)
+		}
+		return nil
+	})
 	f.waitForProbes(target)
 	if now, err := f.resolve("edge", "default"); now != target {
 		t.Errorf("the connection did not last: %v", err)
@@ -186,21 +181,8 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: informers.TooManyObjects(1000).Error(),
 		},
 		{
-			name: "initial events after a bookmark of another kind", limits: Limits{Objects: 1024},
-			act: watchConfigMaps(func(i int) string {
-				if i == 0 {
-					return strings.Replace(initialEventsEnd, "ConfigMap", "Secret", 1)
-				}
-				return configMapEvent(i, 64<<10)
-			}),
-			message: informers.TooManyObjects(1024).Error(),
-		},
-		{
 			name: "deletions that claim to be larger than their objects", limits: Limits{Objects: 1024}, servesFirst: true,
 			act: watchConfigMaps(func(i int) string {
-				if i == 0 {
-					return initialEventsEnd
-				}
 				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(2*i, 1) + strings.Replace(configMapEvent(2*i, 128<<10), "ADDED", "DELETED", 1) + configMapEvent(2*i+1, 64<<10)
 			}),
@@ -212,16 +194,13 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: informers.TooManyObjects(4096).Error(),
 		},
 		{
-			name: "initial events without end", limits: Limits{Objects: 1024},
+			name: "a flood of events", limits: Limits{Objects: 1024},
 			act:     watchConfigMaps(func(i int) string { return configMapEvent(i, 64<<10) }),
 			message: informers.TooManyObjects(1024).Error(),
 		},
 		{
-			name: "later events without end", limits: Limits{Objects: 1024}, servesFirst: true,
+			name: "slow events without end", limits: Limits{Objects: 1024}, servesFirst: true,
 			act: watchConfigMaps(func(i int) string {
-				if i == 0 {
-					return initialEventsEnd
-				}
 				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(i, 64<<10)
 			}),
@@ -417,9 +396,9 @@ func TestThrottledWatches_DoNotDelayTheEnd(t *testing.T) {
 	}
 }
 
-func TestThrottledWatches_AreReplacedByLists(t *testing.T) {
+func TestThrottledWatches_LeaveTheListedObjectsReadable(t *testing.T) {
 	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
-		if r.URL.Query().Get("sendInitialEvents") == "" {
+		if !r.URL.Query().Has("watch") {
 			return false
 		}
 		throttled["in the watch"](w)
@@ -445,7 +424,6 @@ func TestWatchesThatEndAtOnce_AreOpenedOnceASecond(t *testing.T) {
 		w.Header().Set("Content-Type", "application/json")
 		for _, event := range []string{
 			`{"type":"ADDED","object":{"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"x","namespace":"default","uid":"1","resourceVersion":"1"}}}`,
-			`{"type":"BOOKMARK","object":{"kind":"ConfigMap","apiVersion":"v1","metadata":{"resourceVersion":"1","annotations":{"` + metav1.InitialEventsAnnotationKey + `":"true"}}}}`,
 			`{"type":"MODIFIED","object":{"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"x","namespace":"default","uid":"1","resourceVersion":"2"}}}`,
 		} {
 			_, _ = io.WriteString(w, event+"\n")

@@ -4,9 +4,13 @@
 package clusters
 
 import (
+	"context"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // DefaultClustersNamespace is the default value of the flag --clusters-namespace.
@@ -43,6 +47,9 @@ type Options struct {
 	OperatorNamespaces []string
 	// OnDeregistered receives the name of a deregistered cluster, after its connection has ended.
 	OnDeregistered func(cluster string)
+	// Stored returns the TargetCluster of a cluster as the hub has it, or nil. When the registry starts, it
+	// records no event for a state that this object already shows. Default: it records all.
+	Stored func(ctx context.Context, cluster string) *v1alpha1.TargetCluster
 	// Metrics registers the metrics of target clusters. Default: the metrics are not exported.
 	Metrics prometheus.Registerer
 	// Forgotten applies if OnDeregistered is nil.

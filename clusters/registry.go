@@ -4,17 +4,20 @@
 package clusters
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,6 +41,9 @@ const (
 // noteLimit is the length in bytes to which the note of an event is cut. The API server accepts 1,024.
 const noteLimit = 1000
 
+// connectingAtOnce is the number of clusters that make their first attempt to connect at the same time.
+const connectingAtOnce = 32
+
 // Registry gives access to the hub and keeps the connections to all registered target clusters.
 type Registry struct {
 	opts        Options
@@ -50,6 +56,7 @@ type Registry struct {
 	registrations *registration.Reconciler
 	graceOver     atomic.Bool // ConnectGrace has passed since Start
 	running       sync.WaitGroup
+	turns         chan struct{} // see Accessor.WaitForTurn
 
 	mu        sync.Mutex // guards the fields below; never held during an API request
 	accessors map[string]*remote.Accessor
@@ -71,7 +78,7 @@ func New(opts Options) (r *Registry, err error) {
 		opts.OnDeregistered = opts.Forgotten
 	}
 	r = &Registry{
-		opts: opts, events: &broadcaster{changed: workqueue.NewTyped[string]()},
+		opts: opts, events: &broadcaster{changed: workqueue.NewTyped[string]()}, turns: make(chan struct{}, connectingAtOnce),
 		accessors: map[string]*remote.Accessor{}, ended: map[string]chan struct{}{}, unread: sets.New[string](),
 	}
 	r.connections = remote.Options{Config: opts.Config, Events: r.events}
@@ -187,29 +194,40 @@ func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err er
 	if cause == CauseNotRegistered {
 		return false, nil
 	}
-	if st == nil || !st.Describe(tc, r.duplicateOf(st.Conn)) {
+	// The message of Connected depends on the identity of the hub.
+	if st == nil || len(tc.Status.Conditions) > 0 && !r.hub.Synced() && !r.graceOver.Load() {
 		return st != nil, ErrNotKnownYet
+	}
+	duplicate := r.duplicateOf(st.Conn, false)
+	// After a restart, the stored message may name a registration that is about to connect again.
+	if meta.IsStatusConditionTrue(tc.Status.Conditions, v1alpha1.ConditionConnected) && r.duplicateOf(st.Conn, true) != duplicate {
+		return true, ErrNotKnownYet
+	}
+	if st.Conn != nil && r.hub.Synced() && st.Conn.UID() == r.hub.UID() {
+		duplicate = "the hub"
+	} else if duplicate != "" {
+		duplicate = strconv.Quote(duplicate)
+	}
+	if !st.Describe(tc, duplicate) {
+		return true, ErrNotKnownYet
 	}
 	return true, nil
 }
 
-// duplicateOf names the hub or another registration that leads to the same cluster as conn, or
-// returns an empty string. One of the two may have the kubeconfig of the wrong cluster.
-func (r *Registry) duplicateOf(conn *remote.Connection) string {
+// duplicateOf returns the first name of another registration that leads to the same cluster as conn, or
+// an empty string. One of the two may have the kubeconfig of the wrong cluster.
+func (r *Registry) duplicateOf(conn *remote.Connection, orSoon bool) (first string) {
 	if conn == nil {
 		return ""
 	}
-	if r.hub.Synced() && conn.UID() == r.hub.UID() {
-		return "the hub"
-	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, name := range slices.Sorted(maps.Keys(r.accessors)) {
-		if other := r.accessors[name].Status().Conn; other != nil && name != conn.Name() && other.UID() == conn.UID() {
-			return fmt.Sprintf("%q", name)
+	for name, a := range r.accessors {
+		if name != conn.Name() && (first == "" || name < first) && a.Status().LeadsTo(conn, orSoon) {
+			first = name
 		}
 	}
-	return ""
+	return first
 }
 
 // NamespacesChanged must be called when custom resources start or stop using the cluster. It updates
@@ -226,7 +244,7 @@ func (r *Registry) NamespacesChanged(cluster string) {
 // breaker, so the operator's own code uses Resolve.
 func (r *Registry) Get(_ context.Context, name multicluster.ClusterName) (cluster.Cluster, error) {
 	if st := r.status(string(name)); st != nil && st.Conn != nil {
-		return st.Conn.Cluster, nil
+		return st.Conn.Cluster()
 	}
 	return nil, fmt.Errorf("cluster %q: %w", name, multicluster.ErrClusterNotFound)
 }
@@ -271,6 +289,17 @@ func (r *Registry) setRegistration(ctx context.Context, name string, parsed *reg
 
 // run is the goroutine of one cluster. It publishes each status until the Accessor stops.
 func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
+	old := a.Status()
+	var shown []metav1.Condition
+	if r.opts.Stored != nil {
+		shown = remote.StoredConditions(r.opts.Stored(ctx, name), old.Registration)
+	}
+	r.publish(name, &remote.Status{Registration: &registration.Parsed{}}, old, shown)
+	if old.Registration.Refusal != nil {
+		shown = nil // the next status follows a change of the registration
+	}
+	release := a.WaitForTurn(r.turns, meta.FindStatusCondition(shown, v1alpha1.ConditionConnected))
+	defer release()
 	// Resolve returns CauseNotKnownYet only during the grace period, so its end is a change too.
 	grace := time.AfterFunc(r.opts.ConnectGrace, func() {
 		if !a.Status().Attempted {
@@ -278,9 +307,9 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 		}
 	})
 	defer grace.Stop()
-	old := &remote.Status{Registration: &registration.Parsed{}}
-	for now := a.Status(); now != nil; old, now = now, a.Next() {
-		r.publish(name, old, now)
+	for now := a.Next(); now != nil; old, now, shown = now, a.Next(), nil {
+		release()
+		r.publish(name, old, now, shown)
 	}
 	if ctx.Err() != nil {
 		return // the operator stops, and the cluster is still registered
@@ -295,27 +324,39 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 	}
 }
 
-// publish reports a new status in the metrics, the log and events, and to the controllers.
-func (r *Registry) publish(name string, old, now *remote.Status) {
+// publish reports a new status in the metrics, the log and events, and to the controllers. It records
+// no event for what the conditions of an earlier process have shown, so that a restart of the operator repeats none.
+func (r *Registry) publish(name string, old, now *remote.Status, shown []metav1.Condition) {
 	r.connections.Metrics.SetUp(old, now)
 	r.events.ClusterChanged(name)
+	// The TargetCluster of another registration may name this one.
+	if other := r.duplicateOf(cmp.Or(now.Conn, old.Conn), false); other != "" && old.Conn != now.Conn {
+		if st := r.status(other); st != nil && (now.Conn == nil || r.duplicateOf(st.Conn, false) == name) {
+			r.events.ClusterChanged(other)
+		}
+	}
+	record := func(kind, reason, state, note string) {
+		if !slices.ContainsFunc(shown, func(c metav1.Condition) bool { return c.Reason == state }) {
+			r.record(now.Registration.Ref, kind, reason, state, note)
+		}
+	}
 	log, before, parsed := r.opts.Logger.WithValues("cluster", name), old.Registration, now.Registration
-	if parsed.Ignored.Name != "" && before.Ignored.UID != parsed.Ignored.UID {
+	if parsed.Ignored.Name != "" && before.Ignored.UID != parsed.Ignored.UID && shown == nil {
 		r.record(parsed.Ignored, corev1.EventTypeWarning, eventRefused, "NameTaken", "The "+parsed.ObjectName()+" registers a cluster with the same name and takes precedence")
 	}
 	switch refusal := parsed.Refusal; {
 	case refusal != nil && (before.Refusal == nil || *before.Refusal != *refusal || before.Ref.UID != parsed.Ref.UID):
 		log.Info("The registration is refused", "reason", refusal.Reason, "field", refusal.Field)
-		r.record(parsed.Ref, corev1.EventTypeWarning, eventRefused, refusal.Reason, refusal.String())
+		record(corev1.EventTypeWarning, eventRefused, refusal.Reason, refusal.String())
 	case now.Conn != nil && (old.Conn == nil || !now.Conn.HasUID(old.Conn.UID())):
 		log.Info("Connected", "server", parsed.Reg.Host(), "version", now.Info().Version, "uid", now.Conn.UID())
-		r.record(parsed.Ref, corev1.EventTypeNormal, eventConnected, string(now.State), "Connected to "+parsed.Reg.Host()+", Kubernetes "+now.Info().Version)
+		record(corev1.EventTypeNormal, eventConnected, string(now.State), "Connected to "+parsed.Reg.Host()+", Kubernetes "+now.Info().Version)
 	case now.IsLost() && (now.State != old.State || now.Cause != old.Cause):
 		if old.IsLost() {
 			log = log.V(1) // each outage has one line at the default level, even if its cause changes
 		}
 		log.Info("Not connected", "reason", now.State, "cause", now.Cause)
-		r.record(parsed.Ref, corev1.EventTypeWarning, eventUnreachable, string(now.State), string(now.State)+": "+now.Cause)
+		record(corev1.EventTypeWarning, eventUnreachable, string(now.State), string(now.State)+": "+now.Cause)
 	}
 }
 

@@ -14,12 +14,17 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcbuilder "sigs.k8s.io/multicluster-runtime/pkg/builder"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
+	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -49,8 +54,8 @@ type Options struct {
 	Namespace string
 	// CountCinders returns how many Cinders use a cluster. It must read from a cache.
 	CountCinders func(ctx context.Context, cluster string) (int, error)
-	// Refresh is the interval at which each TargetCluster is compared with the registry. The registry
-	// sends events only for changes that matter to Cinders.
+	// Refresh is the interval at which each TargetCluster is compared with the registry without an
+	// event. No event says that the duplicate which a message names is gone.
 	Refresh time.Duration
 	// SkipNameValidation allows a second controller in one process, which tests need.
 	SkipNameValidation bool
@@ -67,6 +72,8 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 			}
 			return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: opts.Namespace, Name: cluster}}}
 		})).
+		Watches(&v1alpha1.Cinder{}, opts.enqueueForCinder, mcbuilder.WithEngageWithLocalCluster(true), mcbuilder.WithEngageWithProviderClusters(false),
+			mcbuilder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		// By default the builder drops errors that wrap ErrClusterNotFound.
 		WithClusterNotFoundWrapper(false).
 		WithOptions(controller.TypedOptions[mcreconcile.Request]{
@@ -79,6 +86,30 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		return fmt.Errorf("set up the controller of TargetClusters: %w", err)
 	}
 	return nil
+}
+
+// enqueueForCinder keeps status.cinders up to date.
+func (o Options) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) handler.TypedEventHandler[client.Object, mcreconcile.Request] {
+	return handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, obj client.Object) []mcreconcile.Request {
+		ref := obj.(*v1alpha1.Cinder).Spec.TargetClusterRef
+		if ref == nil {
+			return nil
+		}
+		return []mcreconcile.Request{{Request: reconcile.Request{NamespacedName: types.NamespacedName{Namespace: o.Namespace, Name: ref.Name}}}}
+	})
+}
+
+// Stored returns the function for clusters.Options.Stored. It waits a few seconds for the cache.
+func Stored(hub cache.Cache, namespace string) func(context.Context, string) *v1alpha1.TargetCluster {
+	return func(ctx context.Context, name string) *v1alpha1.TargetCluster {
+		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+		defer cancel()
+		tc := &v1alpha1.TargetCluster{}
+		if _, err := hub.GetInformer(ctx, tc); err != nil || hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, tc) != nil {
+			return nil
+		}
+		return tc
+	}
 }
 
 type reconciler struct{ Options }

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -22,12 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
-	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
@@ -79,12 +73,12 @@ type Options struct {
 
 // Cache holds the objects of one cluster, and has the clients that read and write them.
 type Cache struct {
-	// Cluster has the plain clients. Their calls do not go through the Connection.
-	Cluster cluster.Cluster
+	// Plain is a client whose calls go neither through the Connection nor to the cache.
+	Plain client.WithWatch
+	// Cluster returns the cluster for multicluster-runtime. Only its first call makes one.
+	Cluster func() (cluster.Cluster, error)
 
 	opts              Options
-	metadata          metadata.Interface
-	dynamic           dynamic.Interface
 	childKinds        []schema.GroupVersionKind // in the order of opts.Children
 	served            atomic.Pointer[ServedKinds]
 	namespacesChanged chan struct{}
@@ -107,59 +101,30 @@ func New(opts Options) (*Cache, error) {
 	}
 	for _, kind := range opts.Children {
 		gvk, err := apiutil.GVKForObject(kind.Object, opts.Scheme)
+		if _, untyped := kind.Object.(runtime.Unstructured); err == nil && !untyped {
+			_, err = opts.Scheme.New(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+		}
 		if err != nil {
 			return nil, fmt.Errorf("kind of child %T: %w", kind.Object, err)
 		}
 		c.childKinds = append(c.childKinds, gvk)
 	}
-	var errs [3]error
-	c.metadata, errs[0] = metadata.NewForConfigAndClient(opts.Config, opts.HTTPClient)
-	c.dynamic, errs[1] = dynamic.NewForConfigAndClient(opts.Config, opts.HTTPClient)
-	c.Cluster, errs[2] = cluster.New(opts.Config, func(o *cluster.Options) {
-		o.Scheme, o.HTTPClient, o.Logger = opts.Scheme, opts.HTTPClient, opts.Logger
-		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) {
-			return mapper{meta.NewDefaultRESTMapper(nil), c}, nil
-		}
-		o.Cache = cache.Options{DefaultLabelSelector: opts.ChildSelector, ReaderFailOnMissingInformer: true, NewInformer: c.newChildInformer}
-		o.Cache.DefaultNamespaces = map[string]cache.Config{}
-		for _, namespace := range opts.ChildNamespaces {
-			o.Cache.DefaultNamespaces[namespace] = cache.Config{}
-		}
-	})
-	if err := errors.Join(errs[:]...); err != nil {
-		return nil, fmt.Errorf("create the clients: %w", err)
+	plain, err := client.NewWithWatch(opts.Config, client.Options{Scheme: opts.Scheme, HTTPClient: opts.HTTPClient, Mapper: mapper{meta.NewDefaultRESTMapper(nil), c}})
+	if err != nil {
+		return nil, fmt.Errorf("create the client: %w", err)
 	}
+	c.Plain, c.Cluster = plain, sync.OnceValues(c.newCluster)
 	return c, nil
-}
-
-// newChildInformer makes the informers of the controller-runtime cache.
-func (c *Cache) newChildInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
-	calls := toolscache.ToListerWatcherWithContext(lw)
-	gvk, _ := apiutil.GVKForObject(obj, c.opts.Scheme) // the cache has just looked it up
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	i := c.newInformer(toolscache.NewSharedIndexInformer(&toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, opts metav1.ListOptions) (runtime.Object, error) {
-			return list(ctx, opts, calls.ListWithContext)
-		},
-		WatchFuncWithContext: func(ctx context.Context, opts metav1.ListOptions) (watch.Interface, error) {
-			return openWatch(ctx, opts, calls.WatchWithContext)
-		},
-	}, obj, resync, indexers), gvk, obj, roleChild)
-	c.children[gvk] = append(c.children[gvk], i)
-	return i
 }
 
 // Run runs the informers until ctx ends. It returns after all of them have ended.
 func (c *Cache) Run(ctx context.Context) {
 	c.mu.Lock()
 	c.ctx = ctx
+	for i := range c.all {
+		i.start(ctx)
+	}
 	c.mu.Unlock()
-	c.running.Go(func() {
-		if err := c.Cluster.Start(ctx); err != nil {
-			c.opts.Logger.Error(err, "The caches ended")
-		}
-	})
 	for ok := true; ok; ok = retry.Wait(ctx, min(c.opts.Interval, contentTTL/10), c.namespacesChanged) {
 		c.syncNamespaces(ctx)
 	}
@@ -181,24 +146,26 @@ func (c *Cache) Discover(ctx context.Context, server *url.URL) error {
 	c.NamespacesChanged()
 	if old != nil {
 		close(old.replaced)
-		removed := func(gvk schema.GroupVersionKind) bool { return old.kinds[gvk] != nil && served.kinds[gvk] == nil }
+		removed := func(gvk schema.GroupVersionKind) bool { return old.has(gvk) && !served.has(gvk) }
 		if old.Capabilities != served.Capabilities || slices.ContainsFunc(c.childKinds, removed) {
 			c.opts.Connection.NotifyChanged()
 		}
 	}
+	namespaces := c.opts.ChildNamespaces
+	if len(namespaces) == 0 {
+		namespaces = []string{metav1.NamespaceAll}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	for n, gvk := range c.childKinds {
-		c.mu.Lock()
-		missing := served.kinds[gvk] != nil && c.children[gvk] == nil
-		c.mu.Unlock()
-		if !missing {
+		if !served.has(gvk) || c.children[gvk] != nil {
 			continue
 		}
-		// IndexField also makes the informers. GetInformer would leak a goroutine if an informer
-		// stops before it is synchronised.
-		label := c.opts.IndexedLabel
-		err := c.Cluster.GetCache().IndexField(ctx, c.opts.Children[n].Object, label, func(o client.Object) []string { return []string{o.GetLabels()[label]} })
-		if err != nil {
-			return fmt.Errorf("watch %s: %w", gvk.Kind, err)
+		for _, namespace := range namespaces {
+			i := c.newInformer(gvk, c.opts.Children[n].Object, namespace, roleChild)
+			if c.children[gvk] = append(c.children[gvk], i); c.ctx != nil {
+				i.start(c.ctx)
+			}
 		}
 	}
 	return nil
@@ -262,7 +229,7 @@ func (c *Cache) ObjectCounts() map[string]int {
 			if i.role == roleInput {
 				kind += "Metadata"
 			}
-			counts[kind] += len(i.weights)
+			counts[kind] += i.count
 		}
 	}
 	return counts
@@ -296,85 +263,3 @@ func (c *Cache) APIReader() client.Reader { return apiReader{c} }
 
 // Inputs implements target.Target.
 func (c *Cache) Inputs() target.Inputs { return c }
-
-// apiReader reads from the API server.
-type apiReader struct{ *Cache }
-
-// Get implements client.Reader.
-func (r apiReader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-	return r.opts.Connection.Call(ctx, key.Namespace, func(ctx context.Context) error { return r.Cluster.GetAPIReader().Get(ctx, key, obj, opts...) })
-}
-
-// List implements client.Reader.
-func (r apiReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	return r.opts.Connection.Call(ctx, "", func(ctx context.Context) error { return r.Cluster.GetAPIReader().List(ctx, list, opts...) })
-}
-
-// childClient reads children from memory, and writes to the API server.
-type childClient struct{ *Cache }
-
-// checkCached returns an error if a read of an object or a list cannot be answered now.
-func (c childClient) checkCached(obj runtime.Object) error {
-	if err := c.opts.Connection.Check(); err != nil {
-		return err
-	}
-	gvk, err := apiutil.GVKForObject(obj, c.opts.Scheme)
-	gvk.Kind = strings.TrimSuffix(gvk.Kind, "List")
-	if err != nil || !slices.Contains(c.childKinds, gvk) {
-		return err // nil for a kind that is not a child: the cache itself refuses it
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	reason := errNotServed
-	for _, i := range c.children[gvk] {
-		if reason = i.unavailable(); reason != nil {
-			break
-		}
-	}
-	if reason != nil {
-		return fmt.Errorf("%s is not cached on %s: %w: %w", gvk.Kind, c, &cache.ErrResourceNotCached{GVK: gvk}, reason)
-	}
-	return nil
-}
-
-// Get implements client.Reader.
-func (c childClient) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-	if err := c.checkCached(obj); err != nil {
-		return err
-	}
-	return c.Cluster.GetCache().Get(ctx, key, obj, opts...)
-}
-
-// List implements client.Reader.
-func (c childClient) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	if err := c.checkCached(list); err != nil {
-		return err
-	}
-	return c.Cluster.GetCache().List(ctx, list, useIndex(c.opts.IndexedLabel, opts)...)
-}
-
-// useIndex adds the index of a label to the options of a list call that selects one value of this
-// label. Without it, the cache compares the labels of all children in the namespace.
-func useIndex(label string, opts []client.ListOption) []client.ListOption {
-	if o := (&client.ListOptions{}).ApplyOptions(opts); o.LabelSelector != nil && o.FieldSelector == nil {
-		if value, ok := o.LabelSelector.RequiresExactMatch(label); ok {
-			return append(slices.Clip(opts), client.MatchingFields{label: value})
-		}
-	}
-	return opts
-}
-
-// Create implements target.Client.
-func (c childClient) Create(ctx context.Context, obj client.Object, opts ...client.CreateOption) error {
-	return c.opts.Connection.Call(ctx, obj.GetNamespace(), func(ctx context.Context) error { return c.Cluster.GetClient().Create(ctx, obj, opts...) })
-}
-
-// Patch implements target.Client.
-func (c childClient) Patch(ctx context.Context, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
-	return c.opts.Connection.Call(ctx, obj.GetNamespace(), func(ctx context.Context) error { return c.Cluster.GetClient().Patch(ctx, obj, patch, opts...) })
-}
-
-// Delete implements target.Client.
-func (c childClient) Delete(ctx context.Context, obj client.Object, opts ...client.DeleteOption) error {
-	return c.opts.Connection.Call(ctx, "", func(ctx context.Context) error { return c.Cluster.GetClient().Delete(ctx, obj, opts...) })
-}

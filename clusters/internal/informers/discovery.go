@@ -4,7 +4,6 @@
 package informers
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,6 +11,7 @@ import (
 	"math"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	apidiscoveryv2 "k8s.io/api/apidiscovery/v2"
@@ -36,15 +36,40 @@ var (
 
 // ServedKinds is the result of one discovery. It never changes.
 type ServedKinds struct {
-	Mapper *meta.DefaultRESTMapper
 	// Capabilities are the optional APIs that a TargetCluster shows.
 	Capabilities v1alpha1.TargetClusterCapabilities
 
-	kinds map[schema.GroupVersionKind]*meta.RESTMapping
+	// ETags identify the responses of discoveryPaths. They are empty if the cluster sends none.
+	ETags [len(discoveryPaths)]string
+
+	kinds map[schema.GroupVersionKind]resource
+	// versions has the preferred version of each group first.
+	versions []schema.GroupVersion
 	// stale are the group versions whose aggregated API server does not answer.
 	stale map[schema.GroupVersion]bool
 	// replaced is closed after the next discovery.
 	replaced chan struct{}
+}
+
+type resource struct {
+	name       string
+	namespaced bool
+}
+
+var discoveryPaths = [...]string{"/api", "/apis"}
+
+// unchanged reports whether the cluster confirms the responses from which s was made.
+func (s *ServedKinds) unchanged(ctx context.Context, httpClient *http.Client, server *url.URL) (bool, error) {
+	if s == nil || slices.Contains(s.ETags[:], "") {
+		return false, nil
+	}
+	for n, path := range discoveryPaths {
+		code, _, _, err := transport.Get(ctx, httpClient, server.JoinPath(path), map[string]string{"Accept": acceptDiscovery, "If-None-Match": s.ETags[n]}, 0)
+		if code != http.StatusNotModified {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 // discover returns the kinds that a cluster serves. It copies the kinds of stale group versions
@@ -52,28 +77,33 @@ type ServedKinds struct {
 //
 // The discovery of client-go takes no context, so a cluster could make it wait for any time.
 func discover(ctx context.Context, httpClient *http.Client, server *url.URL, old *ServedKinds) (*ServedKinds, error) {
+	if same, err := old.unchanged(ctx, httpClient, server); err != nil {
+		return nil, fmt.Errorf("discover the served kinds: %w", err)
+	} else if same {
+		s := *old
+		s.replaced = make(chan struct{})
+		return &s, nil
+	}
+	s := &ServedKinds{replaced: make(chan struct{}), kinds: map[schema.GroupVersionKind]resource{}, stale: map[schema.GroupVersion]bool{}}
 	var groups []apidiscoveryv2.APIGroupDiscovery
-	for _, path := range []string{"/api", "/apis"} {
-		list, err := discoverGroups(ctx, httpClient, server.JoinPath(path))
+	for n, path := range discoveryPaths {
+		list, etag, err := discoverGroups(ctx, httpClient, server.JoinPath(path))
 		if err != nil {
 			return nil, fmt.Errorf("discover the served kinds: %w", err)
 		}
-		groups = append(groups, list...)
+		if groups = append(groups, list...); len(etag) <= maxNames {
+			s.ETags[n] = etag
+		}
 	}
-	var versions []schema.GroupVersion
 	kinds := 0
 	for _, group := range groups {
 		for _, version := range group.Versions {
-			versions = append(versions, schema.GroupVersion{Group: group.Name, Version: version.Version})
+			s.versions = append(s.versions, schema.GroupVersion{Group: group.Name, Version: version.Version})
 			kinds += len(version.Resources)
 		}
 	}
-	if len(versions) > maxVersions || kinds > maxKinds {
+	if len(s.versions) > maxVersions || kinds > maxKinds {
 		return nil, errTooManyAPIs
-	}
-	s := &ServedKinds{
-		Mapper: meta.NewDefaultRESTMapper(versions), replaced: make(chan struct{}),
-		kinds: map[schema.GroupVersionKind]*meta.RESTMapping{}, stale: map[schema.GroupVersion]bool{},
 	}
 	for _, group := range groups {
 		for _, version := range group.Versions {
@@ -81,9 +111,9 @@ func discover(ctx context.Context, httpClient *http.Client, server *url.URL, old
 		}
 	}
 	if old != nil {
-		for gvk, mapping := range old.kinds {
+		for gvk, r := range old.kinds {
 			if s.stale[gvk.GroupVersion()] {
-				s.add(mapping, "")
+				s.add(gvk, r)
 			}
 		}
 	}
@@ -93,24 +123,24 @@ func discover(ctx context.Context, httpClient *http.Client, server *url.URL, old
 	return s, nil
 }
 
-func discoverGroups(ctx context.Context, httpClient *http.Client, from *url.URL) ([]apidiscoveryv2.APIGroupDiscovery, error) {
-	code, _, body, err := transport.Get(ctx, httpClient, from, map[string]string{"Accept": acceptDiscovery}, math.MaxInt64)
+func discoverGroups(ctx context.Context, httpClient *http.Client, from *url.URL) ([]apidiscoveryv2.APIGroupDiscovery, string, error) {
+	code, header, body, err := transport.Get(ctx, httpClient, from, map[string]string{"Accept": acceptDiscovery}, math.MaxInt64)
 	switch {
 	case err != nil:
-		return nil, err
+		return nil, "", err
 	case code == http.StatusNotAcceptable:
-		return nil, ErrOldCluster
+		return nil, "", ErrOldCluster
 	case code != http.StatusOK:
-		return nil, &transport.StatusError{Path: from.Path, Code: code}
+		return nil, "", &transport.StatusError{Path: from.Path, Code: code}
 	}
 	var list apidiscoveryv2.APIGroupDiscoveryList
 	if err := json.Unmarshal(body, &list); err != nil {
-		return nil, fmt.Errorf("read the response to %s: %w", from.Path, err)
+		return nil, "", fmt.Errorf("read the response to %s: %w", from.Path, err)
 	}
 	if list.Kind != "APIGroupDiscoveryList" {
-		return nil, ErrOldCluster
+		return nil, "", ErrOldCluster
 	}
-	return list.Items, nil
+	return list.Items, header.Get("ETag"), nil
 }
 
 func (s *ServedKinds) addVersion(gv schema.GroupVersion, version apidiscoveryv2.APIVersionDiscovery) {
@@ -119,26 +149,17 @@ func (s *ServedKinds) addVersion(gv schema.GroupVersion, version apidiscoveryv2.
 		return
 	}
 	for _, r := range version.Resources {
-		if r.ResponseKind == nil {
-			continue
+		if r.ResponseKind != nil {
+			s.add(gv.WithKind(r.ResponseKind.Kind), resource{r.Resource, r.Scope == apidiscoveryv2.ScopeNamespace})
 		}
-		scope := meta.RESTScopeRoot
-		if r.Scope == apidiscoveryv2.ScopeNamespace {
-			scope = meta.RESTScopeNamespace
-		}
-		s.add(&meta.RESTMapping{GroupVersionKind: gv.WithKind(r.ResponseKind.Kind), Resource: gv.WithResource(r.Resource), Scope: scope}, r.SingularResource)
 	}
 }
 
-func (s *ServedKinds) add(m *meta.RESTMapping, singular string) {
-	gvk := m.GroupVersionKind
-	if len(gvk.Group)+len(gvk.Version)+len(gvk.Kind)+len(m.Resource.Resource)+len(singular) > maxNames {
+func (s *ServedKinds) add(gvk schema.GroupVersionKind, r resource) {
+	if len(gvk.Group)+len(gvk.Version)+len(gvk.Kind)+len(r.name) > maxNames {
 		return
 	}
-	s.kinds[gvk] = m
-	s.Mapper.AddSpecific(gvk, m.Resource, gvk.GroupVersion().WithResource(cmp.Or(singular, strings.ToLower(gvk.Kind))), m.Scope)
-	// A controller-runtime cache that is limited to namespaces looks up the scope of the List kind.
-	s.Mapper.Add(gvk.GroupVersion().WithKind(gvk.Kind+"List"), m.Scope)
+	s.kinds[gvk] = r
 	switch {
 	case gvk.Group == "gateway.networking.k8s.io" && gvk.Kind == "HTTPRoute":
 		s.Capabilities.GatewayAPI = true
@@ -153,15 +174,40 @@ func (s *ServedKinds) add(m *meta.RESTMapping, singular string) {
 	}
 }
 
+func (s *ServedKinds) has(gvk schema.GroupVersionKind) bool {
+	_, ok := s.kinds[gvk]
+	return ok
+}
+
+func (s *ServedKinds) mapping(gvk schema.GroupVersionKind) *meta.RESTMapping {
+	m := &meta.RESTMapping{GroupVersionKind: gvk, Resource: gvk.GroupVersion().WithResource(s.kinds[gvk].name), Scope: meta.RESTScopeRoot}
+	if s.kinds[gvk].namespaced {
+		m.Scope = meta.RESTScopeNamespace
+	}
+	return m
+}
+
+// NewMapper returns a mapper of all kinds. It is too large to keep one for each cluster.
+func (s *ServedKinds) NewMapper() meta.RESTMapper {
+	all := meta.NewDefaultRESTMapper(s.versions)
+	for gvk := range s.kinds {
+		m := s.mapping(gvk)
+		all.AddSpecific(gvk, m.Resource, gvk.GroupVersion().WithResource(strings.ToLower(gvk.Kind)), m.Scope)
+		// A controller-runtime cache that is limited to namespaces looks up the scope of the List kind.
+		all.Add(gvk.GroupVersion().WithKind(gvk.Kind+"List"), m.Scope)
+	}
+	return all
+}
+
 // serves reports whether the cluster serves the kind. It returns an error if that is not known.
 func (s *ServedKinds) serves(gvk schema.GroupVersionKind) (bool, error) {
 	switch {
 	case s == nil:
 		return false, errors.New("API discovery has not run yet")
-	case s.kinds[gvk] == nil && s.stale[gvk.GroupVersion()]:
+	case !s.has(gvk) && s.stale[gvk.GroupVersion()]:
 		return false, fmt.Errorf("discover %s: its API server does not answer", gvk.GroupVersion())
 	}
-	return s.kinds[gvk] != nil, nil
+	return s.has(gvk), nil
 }
 
 // mapper answers from the last discovery and never calls the cluster. The mapper of
@@ -179,7 +225,10 @@ func (m mapper) RESTMapping(gk schema.GroupKind, versions ...string) (*meta.REST
 	if served == nil {
 		return m.RESTMapper.RESTMapping(gk, versions...)
 	}
-	mapping, err := served.Mapper.RESTMapping(gk, versions...)
+	if len(versions) > 0 && served.has(gk.WithVersion(versions[0])) {
+		return served.mapping(gk.WithVersion(versions[0])), nil
+	}
+	mapping, err := served.NewMapper().RESTMapping(gk, versions...)
 	if meta.IsNoMatchError(err) {
 		m.cache.opts.Connection.RequestDiscovery()
 	}

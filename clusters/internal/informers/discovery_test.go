@@ -53,7 +53,7 @@ func TestDiscovery_KeepsTheKindsOfAnAPIServerThatDoesNotAnswer(t *testing.T) {
 		if serves != tt.serves || (err == nil) != tt.serves {
 			t.Errorf("%s: serves %t, %v", name, serves, err)
 		}
-		if mapping, ok := now.kinds[widget]; ok != tt.serves || ok && mapping.Resource.Resource != "widgets" {
+		if mapping, ok := now.kinds[widget]; ok != tt.serves || ok && mapping.name != "widgets" {
 			t.Errorf("%s: mapping %v", name, mapping)
 		}
 	}

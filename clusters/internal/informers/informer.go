@@ -7,9 +7,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"time"
 
+	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,17 +20,15 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/flowcontrol"
 	"k8s.io/klog/v2"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/clusters/internal/transport"
-	"c5c3.io/cinder-operator/clusters/target"
 )
 
 const (
-	// pageSize is the number of objects in one page of a list.
+	// pageSize is the number of objects in one page of a list, unless such a page is too large.
 	pageSize = 100
-	// minPageWeight is the minimum that a page counts towards MaxObjects, so that an endless list of
+	// minPageWeight is the minimum that such a page counts towards MaxObjects, so that an endless list of
 	// empty pages reaches the limit too.
 	minPageWeight = 32
 	// WatchBurst is the number of watches that an informer opens without a pause. After that it opens
@@ -52,84 +50,77 @@ const (
 	roleReference             // the same, with generation and status
 )
 
-// informer wraps an informer of client-go. It records the errors of list and watch calls, which
-// client-go only logs, and it counts the objects.
+// informer keeps the objects of one kind in memory. It is the source and the store of a reflector of
+// client-go. A shared informer would need twice the goroutines, and would only log the errors of
+// its calls.
 type informer struct {
-	toolscache.SharedIndexInformer
-	cache       *Cache
-	gvk         schema.GroupVersionKind
-	objectType  reflect.Type
-	role        role
-	watchRate   flowcontrol.RateLimiter
-	listStarted time.Time // only the reflector's goroutine uses it
+	cache *Cache
+	gvk   schema.GroupVersionKind
+	// example is an empty object, and namespace is empty for all namespaces.
+	example   client.Object
+	namespace string
+	role      role
+	objects   toolscache.Indexer // of *cached; only the reflector changes it
+	watchRate flowcontrol.RateLimiter
+	// Only the reflector uses listStarted and pageSize.
+	listStarted time.Time
+	pageSize    int64
 
 	// cache.mu guards the fields below.
-	synced bool
-	stale  bool  // the cluster has refused a call, and no new list is complete yet
+	synced bool  // a watch has followed a list, and the cluster has refused no call since then
 	err    error // of the last list or watch call
-	// weights has the weight of each stored object. stored is their sum, and storedIn their sum in
+	// count is the number of stored objects, stored the sum of their weights, and storedIn that sum in
 	// each namespace.
-	weights  map[client.ObjectKey]int
-	stored   int
-	storedIn map[string]int
+	count, stored int
+	storedIn      map[string]int
 	// listed is the weight of a list that is not complete. The store gets its objects only at the end.
 	listed int
 	// contents are the Secrets or ConfigMaps that callers have read, by name.
 	contents map[string]*cachedContent
 }
 
-// newInformer wraps an informer that has not started. Its calls must go through list and openWatch.
-// The caller holds mu.
-func (c *Cache) newInformer(inner toolscache.SharedIndexInformer, gvk schema.GroupVersionKind, example runtime.Object, role role) *informer {
-	i := &informer{
-		SharedIndexInformer: inner, cache: c, gvk: gvk, objectType: reflect.TypeOf(example), role: role,
-		watchRate: flowcontrol.NewTokenBucketRateLimiter(1, WatchBurst),
-		weights:   map[client.ObjectKey]int{}, storedIn: map[string]int{}, contents: map[string]*cachedContent{},
+// newInformer returns an informer that has not started. The caller holds mu.
+func (c *Cache) newInformer(gvk schema.GroupVersionKind, example client.Object, namespace string, role role) *informer {
+	indexers := toolscache.Indexers{}
+	if role == roleChild {
+		indexers[labelIndex] = func(obj any) ([]string, error) {
+			return []string{obj.(*cached).GetNamespace() + "/" + obj.(*cached).GetLabels()[c.opts.IndexedLabel]}, nil
+		}
 	}
-	// These two calls fail only if the informer has started.
-	_ = i.SetWatchErrorHandlerWithContext(func(_ context.Context, _ *toolscache.Reflector, err error) {
-		c.opts.Logger.V(1).Info("A watch failed", "kind", gvk.Kind, "cause", transport.Describe(err))
-	})
-	_, _ = i.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
-		AddFunc:    func(obj any) { i.onEvent(nil, obj, false) },
-		UpdateFunc: func(old, obj any) { i.onEvent(old, obj, false) },
-		DeleteFunc: func(obj any) { i.onEvent(nil, obj, true) },
-	})
+	i := &informer{
+		cache: c, gvk: gvk, example: example, namespace: namespace, role: role, pageSize: pageSize,
+		objects:   toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers),
+		watchRate: flowcontrol.NewTokenBucketRateLimiter(1, WatchBurst), storedIn: map[string]int{}, contents: map[string]*cachedContent{},
+	}
 	c.all.Insert(i)
 	return i
 }
 
-// informerKey is the key under which the context of a list or watch call holds its informer.
-type informerKey struct{}
-
-// RunWithContext implements cache.SharedIndexInformer. Cache.Run waits for its end.
-func (i *informer) RunWithContext(ctx context.Context) {
-	c := i.cache
-	c.mu.Lock()
-	if c.ctx.Err() != nil {
-		c.mu.Unlock()
+// start runs the informer until ctx ends. The caller holds mu.
+func (i *informer) start(ctx context.Context) {
+	if ctx.Err() != nil {
 		return
 	}
-	c.running.Add(1)
-	c.mu.Unlock()
-	defer c.running.Done()
-	c.running.Go(func() {
-		if toolscache.WaitFor(ctx, "", i.HasSyncedChecker()) {
-			i.update(func() { i.synced = true })
-		}
-	})
-	// Reflectors log every watch that ends. Level 1 hides these lines by default.
-	i.SharedIndexInformer.RunWithContext(context.WithValue(klog.NewContext(ctx, c.opts.Logger.V(1)), informerKey{}, i))
+	// A reflector logs every watch that ends, and an error for every event of a wrong kind. Only the
+	// debug log has these lines.
+	log := i.cache.opts.Logger.V(1)
+	if !log.Enabled() {
+		log = logr.Discard()
+	}
+	source := listThenWatch{&toolscache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: i.watch}}
+	reflector := toolscache.NewReflectorWithOptions(source, i.example, i, toolscache.ReflectorOptions{Name: i.gvk.Kind, Logger: &log})
+	reflector.WatchListPageSize = pageSize
+	i.cache.running.Go(func() { reflector.RunWithContext(klog.NewContext(ctx, log)) })
 }
 
 // unavailable returns why callers cannot read from the informer, or nil. The caller holds cache.mu.
 func (i *informer) unavailable() error {
 	switch {
-	case i.cache.Served().kinds[i.gvk] == nil:
+	case !i.cache.Served().has(i.gvk):
 		return errNotServed
 	case isRefused(i.err):
 		return i.err
-	case !i.synced, i.stale:
+	case !i.synced:
 		return errNotSynced
 	}
 	return nil
@@ -157,52 +148,73 @@ func (i *informer) update(change func()) {
 	}
 }
 
-// send makes one list or watch call and records its error. If the cluster refuses a call that
-// starts a new list, send repeats it after each discovery. Other kinds do not wait for this one.
-func send[T any](ctx context.Context, i *informer, startsList bool, call func() (T, error)) (out T, err error) {
-	for {
+// send makes one list or watch call and records its error. If the cluster refuses the call and repeat
+// is set, send repeats it after each discovery. Other kinds do not wait for this one.
+func (i *informer) send(ctx context.Context, repeat bool, call func() error) (repeated bool, err error) {
+	for ; ; repeated = true {
 		served := i.cache.Served()
 		err = errNotServed
-		if served.kinds[i.gvk] != nil {
-			out, err = call()
+		if served.has(i.gvk) {
+			err = call()
 		}
-		if ctx.Err() != nil {
-			return out, err
+		if ctx.Err() != nil || err == nil {
+			return repeated, err
 		}
-		i.update(func() {
-			i.err, i.stale = err, i.stale || isRefused(err)
-			if startsList || err != nil {
-				i.listed = 0
-			}
-		})
-		if !startsList || !isRefused(err) {
-			return out, err
+		i.update(func() { i.err, i.synced, i.listed = err, i.synced && !isRefused(err), 0 })
+		if !repeat || !isRefused(err) {
+			return repeated, err
 		}
 		select {
 		case <-ctx.Done():
-			return out, err
+			return repeated, err
 		case <-served.replaced:
 		}
 	}
 }
 
-// list reads one page for the informer of ctx. A reflector collects pages as long as the cluster
-// names a next one, so each page counts towards the limit.
-func list[T runtime.Object](ctx context.Context, opts metav1.ListOptions, call func(context.Context, metav1.ListOptions) (T, error)) (T, error) {
-	i := ctx.Value(informerKey{}).(*informer)
-	if opts.Limit > 0 { // without a limit, the reflector may expect all objects in one response
-		opts.Limit, opts.ResourceVersion = pageSize, "" // with the version "0", API servers ignore the limit
+// request returns an empty list of the informer's kind, and the options that select its objects.
+func (i *informer) request(opts metav1.ListOptions) (list client.ObjectList, _ *client.ListOptions) {
+	kind := i.gvk.GroupVersion().WithKind(i.gvk.Kind + "List")
+	switch i.example.(type) {
+	case *metav1.PartialObjectMetadata:
+		list = &metav1.PartialObjectMetadataList{}
+	case *unstructured.Unstructured:
+		list = &unstructured.UnstructuredList{}
+	default:
+		typed, _ := i.cache.opts.Scheme.New(kind) // New of the Cache has checked the kind
+		list = typed.(client.ObjectList)
 	}
-	page, err := send(ctx, i, opts.Continue == "", func() (none T, _ error) {
+	list.GetObjectKind().SetGroupVersionKind(kind)
+	selection := &client.ListOptions{Namespace: i.namespace, Limit: opts.Limit, Continue: opts.Continue, Raw: &opts}
+	if i.role == roleChild {
+		selection.LabelSelector = i.cache.opts.ChildSelector
+	}
+	return list, selection
+}
+
+// listThenWatch makes a reflector begin with a list. A watch that delivers the first objects would
+// keep buffers of twice the size of the largest one.
+type listThenWatch struct{ *toolscache.ListWatch }
+
+// IsWatchListSemanticsUnSupported is asked by the reflector.
+func (listThenWatch) IsWatchListSemanticsUnSupported() bool { return true }
+
+// list reads one page. A reflector collects pages as long as the cluster names a next
+// one, so each page counts towards the limit.
+func (i *informer) list(ctx context.Context, opts metav1.ListOptions) (runtime.Object, error) {
+	opts.ResourceVersion = "" // with the version "0", API servers ignore the limit
+	page, selection := i.request(opts)
+	// A later page must fail at once: while it waited, the earlier ones would stay in memory uncounted.
+	_, err := i.send(ctx, opts.Continue == "", func() error {
 		if opts.Continue == "" {
 			i.listStarted = time.Now()
 		} else if time.Since(i.listStarted) > i.cache.opts.ListTimeout {
-			return none, fmt.Errorf("the list has no end: %w", transport.ErrDeadline)
+			return fmt.Errorf("the list has no end: %w", transport.ErrDeadline)
 		}
-		return call(ctx, opts)
+		return i.readPage(ctx, page, selection)
 	})
 	if err != nil {
-		return page, err
+		return nil, err
 	}
 	sum := 0
 	err = meta.EachListItem(page, func(obj runtime.Object) error {
@@ -210,222 +222,50 @@ func list[T runtime.Object](ctx context.Context, opts metav1.ListOptions, call f
 		sum += weight(obj)
 		return nil
 	})
-	m, _ := meta.ListAccessor(page)
-	i.addListed(max(sum, minPageWeight), m == nil || m.GetContinue() == "")
+	i.update(func() {
+		i.listed += max(sum, int(minPageWeight*i.pageSize/pageSize), 1)
+		if i.cache.checkLimit(); page.GetContinue() == "" {
+			i.listed, i.pageSize = 0, pageSize // Replace counts the objects
+		}
+		if !isRefused(i.err) { // the watch may still be refused
+			i.err = nil
+		}
+	})
 	return page, err
 }
 
-// addListed counts a part of a list. After the last part, onEvent counts the objects.
-func (i *informer) addListed(weight int, last bool) {
-	i.update(func() {
-		i.listed += weight
-		i.cache.checkLimit()
-		if last {
-			i.listed, i.stale = 0, false
+// readPage asks for fewer objects if a page is too large or too slow. Otherwise the large objects of one
+// tenant would keep the cluster from connecting.
+func (i *informer) readPage(ctx context.Context, page client.ObjectList, selection *client.ListOptions) error {
+	for {
+		selection.Limit = min(selection.Limit, i.pageSize)
+		err := i.cache.Plain.List(ctx, page, selection)
+		if selection.Limit <= 1 || !transport.IsLimit(err) && !errors.Is(err, transport.ErrDeadline) {
+			return err
 		}
-	})
+		if i.pageSize /= 10; !transport.IsLimit(err) {
+			return err // the cluster may not answer at all, so the next list tries
+		}
+	}
 }
 
-// openWatch opens a watch for the informer of ctx. The initial events of a watch count like a list.
-func openWatch(ctx context.Context, opts metav1.ListOptions, call toolscache.WatchFuncWithContext) (watch.Interface, error) {
-	i := ctx.Value(informerKey{}).(*informer)
+// watch opens a watch. Callers can read the objects of a list only when it is clear that the cluster
+// does not refuse the watch, because the objects would grow old unnoticed. AnyFailed reports other errors.
+func (i *informer) watch(ctx context.Context, opts metav1.ListOptions) (w watch.Interface, err error) {
 	if err := i.watchRate.Wait(ctx); err != nil {
 		return nil, err
 	}
-	initial := ptr.Deref(opts.SendInitialEvents, false)
-	w, err := send(ctx, i, initial, func() (watch.Interface, error) { return call(ctx, opts) })
-	// After a 429 for initial events, a reflector sleeps for up to a minute and ignores its context.
-	// After any other error it sends a list call.
-	if initial && apierrors.IsTooManyRequests(err) {
-		return nil, fmt.Errorf("too many requests: %s", err.Error())
-	} else if err != nil {
-		return nil, err
-	}
-	filtered := watch.Filter(w, func(ev watch.Event) (watch.Event, bool) {
-		switch {
-		case ev.Type == watch.Error:
-			if err := apierrors.FromObject(ev.Object); initial && apierrors.IsTooManyRequests(err) {
-				ev.Object = &metav1.Status{Status: metav1.StatusFailure, Message: "too many requests: " + err.Error()}
-			}
-		case reflect.TypeOf(ev.Object) != i.objectType:
-			return ev, false // the reflector would ignore it, so it must not end the counting
-		case ev.Type != watch.Bookmark:
-			i.strip(ev.Object)
-			if initial {
-				i.addListed(weight(ev.Object), false)
-			}
-		case initial && ev.Object.(client.Object).GetAnnotations()[metav1.InitialEventsAnnotationKey] == "true":
-			ev.Object.GetObjectKind().SetGroupVersionKind(i.gvk)
-			initial = false
-			i.addListed(0, true)
-		}
-		return ev, true
+	list, selection := i.request(opts)
+	repeated, err := i.send(ctx, true, func() (err error) {
+		w, err = i.cache.Plain.Watch(ctx, list, selection)
+		return err
 	})
-	return drainingWatch{filtered}, nil
-}
-
-// drainingWatch reads a stopped watch to its end. Otherwise the goroutine of watch.Filter would
-// block on its last event forever.
-type drainingWatch struct{ watch.Interface }
-
-// Stop implements watch.Interface.
-func (w drainingWatch) Stop() {
-	w.Interface.Stop()
-	for range w.ResultChan() {
-	}
-}
-
-// strip removes the fields that the operator does not read.
-func (i *informer) strip(in runtime.Object) {
-	switch obj := in.(type) {
-	case *metav1.PartialObjectMetadata:
-		obj.SetGroupVersionKind(i.gvk) // the metadata client does not set it
-		obj.ObjectMeta = metav1.ObjectMeta{
-			Namespace: obj.Namespace, Name: obj.Name, UID: obj.UID, ResourceVersion: obj.ResourceVersion, DeletionTimestamp: obj.DeletionTimestamp,
+	if repeated || ctx.Err() != nil {
+		if err == nil {
+			w.Stop()
 		}
-	case client.Object:
-		obj.SetManagedFields(nil)
-		if u, ok := obj.(*unstructured.Unstructured); ok && i.role == roleReference {
-			stripReference(u, i.gvk)
-		}
+		return nil, errNotSynced // the reflector lists again
 	}
-}
-
-func pick(from map[string]any, keys ...string) map[string]any {
-	out := map[string]any{}
-	for _, key := range keys {
-		if value, ok := from[key]; ok {
-			out[key] = value
-		}
-	}
-	return out
-}
-
-// onEvent counts an object that the store has changed, and passes the event on.
-func (i *informer) onEvent(old, obj any, deleted bool) {
-	if unknown, ok := obj.(toolscache.DeletedFinalStateUnknown); ok {
-		obj = unknown.Obj
-	}
-	ev := target.Event{Cluster: i.cache.Name(), Deleted: deleted}
-	if ev.Object, _ = obj.(client.Object); ev.Object == nil {
-		return
-	}
-	ev.Old, _ = old.(client.Object)
-	if deleted {
-		i.store(client.ObjectKeyFromObject(ev.Object), 0)
-	} else {
-		i.store(client.ObjectKeyFromObject(ev.Object), weight(obj))
-	}
-	if ev.Old == nil || i.changed(ev.Old, ev.Object) {
-		i.cache.opts.Connection.Emit(ev)
-	}
-}
-
-// store records the new weight of an object, or 0 if it was deleted.
-func (i *informer) store(key client.ObjectKey, weight int) {
-	i.cache.mu.Lock()
-	defer i.cache.mu.Unlock()
-	growth := weight - i.weights[key]
-	i.stored += growth
-	i.storedIn[key.Namespace] += growth
-	i.weights[key] = weight
-	if weight == 0 {
-		delete(i.weights, key)
-	}
-	if i.storedIn[key.Namespace] == 0 {
-		delete(i.storedIn, key.Namespace)
-	}
-	delete(i.contents, key.Name)
-	if growth > 0 {
-		i.cache.checkLimit()
-	}
-}
-
-// changed reports whether an update matters. A new list repeats all objects, and other controllers
-// often update the metadata of references.
-func (i *informer) changed(old, now client.Object) bool {
-	before, ok1 := old.(*unstructured.Unstructured)
-	after, ok2 := now.(*unstructured.Unstructured)
-	if i.role != roleReference || !ok1 || !ok2 {
-		return old.GetResourceVersion() != now.GetResourceVersion()
-	}
-	return before.GetUID() != after.GetUID() || before.GetGeneration() != after.GetGeneration() ||
-		!before.GetDeletionTimestamp().Equal(after.GetDeletionTimestamp()) || !reflect.DeepEqual(before.Object["status"], after.Object["status"])
-}
-
-// weightUnit is the memory in bytes for which an object counts once.
-const weightUnit = 4 << 10
-
-// weight returns how often an object counts towards Options.MaxObjects. If each object counted
-// once, a cluster could fill the operator's memory with a few thousand large objects.
-func weight(obj any) int { return 1 + memorySize(reflect.ValueOf(obj))/weightUnit }
-
-// TooManyObjects returns the error for a cluster whose caches exceed the limit.
-func TooManyObjects(limit int) error {
-	return transport.LimitError(fmt.Sprintf("its caches exceed the limit of %d objects (a large object counts once for every 4 KiB)", limit))
-}
-
-// count returns the weight of all cached objects, and of those in one namespace. The caller holds mu.
-func (c *Cache) count(namespace string) (total, inNamespace int) {
-	for i := range c.all {
-		total += max(i.stored, i.listed) // a new list replaces the stored objects
-		inNamespace += i.storedIn[namespace]
-	}
-	return total, inNamespace
-}
-
-// checkLimit ends the connection if the caches hold too many objects. The caller holds mu.
-func (c *Cache) checkLimit() {
-	if total, _ := c.count(""); c.opts.MaxObjects > 0 && total > c.opts.MaxObjects {
-		c.opts.Connection.Fail(TooManyObjects(c.opts.MaxObjects))
-	}
-}
-
-// CheckSpace implements target.Target. It fails if the namespace uses more than the free space. So
-// one namespace gets at most half of the limit, two get a third each, and some space stays free.
-func (c *Cache) CheckSpace(namespace string) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if total, own := c.count(namespace); c.opts.MaxObjects > 0 && own > c.opts.MaxObjects-total {
-		return target.NamespaceFull(c.Name(), namespace)
-	}
-	return nil
-}
-
-// memorySize estimates the memory that a value refers to, in bytes.
-func memorySize(v reflect.Value) int {
-	sum := 0
-	switch v.Kind() {
-	case reflect.String:
-		return v.Len()
-	case reflect.Pointer, reflect.Interface:
-		if !v.IsNil() {
-			sum = int(v.Elem().Type().Size()) + memorySize(v.Elem())
-		}
-	case reflect.Struct:
-		if v.Type() == reflect.TypeFor[time.Time]() {
-			return 0 // all times share their time zones
-		}
-		for i := range v.NumField() {
-			sum += memorySize(v.Field(i))
-		}
-	case reflect.Slice:
-		v = v.Slice(0, v.Cap()) // a repeated JSON key can leave large values between len and cap
-		sum = v.Len() * int(v.Type().Elem().Size())
-		for i := 0; i < v.Len() && v.Type().Elem().Kind() != reflect.Uint8; i++ {
-			sum += memorySize(v.Index(i))
-		}
-	case reflect.Map:
-		const header, minSlots = 64, 8
-		if !v.IsNil() {
-			sum = header
-		}
-		if n := v.Len(); n > 0 { // a map keeps free slots
-			sum += max(minSlots, n+n/2) * int(v.Type().Key().Size()+v.Type().Elem().Size())
-		}
-		for entry := v.MapRange(); entry.Next(); {
-			sum += memorySize(entry.Key()) + memorySize(entry.Value())
-		}
-	}
-	return sum
+	i.update(func() { i.err, i.synced = err, true })
+	return w, err
 }

@@ -13,16 +13,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/dynamic/dynamicinformer"
-	"k8s.io/client-go/metadata"
-	"k8s.io/client-go/metadata/metadatainformer"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -50,8 +44,6 @@ var (
 type namespaceWatcher struct {
 	ctx       context.Context
 	stop      context.CancelFunc
-	metadata  metadatainformer.SharedInformerFactory
-	dynamic   dynamicinformer.DynamicSharedInformerFactory
 	informers map[schema.GroupVersionKind]*informer
 }
 
@@ -96,27 +88,20 @@ func (c *Cache) watchNamespace(namespace string) {
 	}
 	w := c.namespaces[namespace]
 	if w == nil {
-		w = &namespaceWatcher{
-			metadata:  metadatainformer.NewFilteredSharedInformerFactory(metadataClient{client: c.metadata}, 0, namespace, nil),
-			dynamic:   dynamicinformer.NewFilteredDynamicSharedInformerFactory(dynamicClient{client: c.dynamic}, 0, namespace, nil),
-			informers: map[schema.GroupVersionKind]*informer{},
-		}
+		w = &namespaceWatcher{informers: map[schema.GroupVersionKind]*informer{}}
 		w.ctx, w.stop = context.WithCancel(c.ctx)
 		c.namespaces[namespace] = w
 	}
 	for _, gvk := range append([]schema.GroupVersionKind{gvkSecret, gvkConfigMap}, c.opts.References...) {
-		mapping := served.kinds[gvk]
-		if mapping == nil || w.informers[gvk] != nil || (mapping.Scope == meta.RESTScopeRoot) != (namespace == "") {
+		if !served.has(gvk) || w.informers[gvk] != nil || served.kinds[gvk].namespaced == (namespace == "") {
 			continue
 		}
-		var i *informer
 		if gvk == gvkSecret || gvk == gvkConfigMap {
-			i = c.newInformer(w.metadata.ForResource(mapping.Resource).Informer(), gvk, &metav1.PartialObjectMetadata{}, roleInput)
+			w.informers[gvk] = c.newInformer(gvk, &metav1.PartialObjectMetadata{}, namespace, roleInput)
 		} else {
-			i = c.newInformer(w.dynamic.ForResource(mapping.Resource).Informer(), gvk, &unstructured.Unstructured{}, roleReference)
+			w.informers[gvk] = c.newInformer(gvk, &unstructured.Unstructured{}, namespace, roleReference)
 		}
-		w.informers[gvk] = i
-		c.running.Go(func() { i.RunWithContext(w.ctx) }) // Start of a factory would pass on no context
+		w.informers[gvk].start(w.ctx)
 	}
 }
 
@@ -135,12 +120,10 @@ func (c *Cache) lookup(gvk schema.GroupVersionKind, key client.ObjectKey) (*info
 	if w == nil || w.informers[gvk] == nil || w.informers[gvk].unavailable() != nil {
 		return nil, nil, nil
 	}
-	found, _, err := w.informers[gvk].GetStore().GetByKey(toolscache.ObjectName(key).String())
-	obj, _ := found.(client.Object)
-	if obj == nil {
-		delete(w.informers[gvk].contents, key.Name) // its event may not have arrived yet
+	if obj := w.informers[gvk].get(key); obj != nil {
+		return w.informers[gvk], obj.Object, nil
 	}
-	return w.informers[gvk], obj, err
+	return w.informers[gvk], nil, nil
 }
 
 // Secret implements target.Inputs.
@@ -223,58 +206,4 @@ func (c *Cache) Watched() (namespaces []string, synced bool, contents int) {
 		contents += len(i.contents)
 	}
 	return slices.Sorted(maps.Keys(c.namespaces)), synced, contents
-}
-
-// metadataClient sends the calls of a metadata informer through list and openWatch.
-type metadataClient struct {
-	metadata.ResourceInterface
-	client   metadata.Interface
-	resource schema.GroupVersionResource
-}
-
-// Resource implements metadata.Interface.
-func (m metadataClient) Resource(resource schema.GroupVersionResource) metadata.Getter {
-	return metadataClient{client: m.client, resource: resource}
-}
-
-// Namespace implements metadata.Getter.
-func (m metadataClient) Namespace(namespace string) metadata.ResourceInterface {
-	return metadataClient{ResourceInterface: m.client.Resource(m.resource).Namespace(namespace)}
-}
-
-// List implements metadata.ResourceInterface.
-func (m metadataClient) List(ctx context.Context, opts metav1.ListOptions) (*metav1.PartialObjectMetadataList, error) {
-	return list(ctx, opts, m.ResourceInterface.List)
-}
-
-// Watch implements metadata.ResourceInterface.
-func (m metadataClient) Watch(ctx context.Context, opts metav1.ListOptions) (watch.Interface, error) {
-	return openWatch(ctx, opts, m.ResourceInterface.Watch)
-}
-
-// dynamicClient sends the calls of a dynamic informer through list and openWatch.
-type dynamicClient struct {
-	dynamic.ResourceInterface
-	client   dynamic.Interface
-	resource schema.GroupVersionResource
-}
-
-// Resource implements dynamic.Interface.
-func (d dynamicClient) Resource(resource schema.GroupVersionResource) dynamic.NamespaceableResourceInterface {
-	return dynamicClient{client: d.client, resource: resource}
-}
-
-// Namespace implements dynamic.NamespaceableResourceInterface.
-func (d dynamicClient) Namespace(namespace string) dynamic.ResourceInterface {
-	return dynamicClient{ResourceInterface: d.client.Resource(d.resource).Namespace(namespace)}
-}
-
-// List implements dynamic.ResourceInterface.
-func (d dynamicClient) List(ctx context.Context, opts metav1.ListOptions) (*unstructured.UnstructuredList, error) {
-	return list(ctx, opts, d.ResourceInterface.List)
-}
-
-// Watch implements dynamic.ResourceInterface.
-func (d dynamicClient) Watch(ctx context.Context, opts metav1.ListOptions) (watch.Interface, error) {
-	return openWatch(ctx, opts, d.ResourceInterface.Watch)
 }

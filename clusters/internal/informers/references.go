@@ -35,3 +35,13 @@ func stripReference(u *unstructured.Unstructured, gvk schema.GroupVersionKind) {
 		}
 	}
 }
+
+func pick(from map[string]any, keys ...string) map[string]any {
+	out := map[string]any{}
+	for _, key := range keys {
+		if value, ok := from[key]; ok {
+			out[key] = value
+		}
+	}
+	return out
+}

@@ -4,13 +4,15 @@
 package informers
 
 import (
+	"runtime"
+	"strconv"
 	"strings"
 	"testing"
+	"unsafe"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	toolscache "k8s.io/client-go/tools/cache"
 
 	"c5c3.io/cinder-operator/clusters/target"
 	"c5c3.io/cinder-operator/test/testutil/servertest"
@@ -28,9 +30,9 @@ func (r *recordingConnection) Fail(error)        { r.failures++ }
 func TestWeight_FollowsTheStoredObjects(t *testing.T) {
 	conn := &recordingConnection{}
 	c := &Cache{opts: Options{Connection: conn, MaxObjects: 12}, all: sets.New[*informer]()}
-	i := c.newInformer(toolscache.NewSharedIndexInformer(&toolscache.ListWatch{}, &corev1.ConfigMap{}, 0, nil), gvkConfigMap, &corev1.ConfigMap{}, roleChild)
+	i := c.newInformer(gvkConfigMap, &corev1.ConfigMap{}, "", roleChild)
 	sized := func(namespace string, weight int) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "x"}, Data: map[string]string{"x": strings.Repeat("x", (weight-1)*weightUnit)}}
+		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "x", ResourceVersion: strconv.Itoa(weight)}, Data: map[string]string{"x": strings.Repeat("x", (weight-1)*weightUnit)}}
 	}
 	for n, step := range []struct {
 		obj                    any
@@ -44,15 +46,59 @@ func TestWeight_FollowsTheStoredObjects(t *testing.T) {
 		{sized("one", 8), false, 12, 8, 1},
 		// A deletion frees what was stored, whatever the event contains.
 		{sized("one", 100), true, 4, 0, 1},
-		{toolscache.DeletedFinalStateUnknown{Key: "two/x", Obj: sized("two", 1)}, true, 0, 0, 1},
+		{sized("two", 1), true, 0, 0, 1},
 	} {
-		i.onEvent(nil, step.obj, step.deleted)
+		change := i.Update
+		if step.deleted {
+			change = i.Delete
+		}
+		if err := change(step.obj); err != nil {
+			t.Fatal(err)
+		}
 		if total, inOne := c.count("one"); total != step.total || inOne != step.inOne || conn.failures != step.failures || conn.events != n+1 {
 			t.Errorf("step %d: the weight is %d, and %d in one namespace; %d failures, %d events", n, total, inOne, conn.failures, conn.events)
 		}
 	}
-	if len(i.weights)+len(i.storedIn) != 0 {
-		t.Errorf("all objects are gone, but %v and %v remain", i.weights, i.storedIn)
+	if i.count+len(i.storedIn) != 0 {
+		t.Errorf("all objects are gone, but %v and %v remain", i.count, i.storedIn)
+	}
+}
+
+func TestStore_SharesTheFilesOfConfigMaps(t *testing.T) {
+	copies := sets.New[*byte]()
+	var clusters []*informer
+	for range 3 {
+		c := &Cache{opts: Options{Connection: &recordingConnection{}}, all: sets.New[*informer]()}
+		i := c.newInformer(gvkConfigMap, &corev1.ConfigMap{}, "", roleChild)
+		if err := i.Add(&corev1.ConfigMap{Data: map[string]string{"script": strings.Repeat("x", weightUnit)}}); err != nil {
+			t.Fatal(err)
+		}
+		clusters = append(clusters, i)
+		runtime.GC()
+	}
+	for _, i := range clusters {
+		copies.Insert(unsafe.StringData(i.objects.List()[0].(*cached).Object.(*corev1.ConfigMap).Data["script"]))
+	}
+	if copies.Len() != 1 {
+		t.Errorf("the script is in memory %d times", copies.Len())
+	}
+}
+
+func TestStore_ReportsWhatANewListChanges(t *testing.T) {
+	conn := &recordingConnection{}
+	c := &Cache{opts: Options{Connection: conn}, all: sets.New[*informer]()}
+	i := c.newInformer(gvkConfigMap, &corev1.ConfigMap{}, "", roleChild)
+	object := func(name, version string) any {
+		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name, ResourceVersion: version}}
+	}
+	for _, list := range [][]any{
+		{object("same", "1"), object("changed", "1"), object("deleted", "1")},
+		{object("same", "1"), object("changed", "2"), object("new", "2")},
+	} {
+		conn.events = 0
+		if err := i.Replace(list, ""); err != nil || conn.events != 3 || i.count != 3 {
+			t.Errorf("%d events and %d objects, want 3 of each: %v", conn.events, i.count, err)
+		}
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"c5c3.io/cinder-operator/clusters/internal/registration"
 	"c5c3.io/cinder-operator/clusters/internal/retry"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
@@ -25,6 +27,8 @@ type Accessor struct {
 	stop   context.CancelFunc
 	wanted atomic.Pointer[wantedRegistration]
 	status atomic.Pointer[Status]
+	// answered says that the cluster has passed a probe since the Accessor was made.
+	answered atomic.Bool
 	// closing counts the connections that are being closed.
 	closing sync.WaitGroup
 
@@ -65,7 +69,7 @@ func NewAccessor(ctx context.Context, name string, parsed *registration.Parsed, 
 	}
 	a.ctx, a.stop = context.WithCancel(ctx)
 	a.SetRegistration(parsed)
-	a.status.Store(&Status{name: name, opts: opts, Registration: parsed, State: StateConnecting, graceEnds: time.Now().Add(opts.ConnectGrace)})
+	a.status.Store(&Status{name: name, opts: opts, Registration: parsed, State: StateConnecting})
 	return a
 }
 
@@ -87,6 +91,38 @@ func (a *Accessor) Status() *Status { return a.status.Load() }
 
 // Stop makes Next return nil.
 func (a *Accessor) Stop() { a.stop() }
+
+// WaitForTurn must be called before Next. It takes a place in turns, starts the grace period, and
+// returns the function that gives the place up. So a hub with thousands of clusters does not call them
+// all at once. A cluster loses its place after UnresponsiveAfter if it is silent, and else after
+// ConnectGrace. It then continues to connect.
+//
+// stored is the condition Connected of an earlier process, or nil. An outage continues from there.
+func (a *Accessor) WaitForTurn(turns chan struct{}, stored *metav1.Condition) (release func()) {
+	st := *a.Status()
+	release = func() {}
+	if st.Registration.Refusal == nil {
+		select {
+		case turns <- struct{}{}:
+			release = sync.OnceFunc(func() { <-turns })
+			time.AfterFunc(max(a.opts.ConnectGrace, a.opts.UnresponsiveAfter), release)
+			time.AfterFunc(a.opts.UnresponsiveAfter, func() {
+				if !a.answered.Load() {
+					release()
+				}
+			})
+		case <-a.ctx.Done():
+		}
+	}
+	st.graceEnds = time.Now().Add(a.opts.ConnectGrace)
+	if stored != nil && stored.Status == metav1.ConditionTrue {
+		st.resumed = &a.answered
+	} else if stored != nil && stored.Status == metav1.ConditionFalse {
+		st.since = stored.LastTransitionTime.Time
+	}
+	a.status.Store(&st)
+	return release
+}
 
 // Next connects to the cluster and probes it until its status changes, and returns the new status.
 // When the Accessor stops, Next closes all connections and returns nil.
@@ -147,7 +183,7 @@ func (a *Accessor) connect(ctx context.Context, st Status, renewal bool) Status 
 	attempt, cancel := context.WithCancel(conn.ctx)
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
-	err := conn.open(attempt, a.name, func(namespace string) bool { return a.Status().serves(namespace) })
+	err := conn.open(attempt, a.name, &a.answered, func(namespace string) bool { return a.Status().serves(namespace) })
 	if cause := context.Cause(conn.ctx); transport.IsLimit(cause) {
 		err = cause
 	}
@@ -188,7 +224,9 @@ func (a *Accessor) connect(ctx context.Context, st Status, renewal bool) Status 
 func (a *Accessor) disconnect(st Status, err error, since time.Time) Status {
 	if !st.IsLost() { // otherwise the same outage continues, even if its cause changes
 		st = st.withConnection(nil)
-		st.since = since
+		if st.Attempted || st.since.IsZero() {
+			st.since = since
+		}
 	}
 	st.State, st.Cause, st.remedy, st.Attempted = StateUnreachable, transport.Describe(err), transport.RemedyOf(err), true
 	switch {
@@ -280,8 +318,8 @@ func (a *Accessor) onGoodProbe(ctx context.Context, conn *Connection) {
 	}
 	mayRenew := time.Now().After(a.renewAt)
 	stale := mayRenew && conn.AnyFailed()
-	if conn.discoveryRequested.Swap(false) || stale || a.probes.successes%a.opts.DiscoverEvery == 0 {
-		conn.rediscover(ctx)
+	if requested := conn.discoveryRequested.Swap(false); requested || stale || a.probes.successes%a.opts.DiscoverEvery == 0 {
+		conn.rediscover(ctx, requested || a.probes.successes%(reviewEvery*a.opts.DiscoverEvery) == 0)
 		a.renew = conn.canReadUIDNow(ctx)
 	}
 	// A failed watch may wait for up to a minute in its backoff. A new connection lists at once.

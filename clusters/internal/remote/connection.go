@@ -104,7 +104,9 @@ type Connection struct {
 	version     string
 	permissions atomic.Pointer[accountPermissions] // nil until a review has succeeded
 	reviewing   atomic.Bool
-	apiServers  atomic.Pointer[apiServers]
+	// reviewDue says that a permission is missing or may have changed. The next discovery reviews them.
+	reviewDue  atomic.Bool
+	apiServers atomic.Pointer[apiServers]
 
 	probeRequested     chan struct{}
 	discoveryRequested atomic.Bool
@@ -145,14 +147,18 @@ func (c *Connection) newCache(name string, cfg *rest.Config, maxObjects int, ser
 	return err
 }
 
-// open connects to a target cluster in this order: probe, version, discovery, identity, caches.
-func (c *Connection) open(ctx context.Context, name string, serves func(namespace string) bool) (err error) {
+// open connects to a target cluster in this order: probe, version, discovery, identity, caches. It
+// sets answered after the probe.
+func (c *Connection) open(ctx context.Context, name string, answered *atomic.Bool, serves func(namespace string) bool) (err error) {
 	c.transport, err = transport.New(c.ctx, &c.reg.Endpoint, transport.Options{
 		Timing: c.opts.Timing, Limits: c.opts.Limits, AllowLocal: c.opts.AllowLocal, OnWatchLimit: c.Fail,
 		OnResponse: func(verb string, code int) {
 			c.opts.Metrics.requests.WithLabelValues(name, verb, codeLabel(code)).Inc()
 			if code != 0 {
 				c.breaker.recordResponse()
+			}
+			if code == http.StatusForbidden {
+				c.reviewDue.Store(true)
 			}
 		},
 	})
@@ -168,6 +174,7 @@ func (c *Connection) open(ctx context.Context, name string, serves func(namespac
 	if err := c.probeReadiness(ctx); err != nil {
 		return err
 	}
+	answered.Store(true)
 	if c.version, err = c.readVersion(ctx); err != nil {
 		return err
 	}
@@ -194,13 +201,18 @@ func (c *Connection) waitForCaches(ctx context.Context) error {
 	return nil
 }
 
-// rediscover repeats the discovery. It reviews the permissions in the background, because the
-// Accessor must not miss a probe.
-func (c *Connection) rediscover(ctx context.Context) {
+// rediscover repeats the discovery. If review is set or a review is due, it reviews the permissions
+// in the background, because the Accessor must not miss a probe.
+func (c *Connection) rediscover(ctx context.Context, review bool) {
+	before := c.Served().ETags
 	if err := c.Discover(ctx, c.reg.Server); err != nil && ctx.Err() == nil {
 		c.log.Error(err, "Discovery failed")
 	}
-	if !c.reviewing.Swap(true) {
+	if review || before != c.Served().ETags { // a new kind needs new permissions
+		c.reviewDue.Store(true)
+	}
+	if c.reviewDue.Load() && !c.reviewing.Swap(true) {
+		c.reviewDue.Store(false)
 		c.running.Go(func() {
 			defer c.reviewing.Store(false)
 			if c.reviewPermissions(c.ctx) {

@@ -33,7 +33,7 @@ func systemUID(ctx context.Context, reader client.Reader) (types.UID, error) {
 func (c *Connection) readUID(ctx context.Context) (types.UID, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.CallTimeout, transport.ErrDeadline)
 	defer cancel()
-	uid, err := systemUID(ctx, c.Cluster.GetAPIReader())
+	uid, err := systemUID(ctx, c.Plain)
 	if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) {
 		return c.fallbackUID(), nil
 	}
@@ -67,7 +67,7 @@ func (c *Connection) probe(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.ProbeTimeout, transport.ErrDeadline)
 	defer cancel()
-	return c.verifyClusterID(ctx, c.Cluster.GetAPIReader())
+	return c.verifyClusterID(ctx, c.Plain)
 }
 
 // canReadUIDNow reports whether the account has got the permission to read the UID since the

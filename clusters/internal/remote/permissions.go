@@ -29,6 +29,8 @@ const (
 	namespaceWithoutBindings = "cinder-operator-rights-in-every-namespace"
 	// reviewsAtOnce is the maximum number of reviews that run at the same time.
 	reviewsAtOnce = 8
+	// reviewEvery is the number of discoveries from one review to the next, while nothing hints at a change.
+	reviewEvery = 10
 )
 
 // Permission is one verb on one resource. The account needs it on every cluster that serves the
@@ -57,7 +59,10 @@ func (c *Connection) reviewPermissions(ctx context.Context) bool {
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.SyncTimeout, transport.ErrDeadline)
 	defer cancel()
-	missing, err := MissingPermissions(ctx, c.Cluster.GetClient(), c.Served().Mapper, c.opts.Permissions, namespaces)
+	missing, err := MissingPermissions(ctx, c.Plain, c.Served().NewMapper(), c.opts.Permissions, namespaces)
+	if err != nil || len(missing) > 0 {
+		c.reviewDue.Store(true)
+	}
 	if err != nil {
 		if ctx.Err() == nil {
 			c.log.Info("Cannot review the permissions of the registered account", "cause", transport.Describe(err))

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -46,8 +47,11 @@ type Status struct {
 
 	name      string
 	opts      *Options
-	graceEnds time.Time
-	lastInfo  *ClusterInfo // of the last connection, or nil
+	graceEnds time.Time // zero while the first attempt waits for its turn
+	// resumed is true if an earlier process was connected, and the cluster has answered this one. The grace
+	// period then lasts until the first attempt ends, because a busy operator fills its caches slowly.
+	resumed  *atomic.Bool
+	lastInfo *ClusterInfo // of the last connection, or nil
 }
 
 // ClusterInfo holds the facts that a TargetCluster still shows after the connection is lost.
@@ -78,9 +82,19 @@ func (st *Status) withConnection(conn *Connection) Status {
 	return next
 }
 
-// isStarting reports whether the first attempt to connect runs, and its grace period has not ended.
+// isStarting reports whether the first attempt to connect waits or runs, and its grace period has not ended.
 func (st *Status) isStarting() bool {
-	return st.Registration.Refusal == nil && !st.Attempted && time.Now().Before(st.graceEnds)
+	inGrace := st.graceEnds.IsZero() || time.Now().Before(st.graceEnds) || st.resumed != nil && st.resumed.Load()
+	return st.Registration.Refusal == nil && !st.Attempted && inGrace
+}
+
+// LeadsTo reports whether the registration leads to the cluster of conn. With orSoon, it is enough
+// that a first attempt to connect to the same address has not ended.
+func (st *Status) LeadsTo(conn *Connection, orSoon bool) bool {
+	if st.Conn != nil {
+		return st.Conn.uid == conn.uid
+	}
+	return orSoon && st.isStarting() && st.Registration.Reg.Server.Host == conn.reg.Server.Host
 }
 
 // checkNamespace returns an error if the registration does not let custom resources of a namespace
@@ -134,6 +148,7 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	if st.isStarting() && len(tc.Status.Conditions) > 0 {
 		return false // the status from before the restart is probably still correct
 	}
+	reviewed := meta.FindStatusCondition(StoredConditions(tc, parsed), v1alpha1.ConditionPermitted)
 	tc.OwnerReferences = []metav1.OwnerReference{{
 		APIVersion: parsed.Ref.APIVersion, Kind: parsed.Ref.Kind, Name: parsed.Ref.Name, UID: parsed.Ref.UID,
 	}}
@@ -164,6 +179,9 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 		ready = connected
 	}
 	permitted := permittedCondition(info)
+	if info == nil && reviewed != nil && reviewed.Status != metav1.ConditionUnknown {
+		permitted = *reviewed // as during any outage, the last review stays
+	}
 	if parsed.Refusal != nil {
 		connected = condition(metav1.ConditionUnknown, v1alpha1.ReasonPending, "The registration is refused")
 		permitted = connected
@@ -174,6 +192,14 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 		meta.SetStatusCondition(&status.Conditions, c)
 	}
 	return true
+}
+
+// StoredConditions returns the conditions of tc if they describe this registration. tc may be nil.
+func StoredConditions(tc *v1alpha1.TargetCluster, parsed *registration.Parsed) []metav1.Condition {
+	if tc == nil || len(tc.OwnerReferences) == 0 || tc.OwnerReferences[0].UID != parsed.Ref.UID {
+		return nil
+	}
+	return tc.Status.Conditions
 }
 
 func condition(status metav1.ConditionStatus, reason, message string) metav1.Condition {
@@ -198,7 +224,9 @@ func (st *Status) connectedCondition(duplicate string) metav1.Condition {
 	case st.State == StateConnecting:
 		return condition(metav1.ConditionUnknown, reason, "Waiting for the first answer of the API server")
 	case st.IsLost():
-		return condition(metav1.ConditionFalse, reason, strings.TrimSuffix(st.Cause+"; "+st.remedy, "; "))
+		lost := condition(metav1.ConditionFalse, reason, strings.TrimSuffix(st.Cause+"; "+st.remedy, "; "))
+		lost.LastTransitionTime = metav1.NewTime(st.since).Rfc3339Copy() // the next process continues from it
+		return lost
 	case duplicate != "":
 		return condition(metav1.ConditionTrue, reason, "The API server answers; it is the same cluster as "+duplicate)
 	default:

@@ -80,6 +80,8 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	timeout := 2 * opts.Timing.CallTimeout
 	base := &http.Transport{
 		TLSClientConfig: tlsConfig, TLSHandshakeTimeout: timeout, MaxIdleConnsPerHost: 8, DialContext: dialer(ctx, at, timeout, opts.AllowLocal),
+		// A socket keeps a buffer of the size of its largest frame.
+		HTTP2: &http.HTTP2Config{MaxReadFrameSize: 16 << 10},
 	}
 	if at.Proxy != nil {
 		base.Proxy = http.ProxyURL(at.Proxy)

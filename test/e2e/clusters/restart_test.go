@@ -4,7 +4,10 @@
 package clusters
 
 import (
+	"context"
+	"errors"
 	"maps"
+	"net/http"
 	"testing"
 	"time"
 
@@ -46,10 +49,40 @@ func TestRestart_WritesNothingInAHealthyFleet(t *testing.T) {
 				t.Errorf("a restart changed objects:\n%v\nare now\n%v", before, after)
 			}
 			for _, r := range hub.Writes(t) {
-				if r.ObjectRef.Resource != "events" { // each start reports ClusterConnected once
-					t.Errorf("a restart wrote on the hub: %s %s; conditions were\n%sare\n%s", r.Verb, r.RequestURI, seen, conditionsExcept(cinder))
-				}
+				t.Errorf("a restart wrote on the hub: %s %s; conditions were\n%sare\n%s", r.Verb, r.RequestURI, seen, conditionsExcept(cinder))
 			}
 		})
+	}
+}
+
+func TestRestart_WritesNothingForAClusterThatIsDown(t *testing.T) {
+	edge := lab.Targets["edge-1"]
+	ns := lab.Namespace(t, "restart-down", edge)
+	proxy := edge.Proxy(t)
+	op := lab.StartOperator(t, quickProbes...)
+	lab.Register(t, "down", edge, harness.With(proxy.Kubeconfig(t)))
+	lab.Register(t, "refused", edge, harness.With([]byte("none")))
+	cinder := deploy(t, lab, harness.Cinder(ns, "cinder", "down"))
+	proxy.Override(func(w http.ResponseWriter, _ *http.Request) bool {
+		http.Error(w, "starting", http.StatusServiceUnavailable)
+		return true
+	})
+	defer proxy.Override(func(http.ResponseWriter, *http.Request) bool { return false })
+	unavailable := harness.Want{Type: v1alpha1.ConditionSecretsReady, Reason: v1alpha1.ReasonTargetClusterUnavailable}
+	lab.WaitFor(t, time.Minute, cinder, unavailable)
+	harness.Eventually(t, time.Minute, "the operator has reported the outage", func(context.Context) error {
+		since := lab.Hub.Mark(t)
+		if lab.HoldsFor(t, 3*time.Second, cinder, unavailable); len(since.Writes(t)) > 0 {
+			return errors.New("it still writes")
+		}
+		return nil
+	})
+	op.Stop(t)
+
+	since, seen := lab.Hub.Mark(t), conditionsExcept(cinder)
+	lab.StartOperator(t, quickProbes...)
+	lab.HoldsFor(t, 8*time.Second, cinder, unavailable)
+	for _, r := range since.Writes(t) {
+		t.Errorf("a restart wrote on the hub: %s %s; conditions were\n%sare\n%s", r.Verb, r.RequestURI, seen, conditionsExcept(cinder))
 	}
 }

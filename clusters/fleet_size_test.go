@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package clusters
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/retry"
+)
+
+// The first clusters hold their turns, because they do not answer.
+func TestStart_ClustersThatWaitForTheirTurnAreNotReported(t *testing.T) {
+	answer := make(chan struct{})
+	var calls atomic.Int64
+	s := newStage(t, targetConfig, func(_ http.ResponseWriter, r *http.Request) bool {
+		calls.Add(1)
+		select {
+		case <-answer:
+		case <-r.Context().Done():
+		}
+		return false
+	})
+	f := idleFleet(t, func(o *Options) {
+		o.Timing = Timing{ConnectGrace: 100 * time.Millisecond, ProbeTimeout: time.Minute, CallTimeout: time.Minute, UnresponsiveAfter: time.Minute}
+		o.Children = nil
+	})
+	const waiting = 2
+	for i := range connectingAtOnce + waiting {
+		f.register(fmt.Sprint("edge-", i), s.kubeconfig(t))
+	}
+	f.start()
+	eventually(t, time.Minute, func(context.Context) error {
+		causes := map[UnavailableCause]int{}
+		for i := range connectingAtOnce + waiting {
+			_, err := f.resolve(fmt.Sprint("edge-", i), "default")
+			if u, ok := AsUnavailable(err); ok {
+				causes[u.Cause]++
+			}
+		}
+		if causes[CauseConnecting] != connectingAtOnce || causes[CauseNotKnownYet] != waiting || calls.Load() != connectingAtOnce {
+			return fmt.Errorf("the causes are %v after %d calls", causes, calls.Load())
+		}
+		return nil
+	})
+	close(answer)
+	for i := range connectingAtOnce + waiting {
+		f.connected(fmt.Sprint("edge-", i))
+	}
+}
+
+func TestPermissions_AreReviewedSeldomUntilACallIsForbidden(t *testing.T) {
+	var discoveries, downloads, reviews atomic.Int64
+	var forbid atomic.Bool
+	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
+		switch {
+		case r.URL.Path == "/apis" && r.Header.Get("If-None-Match") == "":
+			downloads.Add(1)
+		case r.URL.Path == "/apis":
+			discoveries.Add(1)
+		case strings.HasSuffix(r.URL.Path, "/selfsubjectrulesreviews"):
+			reviews.Add(1)
+		case forbid.Load() && strings.HasSuffix(r.URL.Path, "/kube-system"):
+			http.Error(w, "no", http.StatusForbidden)
+			return true
+		}
+		return false
+	})
+	f := newFleet(t, longTimeouts, withPermissions, func(o *Options) { o.DiscoverEvery = 1 })
+	f.register("edge", s.kubeconfig(t))
+	f.lacks("edge")
+	// count returns the reviews during the next 10 discoveries.
+	count := func() int64 {
+		before, end := reviews.Load(), discoveries.Load()+10
+		eventually(t, time.Minute, func(context.Context) error {
+			if discoveries.Load() < end {
+				return errNotYet
+			}
+			return nil
+		})
+		return reviews.Load() - before
+	}
+	// A CRD of an earlier test may still disappear.
+	if n := count(); n > 3 || downloads.Load() > 3 {
+		t.Errorf("%d reviews and %d whole discoveries, although nothing has changed", n, downloads.Load())
+	}
+	forbid.Store(true)
+	if n := count(); n <= 3 {
+		t.Errorf("%d reviews, although calls are forbidden", n)
+	}
+}
+
+func TestChildren_ThatCannotBeWatchedAreNotReadFromMemory(t *testing.T) {
+	rule := rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"list"}}
+	sa, role := limited(t, []rbacv1.PolicyRule{rule})
+	cm := child(t, sa.Namespace, "listed")
+	f := newFleet(t, longTimeouts)
+	f.register("edge", kubeconfig(t, targetConfig, "", withToken(tokenOf(t, sa))))
+	read := func(ctx context.Context) error {
+		return f.connected("edge").Client().Get(ctx, client.ObjectKeyFromObject(cm), &corev1.ConfigMap{})
+	}
+	err := read(t.Context())
+	if _, uncached := errors.AsType[*cache.ErrResourceNotCached](err); !uncached || !apierrors.IsForbidden(err) {
+		t.Errorf("without the verb watch: %v", err)
+	}
+	role.Rules[0].Verbs = []string{"list", "watch"}
+	if err := targetAdmin.Update(t.Context(), role); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, time.Minute, read)
+}
+
+func TestGet_ReturnsAClusterWithCachedChildrenAndInformers(t *testing.T) {
+	cm := child(t, newNamespace(t, targetAdmin), "provided")
+	f := newFleet(t, longTimeouts)
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
+	provided, err := f.Get(t.Context(), "edge")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := provided.GetClient().Get(t.Context(), client.ObjectKeyFromObject(cm), cm); err != nil {
+		t.Error(err)
+	}
+	eventually(t, 20*time.Second, func(ctx context.Context) error {
+		informer, err := provided.GetCache().GetInformer(ctx, cm)
+		if err == nil && !informer.HasSynced() {
+			return errNotYet
+		}
+		return err
+	})
+}
+
+func TestLists_UseSmallerPagesForLargeObjects(t *testing.T) {
+	ns := newNamespace(t, targetAdmin)
+	const children = 20
+	for i := range children {
+		cm := child(t, ns, fmt.Sprint("large-", i))
+		cm.Data = map[string]string{"x": strings.Repeat("x", 100<<10)}
+		if err := targetAdmin.Update(t.Context(), cm); err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = targetAdmin.Delete(context.WithoutCancel(t.Context()), cm) })
+	}
+	f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Responses = 1536 << 10 })
+	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{v1alpha1.RegistrationKeyNamespaces: ns})
+	eventually(t, time.Minute, func(ctx context.Context) error {
+		target, err := f.resolve("edge", ns)
+		list := &corev1.ConfigMapList{}
+		if err == nil {
+			err = target.Client().List(ctx, list)
+		}
+		if err == nil && len(list.Items) != children {
+			t.Errorf("%d children are cached, want %d", len(list.Items), children)
+		}
+		return err
+	})
+}
+
+func TestStart_KeepsTheStatusOfAClusterThatAnswersWhileItsCachesFill(t *testing.T) {
+	const grace = 100 * time.Millisecond
+	var listed atomic.Bool
+	fill := make(chan struct{})
+	s := newStage(t, targetConfig, func(_ http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path == "/api/v1/configmaps" {
+			listed.Store(true)
+			retry.Wait(r.Context(), time.Minute, fill)
+		}
+		return false
+	})
+	stored := &v1alpha1.TargetCluster{}
+	stored.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionConnected, Status: metav1.ConditionTrue, Reason: "Connected"}}
+	f := idleFleet(t, longTimeouts, func(o *Options) {
+		o.ConnectGrace, o.Stored = grace, func(context.Context, string) *v1alpha1.TargetCluster { return stored }
+	})
+	stored.OwnerReferences = []metav1.OwnerReference{{UID: f.register("edge", s.kubeconfig(t)).UID}}
+	f.start()
+	eventually(t, 20*time.Second, func(context.Context) error {
+		if !listed.Load() || f.changed("edge") < 2 { // the second change is the end of the grace period
+			return errNotYet
+		}
+		return nil
+	})
+	_, err := f.resolve("edge", "default")
+	if u, ok := AsUnavailable(err); !ok || u.Cause != CauseNotKnownYet {
+		t.Errorf("while the caches fill: %v", err)
+	}
+	close(fill)
+	f.connected("edge")
+	if f.stop(); len(f.recorded("")) > 0 {
+		t.Errorf("the restart has recorded %v", f.recorded(""))
+	}
+}
