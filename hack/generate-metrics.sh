@@ -42,6 +42,7 @@ The libraries that the operator is built with add their own. These are worth a l
 | `workqueue_depth`, `workqueue_queue_duration_seconds` | resources that wait for a pass |
 | `rest_client_requests_total` | requests to the hub |
 | `controller_runtime_webhook_requests_total`, `controller_runtime_webhook_latency_seconds` | admission requests |
+| `go_gc_heap_live_bytes`, `go_memory_classes_heap_stacks_bytes`, `go_gc_gomemlimit_bytes` | the memory in use, and its limit: see [Sizing](sizing.md) |
 | `process_resident_memory_bytes`, `process_cpu_seconds_total` | what the process uses |
 END
 } >"${page}"

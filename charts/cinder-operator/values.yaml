@@ -112,7 +112,7 @@ networkPolicy:
   # of all targets. An empty list allows all connections
   egress: []
 
-# -- Resource requests and limits of each pod
+# -- Resource requests and limits of each pod. Larger fleets need more (docs/reference/sizing.md)
 resources:
   requests:
     cpu: 100m

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"net/netip"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -45,6 +46,7 @@ type options struct {
 	LeaderElectionNamespace string
 	MetricsBindAddress      string
 	MetricsSecure           bool
+	Profiling               bool
 	HealthProbeBindAddress  string
 	WebhookBindAddress      string
 	WebhookName             string
@@ -129,7 +131,7 @@ func flagSet(o *options) *pflag.FlagSet {
 	fs.DurationVar(&o.AbandonAfter, "abandon-after", o.AbandonAfter,
 		"how long a deleted Cinder waits if its target cluster is not registered; the operator then abandons the objects on that cluster")
 	fs.DurationVar(&o.ConnectGrace, "connect-grace", o.ConnectGrace,
-		"how long the operator waits for the first connection to a cluster before it reports the cluster as unavailable")
+		"how long the operator waits for the first connection to a cluster before it reports the cluster as unavailable; after a restart it waits longer for a cluster that answers")
 	fs.DurationVar(&o.ProbeInterval, "probe-interval", o.ProbeInterval,
 		"time between two probes of a connected cluster")
 	fs.DurationVar(&o.ProbeTimeout, "probe-timeout", o.ProbeTimeout,
@@ -150,6 +152,8 @@ func flagSet(o *options) *pflag.FlagSet {
 		"`address` of /metrics; 0 disables it")
 	fs.BoolVar(&o.MetricsSecure, "metrics-secure", o.MetricsSecure,
 		"serve /metrics over TLS, to callers that the hub's API server authenticates and authorizes; ca.crt in the Secret of --webhook-name verifies the certificate")
+	fs.BoolVar(&o.Profiling, "profiling", o.Profiling,
+		"serve Go's profiles under /debug/pprof/ beside /metrics, to callers that may get these paths on the hub; with --metrics-secure=false, the address must be a loopback address")
 	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", o.HealthProbeBindAddress,
 		"`address` of /healthz and /readyz; 0 disables them")
 	fs.StringVar(&o.WebhookBindAddress, "webhook-bind-address", o.WebhookBindAddress,
@@ -238,6 +242,9 @@ func (o *options) validate() error {
 		if _, _, err := net.SplitHostPort(f.value); err != nil {
 			fault(f.flag, "%q is not in the form host:port", f.value)
 		}
+	}
+	if address, _ := netip.ParseAddrPort(o.MetricsBindAddress); o.Profiling && !o.protectsMetrics() && !address.Addr().IsLoopback() {
+		fault("profiling", "needs the port of the metrics; set --metrics-bind-address, and with --metrics-secure=false use a loopback IP address such as 127.0.0.1:8080")
 	}
 	if !off(o.WebhookBindAddress) {
 		if _, _, err := webhookAddress(o.WebhookBindAddress); err != nil {

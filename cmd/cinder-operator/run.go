@@ -8,6 +8,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/http/pprof"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -111,6 +113,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		WithoutHubWorkloads:     !o.HubWorkloads,
 		HubHostAccessNamespaces: o.HubHostAccessNamespaces,
 		OperatorNamespaces:      []string{h.namespace, o.WebhookNamespace},
+		Stored:                  targetcluster.Stored(local.GetCache(), o.ClustersNamespace),
 		OnDeregistered:          projector.ForgetCluster,
 		Metrics:                 crmetrics.Registry,
 	})
@@ -175,7 +178,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 			Registry:     registry,
 			Namespace:    o.ClustersNamespace,
 			CountCinders: owners.count,
-			Refresh:      o.ProbeInterval,
+			Refresh:      6 * o.ProbeInterval,
 		}); err != nil {
 			return err
 		}
@@ -259,6 +262,12 @@ func managerOptions(o options, scheme *runtime.Scheme, log logr.Logger) mcmanage
 	if o.MetricsSecure {
 		opts.Metrics.SecureServing = true
 		opts.Metrics.FilterProvider = filters.WithAuthenticationAndAuthorization
+	}
+	// The filter applies to these handlers too.
+	if o.Profiling {
+		opts.Metrics.ExtraHandlers = map[string]http.Handler{
+			"/debug/pprof/": http.HandlerFunc(pprof.Index), "/debug/pprof/profile": http.HandlerFunc(pprof.Profile),
+		}
 	}
 	return opts
 }

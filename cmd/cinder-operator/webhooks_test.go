@@ -64,7 +64,7 @@ func metricsReader(t *testing.T) string {
 		admin.Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: reader}),
 		admin.Create(t.Context(), &rbacv1.ClusterRole{
 			ObjectMeta: metav1.ObjectMeta{Name: reader.Name},
-			Rules:      []rbacv1.PolicyRule{{NonResourceURLs: []string{"/metrics"}, Verbs: []string{"get"}}},
+			Rules:      []rbacv1.PolicyRule{{NonResourceURLs: []string{"/metrics", "/debug/pprof/goroutine"}, Verbs: []string{"get"}}},
 		}),
 		admin.Create(t.Context(), &rbacv1.ClusterRoleBinding{
 			ObjectMeta: metav1.ObjectMeta{Name: reader.Name},
@@ -89,8 +89,8 @@ func TestMetricsAreProtectedAndCanBeVerified(t *testing.T) {
 			if err := client.IgnoreNotFound(admin.Delete(t.Context(), secret)); err != nil {
 				t.Fatal(err)
 			}
-			p := start(t, "--kubeconfig="+account, "--metrics-secure", "--webhook-bind-address="+webhooks, "--webhook-namespace=c5c3-system")
-			ask := func(ctx context.Context, token string) (int, error) {
+			p := start(t, "--kubeconfig="+account, "--metrics-secure", "--profiling", "--webhook-bind-address="+webhooks, "--webhook-namespace=c5c3-system")
+			ask := func(ctx context.Context, path, token string) (int, error) {
 				if err := admin.Get(ctx, client.ObjectKeyFromObject(secret), secret); err != nil {
 					return 0, err
 				}
@@ -98,7 +98,7 @@ func TestMetricsAreProtectedAndCanBeVerified(t *testing.T) {
 				authority.AppendCertsFromPEM(secret.Data["ca.crt"])
 				transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: authority, ServerName: "cinder-operator-webhook.c5c3-system.svc"}}
 				defer transport.CloseIdleConnections()
-				req, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+p.metrics+"/metrics", nil)
+				req, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+p.metrics+path, nil)
 				if err != nil {
 					return 0, err
 				}
@@ -114,14 +114,24 @@ func TestMetricsAreProtectedAndCanBeVerified(t *testing.T) {
 			var last error
 			err := wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
 				var status int
-				status, last = ask(ctx, token)
+				status, last = ask(ctx, "/metrics", token)
 				return status == http.StatusOK, nil
 			})
 			if err != nil {
 				t.Fatalf("%v; the last answer: %v", err, last)
 			}
-			if status, err := ask(t.Context(), ""); status != http.StatusUnauthorized {
-				t.Errorf("without a token: status %d, %v", status, err)
+			for _, tt := range []struct {
+				path, token string
+				want        int
+			}{
+				{"/metrics", "", http.StatusUnauthorized},
+				{"/debug/pprof/goroutine", token, http.StatusOK},
+				{"/debug/pprof/heap", token, http.StatusForbidden},
+				{"/debug/pprof/profile", "", http.StatusUnauthorized},
+			} {
+				if status, err := ask(t.Context(), tt.path, tt.token); status != tt.want {
+					t.Errorf("%s: status %d, want %d: %v", tt.path, status, tt.want, err)
+				}
 			}
 			if strings.Contains(p.out.String(), "forbidden") {
 				t.Error("the roles of config/rbac are not enough")

@@ -24,6 +24,19 @@ tests:
   - {eval_time: 6m, expr: *firing}
   - {eval_time: 7m, expr: *firing, exp_samples: [{labels: '{alertname="CinderOperatorNoLeader"}', value: 1}]}
 
+- name: CinderOperatorMemoryHigh fires after 15 minutes above 60 % of the limit, and only for the operator
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1", pod="a"}', values: '1x60'}
+  - {series: 'go_gc_heap_live_bytes{pod="a"}', values: '40x9 45x60'}
+  - {series: 'go_memory_classes_heap_stacks_bytes{pod="a"}', values: '20x60'}
+  - {series: 'go_gc_gomemlimit_bytes{pod="a"}', values: '100x60'}
+  - {series: 'go_gc_heap_live_bytes{pod="other"}', values: '70x60'}
+  - {series: 'go_memory_classes_heap_stacks_bytes{pod="other"}', values: '20x60'}
+  - {series: 'go_gc_gomemlimit_bytes{pod="other"}', values: '100x60'}
+  promql_expr_test:
+  - {eval_time: 24m, expr: *firing}
+  - {eval_time: 25m, expr: *firing, exp_samples: [{labels: '{alertname="CinderOperatorMemoryHigh"}', value: 1}]}
+
 - name: CinderOperatorReconcileErrors fires after 30 minutes of errors that no Cinder reports
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x120'}

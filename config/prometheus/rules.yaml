@@ -37,6 +37,21 @@ spec:
           The replicas of cinder-operator run, but none holds the Lease {{ $labels.name }}, so none does any work.
           Next: kubectl describe lease {{ $labels.name }} -n {{ or $labels.namespace "c5c3-system" }}
         runbook_url: docs/runbooks/CinderOperatorNoLeader.md
+    # Go's limit is 90 % of the container's. The resident memory says little: it grows up to this limit with garbage.
+    - alert: CinderOperatorMemoryHigh
+      expr: |-
+        (go_gc_heap_live_bytes + go_memory_classes_heap_stacks_bytes) / go_gc_gomemlimit_bytes > 0.6
+        and ignoring (version) cinder_operator_build_info
+      for: 15m
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: cinder-operator will soon run out of memory
+        description: >-
+          The fleet needs {{ $value | humanizePercentage }} of the memory that cinder-operator may use. Raise its memory limit.
+          Next: kubectl describe pods -n {{ or $labels.namespace "c5c3-system" }} -l app.kubernetes.io/name=cinder-operator
+        runbook_url: docs/runbooks/CinderOperatorMemoryHigh.md
     # Errors that a condition of a Cinder reports are those of CinderNotReady.
     - alert: CinderOperatorReconcileErrors
       expr: |-

@@ -70,6 +70,9 @@ spec:
         {{- end }}
         - --metrics-bind-address=:{{ include "cinder-operator.metricsPort" . }}
         {{- if not .Values.metrics.secure }}
+        {{- if has "--profiling" .Values.extraArgs }}
+        {{- fail "--profiling in extraArgs needs metrics.secure=true, because everybody could read the profiles" }}
+        {{- end }}
         - --metrics-secure=false
         {{- end }}
         - --health-probe-bind-address=:8081

@@ -56,6 +56,10 @@ tests:
   set: {hubWorkloads: false, clusters.namespace: ""}
   asserts:
   - failedTemplate: {errorPattern: "leave no cluster that a Cinder could run on"}
+- it: refuses profiles without authentication
+  set: {metrics.secure: false, extraArgs: [--profiling]}
+  asserts:
+  - failedTemplate: {errorPattern: "needs metrics.secure=true"}
 - it: looks the hub's identity up when the operator may not read it
   set: {watchNamespace: openstack}
   kubernetesProvider:

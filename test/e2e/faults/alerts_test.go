@@ -111,6 +111,7 @@ func TestEachAlertFires(t *testing.T) {
 	failPurge(t, edge, cinder)
 	harness.Change(t, hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.OpenStackRelease, c.Spec.Image.Tag = "2025.2", "2025.2" })
 
+	t.Setenv("MEMORY_LIMIT", "2000000000") // only the standby has a limit
 	standby := startStandby(t)
 	prometheus.Scrape(t, op, standby)
 	reconnectRepeatedly(t, op, "unstable")
@@ -133,6 +134,7 @@ func TestEachAlertFires(t *testing.T) {
 		{"CinderMaintenanceWindowInvalid", "cinder", "waiting"},
 		{"CinderOperatorNoLeader", "namespace", harness.SystemNamespace},
 		{"CinderOperatorReconcileErrors", "controller", "cinderbackupbackend"},
+		{"CinderOperatorMemoryHigh"},
 		{"CinderCRDsOutdated"},
 		{"CinderWebhookCertificateExpires"},
 	} {
@@ -144,7 +146,8 @@ func TestEachAlertFires(t *testing.T) {
 	}
 }
 
-// quickAlertRules returns the rules of config/prometheus with delays of seconds instead of minutes.
+// quickAlertRules returns the rules of config/prometheus with delays of seconds instead of minutes, and
+// with a low threshold for the memory.
 func quickAlertRules(t *testing.T) string {
 	t.Helper()
 	content, err := os.ReadFile(lab.Root("config", "prometheus", "rules.yaml"))
@@ -155,6 +158,7 @@ func quickAlertRules(t *testing.T) string {
 	if !found {
 		t.Fatal("rules.yaml has no spec")
 	}
+	spec = strings.Replace(spec, "go_gc_gomemlimit_bytes > 0.6", "go_gc_gomemlimit_bytes > 0.001", 1)
 	spec = regexp.MustCompile(`for: \d+[mh]\n`).ReplaceAllString(spec, "for: 1s\n")
 	return regexp.MustCompile(`> (\d+ \* )+60\n`).ReplaceAllString(spec, "> 1\n")
 }
