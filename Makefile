@@ -203,6 +203,19 @@ fuzz: lab-assets ## Every fuzz target for FUZZTIME each (their corpora are part 
 bench: lab-assets ## Compare the operator with that of another commit, BASE (BENCH picks benchmarks; the figures go to _output/bench).
 	@CINDER_E2E_LAB="$(LAB)" hack/bench.sh "$(BASE)" $(OUTPUT)/bench/results.json
 
+# The sizes through which the fleet grows, each as TARGETS:CINDERS, and the time at rest for each size.
+# PROVIDER= leaves out the comparison with multicluster-runtime's kubeconfig provider.
+FLEET ?= 0:0 100:0 100:100 100:1000
+REST ?= 2m
+PROVIDER ?= 1
+.PHONY: bench-fleet
+bench-fleet: lab-assets e2e-operator ## Memory, CPU, requests and the cost of a restart for fleets of the sizes in FLEET. For a quiet machine.
+	@mkdir -p $(OUTPUT)/bench
+	@$(if $(PROVIDER),go build -ldflags=-w -o $(BIN)/provider ./test/bench/provider)
+	@$(E2E_ENV) CINDER_BENCH_FLEET="$(FLEET)" CINDER_BENCH_REST="$(REST)" CINDER_BENCH_PROVIDER="$(if $(PROVIDER),$(BIN)/provider)" \
+	  CINDER_BENCH_RESULTS=$(OUTPUT)/bench/fleet.json $(GOTEST) ./test/bench -v -run '^$$' -bench Fleet -benchtime 1x -timeout 6h
+	@echo "The figures and the heap profiles are in $(OUTPUT)/bench."
+
 # images.sh ends with 77 on a machine that cannot run real nodes, and says why.
 SMALL_IMAGES := test/e2e/real/images.sh node 2026.1 || [[ $$? == 77 ]]
 REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"

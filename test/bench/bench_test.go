@@ -3,7 +3,8 @@
 
 // Package bench compares the operator of this tree with the operator of another commit, in the same
 // run. "make bench BASE=<commit>" runs it. The results are ratios, because
-// absolute times depend on the machine.
+// absolute times depend on the machine. "make bench-fleet" runs BenchmarkFleet, which measures the
+// cost of large fleets.
 package bench
 
 import (

@@ -74,10 +74,16 @@ func BenchmarkUnchangedPass(b *testing.B) {
 // because a change of one Cinder wakes the others that share its message queue.
 func newCinder(b *testing.B, namespace string, number int) *v1alpha1.Cinder {
 	b.Helper()
-	c := harness.Cinder(namespace, fmt.Sprintf("cinder-%d", number), "edge-1")
+	return newCinderOn(b, lab.Targets["edge-1"], "edge-1", namespace, number)
+}
+
+// newCinderOn is newCinder for the registration target, which leads to server.
+func newCinderOn(b *testing.B, server *harness.Cluster, target, namespace string, number int) *v1alpha1.Cinder {
+	b.Helper()
+	c := harness.Cinder(namespace, fmt.Sprintf("cinder-%d", number), target)
 	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](1)}}
 	c.Spec.Messaging.SecretRef.Name = c.Name + "-rabbit"
-	lab.Targets["edge-1"].Create(b, &corev1.Secret{
+	server.Create(b, &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Name: c.Name + "-rabbit", Namespace: namespace},
 		StringData: map[string]string{"transport_url": "rabbit://cinder:secret@rabbitmq.openstack.svc:5672/" + namespace + "-" + c.Name},
 	})

@@ -25,6 +25,7 @@ type Request struct {
 	StageTimestamp string `json:"stageTimestamp"`
 	Verb           string `json:"verb"`
 	RequestURI     string `json:"requestURI"`
+	UserAgent      string `json:"userAgent"`
 	User           struct {
 		Username string `json:"username"`
 	} `json:"user"`

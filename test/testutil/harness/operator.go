@@ -145,7 +145,13 @@ func (o *Operator) Log(t testing.TB) string {
 // Metrics returns the response of /metrics.
 func (o *Operator) Metrics(t testing.TB) string {
 	t.Helper()
-	body, err := get(t.Context(), "http://"+o.metricsAt+"/metrics")
+	return o.Get(t, "/metrics")
+}
+
+// Get returns the response of the server of the metrics to a path.
+func (o *Operator) Get(t testing.TB, path string) string {
+	t.Helper()
+	body, err := get(t.Context(), "http://"+o.metricsAt+path)
 	if err != nil {
 		t.Fatal(err)
 	}
