@@ -276,10 +276,25 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 			return nil
 		})
 	}
-	awaitAnswers(2, func() {})
+	awaitAnswers(1, func() {})
+	eventually(t, 30*time.Second, func(context.Context) error {
+		if _, synced, _ := in.Watched(); synced {
+			return errNotYet
+		}
+		return nil
+	})
 	late := secretIn(t, ns, "late", "two")
+	refusals := answered.Load()
 	code.Store(http.StatusInternalServerError)
-	awaitAnswers(answered.Load()+2, target.(*remote.Connection).RequestDiscovery)
+	// A second answer may never come: after this failure, the operator renews the caches.
+	awaitAnswers(refusals+1, target.(*remote.Connection).RequestDiscovery)
+	eventually(t, 30*time.Second, func(context.Context) error {
+		if conn := target.(*remote.Connection); !conn.AnyFailed() && conn.Check() == nil {
+			conn.RequestDiscovery()
+			return errNotYet
+		}
+		return nil
+	})
 	if _, err := in.Secret(t.Context(), client.ObjectKeyFromObject(late)); apierrors.IsNotFound(err) {
 		t.Error("the objects from before the refusal answer a read")
 	}
