@@ -55,7 +55,7 @@ type Options struct {
 	// CountCinders returns how many Cinders use a cluster. It must read from a cache.
 	CountCinders func(ctx context.Context, cluster string) (int, error)
 	// Refresh is the interval at which each TargetCluster is compared with the registry without an
-	// event. No event says that the duplicate which a message names is gone.
+	// event. The message of Connected may name another registration, whose removal sends no event.
 	Refresh time.Duration
 	// SkipNameValidation allows a second controller in one process, which tests need.
 	SkipNameValidation bool
@@ -100,6 +100,7 @@ func (o Options) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) han
 }
 
 // Stored returns the function for clusters.Options.Stored. It waits a few seconds for the cache.
+// If the read fails, the registry starts as for a new cluster, and may repeat an event.
 func Stored(hub cache.Cache, namespace string) func(context.Context, string) *v1alpha1.TargetCluster {
 	return func(ctx context.Context, name string) *v1alpha1.TargetCluster {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)

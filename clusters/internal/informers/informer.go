@@ -196,7 +196,7 @@ func (i *informer) request(opts metav1.ListOptions) (list client.ObjectList, _ *
 // keep buffers of twice the size of the largest one.
 type listThenWatch struct{ *toolscache.ListWatch }
 
-// IsWatchListSemanticsUnSupported is asked by the reflector.
+// IsWatchListSemanticsUnSupported tells the reflector not to get the first objects from a watch.
 func (listThenWatch) IsWatchListSemanticsUnSupported() bool { return true }
 
 // list reads one page. A reflector collects pages as long as the cluster names a next
