@@ -350,6 +350,23 @@ func TestUnresponsiveCluster_BlocksOnlyTheFirstCall(t *testing.T) {
 	})
 }
 
+// On a busy hub, the circuit breaker can cancel a call whose response has arrived. The code that reads the
+// response then returns the error of the context, without its cause.
+func TestUnresponsiveCluster_ACancelledCallIsNoFailure(t *testing.T) {
+	f := newFleet(t, longTimeouts, func(o *Options) { o.ProbeInterval, o.UnresponsiveAfter = time.Hour, 200*time.Millisecond })
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	conn := f.connected("edge").(*remote.Connection)
+	err := conn.Call(t.Context(), "", func(ctx context.Context) error { // the oldest call is not cancelled
+		return conn.Call(ctx, "", func(ctx context.Context) error {
+			<-ctx.Done()
+			return ctx.Err()
+		})
+	})
+	if u, ok := AsUnavailable(err); !ok || u.Cause != CauseNotKnownYet {
+		t.Errorf("the cancelled call: %v", err)
+	}
+}
+
 func TestUnresponsiveCluster_DelaysNoOtherCluster(t *testing.T) {
 	for _, afterTLS := range []bool{false, true} {
 		t.Run(fmt.Sprintf("after TLS %t", afterTLS), func(t *testing.T) {

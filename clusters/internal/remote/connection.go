@@ -285,7 +285,11 @@ func (c *Connection) Call(ctx context.Context, namespace string, call func(conte
 		return err
 	}
 	defer done()
-	return c.wrapError(c.callWithDeadline(ctx, call), namespace)
+	err = c.callWithDeadline(ctx, call)
+	if err != nil && errors.Is(context.Cause(ctx), transport.ErrUnresponsive) {
+		return unresponsiveError(c.Name()) // the circuit breaker has cancelled the call
+	}
+	return c.wrapError(err, namespace)
 }
 
 func (c *Connection) callWithDeadline(ctx context.Context, call func(context.Context) error) error {
@@ -312,8 +316,6 @@ func (c *Connection) wrapError(err error, namespace string) error {
 		return err
 	case errors.Is(err, transport.ErrClosed):
 		return c.closedError()
-	case errors.Is(err, transport.ErrUnresponsive):
-		return unresponsiveError(c.Name())
 	}
 	o := c.breaker.recordFailure(err, true)
 	c.requestProbe()

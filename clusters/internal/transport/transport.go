@@ -160,8 +160,8 @@ func sizerFor(req *http.Request, resp *http.Response) *jsonSizer {
 
 // connectionError marks err as an Error, unless the caller has cancelled the call.
 func (t *Transport) connectionError(caller context.Context, err error) error {
-	switch {
-	case errors.Is(err, ErrDeadline), errors.Is(err, ErrUnresponsive):
+	switch err = withCause(caller, err); {
+	case errors.Is(err, ErrDeadline):
 	case caller.Err() != nil:
 		return err
 	case t.ctx.Err() != nil:

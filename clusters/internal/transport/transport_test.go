@@ -189,6 +189,29 @@ func TestDeadlines(t *testing.T) {
 			t.Errorf("it ended with %v", err)
 		}
 	})
+	t.Run("a call that ends after its response has arrived", func(t *testing.T) {
+		s, reg := tlsServer(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "{}") })
+		c, _, _ := clientFor(t, reg, true)
+		ctx, cancel := context.WithCancelCause(t.Context())
+		defer cancel(nil)
+		req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.URL, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		req.Header.Set("Accept", "application/json")
+		resp, err := c.Do(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = resp.Body.Close() }()
+		if _, err := resp.Body.Read(make([]byte, 1)); err != nil {
+			t.Fatal(err)
+		}
+		cancel(ErrDeadline)
+		if _, err = io.ReadAll(resp.Body); !errors.Is(err, ErrDeadline) || !is[*Error](err) {
+			t.Errorf("got %v", err)
+		}
+	})
 	t.Run("the caller's own deadline is the caller's", func(t *testing.T) {
 		c, _, _ := clientFor(t, reg, true)
 		ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
