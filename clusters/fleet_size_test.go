@@ -15,6 +15,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -204,5 +205,103 @@ func TestStart_KeepsTheStatusOfAClusterThatAnswersWhileItsCachesFill(t *testing.
 	f.connected("edge")
 	if f.stop(); len(f.recorded("")) > 0 {
 		t.Errorf("the restart has recorded %v", f.recorded(""))
+	}
+}
+
+func TestStart_KeepsTheNameOfADuplicateThatConnectsLater(t *testing.T) {
+	var slow atomic.Bool
+	answer := make(chan struct{})
+	s := newStage(t, targetConfig, func(_ http.ResponseWriter, r *http.Request) bool {
+		if slow.Load() && r.URL.Path == "/api/v1/configmaps" {
+			retry.Wait(r.Context(), time.Minute, answer)
+		}
+		return false
+	})
+	first := newFleet(t, longTimeouts)
+	first.register("by-proxy", s.kubeconfig(t))
+	first.register("edge", kubeconfig(t, targetConfig, ""))
+	first.connected("by-proxy")
+	first.connected("edge")
+	all := map[string]*v1alpha1.TargetCluster{}
+	for _, name := range []string{"by-proxy", "edge"} {
+		all[name] = first.shows(name, v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
+	}
+	first.stop()
+
+	slow.Store(true)
+	f := newFleet(t, longTimeouts, func(o *Options) {
+		o.ClustersNamespace, o.Stored = first.namespace, func(_ context.Context, name string) *v1alpha1.TargetCluster { return all[name] }
+	})
+	f.connected("edge")
+	eventually(t, 20*time.Second, func(context.Context) error {
+		if !f.graceOver.Load() {
+			return errNotYet
+		}
+		return nil
+	})
+	stored := all["edge"]
+	tc := stored.DeepCopy()
+	if _, err := f.Describe(tc); !errors.Is(err, ErrNotKnownYet) {
+		t.Errorf("while the duplicate connects: %v, and the conditions are %v", err, tc.Status.Conditions)
+	}
+	close(answer)
+	f.connected("by-proxy")
+	if _, err := f.Describe(tc); err != nil || !equality.Semantic.DeepEqual(tc.Status, stored.Status) {
+		t.Errorf("the restart has changed %+v to %+v (%v)", stored.Status, tc.Status, err)
+	}
+}
+
+// The pages before the refused one must not stay in memory while the informer waits for its permission.
+func TestLists_BeginAgainAfterARefusedPage(t *testing.T) {
+	var refused atomic.Bool
+	again := make(chan string, 1)
+	firstPage := endlessPages("/api/v1/configmaps", "ConfigMapList", "v1", "")
+	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
+		switch {
+		case r.URL.Path != "/api/v1/configmaps":
+			return false
+		case refused.Load():
+			select {
+			case again <- r.URL.Query().Get("continue"):
+			default:
+			}
+			return false
+		case r.URL.Query().Has("continue"):
+			refused.Store(true)
+			http.Error(w, "no", http.StatusForbidden)
+			return true
+		}
+		return firstPage(w, r)
+	})
+	f := newFleet(t, longTimeouts)
+	f.register("edge", s.kubeconfig(t))
+	select {
+	case page := <-again:
+		if page != "" {
+			t.Errorf("the list continues at %q", page)
+		}
+	case <-time.After(time.Minute):
+		t.Error("the list is not repeated")
+	}
+}
+
+func TestList_ByTheIndexedLabelStaysInItsNamespace(t *testing.T) {
+	const label = "owner"
+	one, other := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
+	for _, c := range []struct{ namespace, owner string }{{one, "a"}, {one, "b"}, {other, "a"}} {
+		cm := child(t, c.namespace, "of-"+c.owner)
+		cm.Labels[label] = c.owner
+		if err := targetAdmin.Update(t.Context(), cm); err != nil {
+			t.Fatal(err)
+		}
+	}
+	f := newFleet(t, longTimeouts, func(o *Options) { o.IndexedLabel = label })
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	for namespace, want := range map[string]int{one: 1, other: 1, "default": 0, metav1.NamespaceAll: 2} {
+		list := &corev1.ConfigMapList{}
+		err := f.connected("edge").Client().List(t.Context(), list, client.InNamespace(namespace), client.MatchingLabels{label: "a"})
+		if err != nil || len(list.Items) != want {
+			t.Errorf("namespace %q has %d children of a, want %d (%v)", namespace, len(list.Items), want, err)
+		}
 	}
 }

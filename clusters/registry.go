@@ -198,36 +198,37 @@ func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err er
 	if st == nil || len(tc.Status.Conditions) > 0 && !r.hub.Synced() && !r.graceOver.Load() {
 		return st != nil, ErrNotKnownYet
 	}
-	duplicate := r.duplicateOf(st.Conn, false)
-	// After a restart, the stored message may name a registration that is about to connect again.
-	if meta.IsStatusConditionTrue(tc.Status.Conditions, v1alpha1.ConditionConnected) && r.duplicateOf(st.Conn, true) != duplicate {
-		return true, ErrNotKnownYet
-	}
+	duplicate, mayChange := r.duplicateOf(st.Conn)
 	if st.Conn != nil && r.hub.Synced() && st.Conn.UID() == r.hub.UID() {
 		duplicate = "the hub"
 	} else if duplicate != "" {
 		duplicate = strconv.Quote(duplicate)
 	}
-	if !st.Describe(tc, duplicate) {
+	// After a restart, the stored message may name a registration that is about to connect again.
+	if mayChange && st.ChangesDuplicate(tc, duplicate) || !st.Describe(tc, duplicate) {
 		return true, ErrNotKnownYet
 	}
 	return true, nil
 }
 
 // duplicateOf returns the first name of another registration that leads to the same cluster as conn, or
-// an empty string. One of the two may have the kubeconfig of the wrong cluster.
-func (r *Registry) duplicateOf(conn *remote.Connection, orSoon bool) (first string) {
+// an empty string. One of the two may have the kubeconfig of the wrong cluster. mayChange is true while
+// the state of any cluster is not known yet.
+func (r *Registry) duplicateOf(conn *remote.Connection) (first string, mayChange bool) {
 	if conn == nil {
-		return ""
+		return "", false
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	mayChange = !r.graceOver.Load() // some registrations may not be read yet
 	for name, a := range r.accessors {
-		if name != conn.Name() && (first == "" || name < first) && a.Status().LeadsTo(conn, orSoon) {
+		st := a.Status()
+		mayChange = mayChange || st.IsStarting()
+		if name != conn.Name() && (first == "" || name < first) && st.Conn != nil && st.Conn.UID() == conn.UID() {
 			first = name
 		}
 	}
-	return first
+	return first, mayChange
 }
 
 // NamespacesChanged must be called when custom resources start or stop using the cluster. It updates
@@ -330,9 +331,11 @@ func (r *Registry) publish(name string, old, now *remote.Status, shown []metav1.
 	r.connections.Metrics.SetUp(old, now)
 	r.events.ClusterChanged(name)
 	// The TargetCluster of another registration may name this one.
-	if other := r.duplicateOf(cmp.Or(now.Conn, old.Conn), false); other != "" && old.Conn != now.Conn {
-		if st := r.status(other); st != nil && (now.Conn == nil || r.duplicateOf(st.Conn, false) == name) {
-			r.events.ClusterChanged(other)
+	if other, _ := r.duplicateOf(cmp.Or(now.Conn, old.Conn)); other != "" && old.Conn != now.Conn {
+		if st := r.status(other); st != nil {
+			if named, _ := r.duplicateOf(st.Conn); now.Conn == nil || named == name {
+				r.events.ClusterChanged(other)
+			}
 		}
 	}
 	record := func(kind, reason, state, note string) {

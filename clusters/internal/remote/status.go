@@ -82,19 +82,16 @@ func (st *Status) withConnection(conn *Connection) Status {
 	return next
 }
 
-// isStarting reports whether the first attempt to connect waits or runs, and its grace period has not ended.
-func (st *Status) isStarting() bool {
+// IsStarting reports whether the first attempt to connect waits or runs, and its grace period has not ended.
+func (st *Status) IsStarting() bool {
 	inGrace := st.graceEnds.IsZero() || time.Now().Before(st.graceEnds) || st.resumed != nil && st.resumed.Load()
 	return st.Registration.Refusal == nil && !st.Attempted && inGrace
 }
 
-// LeadsTo reports whether the registration leads to the cluster of conn. With orSoon, it is enough
-// that a first attempt to connect to the same address has not ended.
-func (st *Status) LeadsTo(conn *Connection, orSoon bool) bool {
-	if st.Conn != nil {
-		return st.Conn.uid == conn.uid
-	}
-	return orSoon && st.isStarting() && st.Registration.Reg.Server.Host == conn.reg.Server.Host
+// ChangesDuplicate reports whether Describe would change the registration that tc names as a duplicate.
+func (st *Status) ChangesDuplicate(tc *v1alpha1.TargetCluster, duplicate string) bool {
+	stored := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionConnected)
+	return st.Conn != nil && stored != nil && stored.Status == metav1.ConditionTrue && stored.Message != st.connectedCondition(duplicate).Message
 }
 
 // checkNamespace returns an error if the registration does not let custom resources of a namespace
@@ -124,7 +121,7 @@ func (st *Status) Resolve(namespace string, deletion bool) (target.Target, error
 	err := st.checkNamespace(namespace, deletion)
 	switch {
 	case err != nil:
-	case st.isStarting():
+	case st.IsStarting():
 		err = target.Connecting(st.name, target.CauseNotKnownYet, "waiting for "+st.Registration.Reg.Host(), nil)
 	case st.State == StateUnauthorized:
 		err = target.Unavailable(st.name, target.CauseUnauthorized, st.since, st.Cause, st.remedy, nil)
@@ -145,7 +142,7 @@ func (st *Status) Resolve(namespace string, deletion bool) (target.Target, error
 // to the same cluster, or is empty. Describe returns false if tc must keep its status for now.
 func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	parsed := st.Registration
-	if st.isStarting() && len(tc.Status.Conditions) > 0 {
+	if st.IsStarting() && len(tc.Status.Conditions) > 0 {
 		return false // the status from before the restart is probably still correct
 	}
 	reviewed := meta.FindStatusCondition(StoredConditions(tc, parsed), v1alpha1.ConditionPermitted)
