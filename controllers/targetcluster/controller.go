@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -99,17 +100,22 @@ func (o Options) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) han
 	})
 }
 
-// Stored returns the function for clusters.Options.Stored. It waits a few seconds for the cache.
-// If the read fails, the registry starts as for a new cluster, and may repeat an event.
+// Stored returns the function for clusters.Options.Stored. It repeats a failed read until ctx ends.
+// If the cache of TargetClusters never fills, the controller stops the manager.
 func Stored(hub cache.Cache, namespace string) func(context.Context, string) *v1alpha1.TargetCluster {
-	return func(ctx context.Context, name string) *v1alpha1.TargetCluster {
-		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
-		defer cancel()
-		tc := &v1alpha1.TargetCluster{}
-		if _, err := hub.GetInformer(ctx, tc); err != nil || hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, tc) != nil {
-			return nil
-		}
-		return tc
+	return func(ctx context.Context, name string) (found *v1alpha1.TargetCluster) {
+		_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
+			tc := &v1alpha1.TargetCluster{}
+			if _, err := hub.GetInformer(ctx, tc); err != nil {
+				return false, nil //nolint:nilerr // the controller logs the same error
+			}
+			err := hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, tc)
+			if err == nil {
+				found = tc
+			}
+			return client.IgnoreNotFound(err) == nil, nil
+		})
+		return found
 	}
 }
 

@@ -5,9 +5,13 @@ package targetcluster_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
+	"net"
 	"os"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,6 +24,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -31,6 +37,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/targetcluster"
 	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 const (
@@ -77,7 +84,7 @@ func suite(m *testing.M) int {
 }
 
 // startOperator runs the controller with a registry of clusters until the end of the test.
-func startOperator(t *testing.T) *clusters.Registry {
+func startOperator(t *testing.T, change ...func(*targetcluster.Options)) *clusters.Registry {
 	t.Helper()
 	selector := labels.SelectorFromSet(labels.Set{"owner": "cinder"})
 	local, err := manager.New(environment.Config, manager.Options{Scheme: scheme, NewCache: hubcache.New, Metrics: metricsserver.Options{BindAddress: "0"}})
@@ -98,11 +105,14 @@ func startOperator(t *testing.T) *clusters.Registry {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = targetcluster.SetupWithManager(mgr, targetcluster.Options{
+	opts := targetcluster.Options{
 		Client: mgr.GetLocalManager().GetClient(), Registry: registry, Namespace: namespace, Refresh: refresh, SkipNameValidation: true,
 		CountCinders: func(context.Context, string) (int, error) { return cinders, nil },
-	})
-	if err != nil {
+	}
+	for _, c := range change {
+		c(&opts)
+	}
+	if err := targetcluster.SetupWithManager(mgr, opts); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -214,4 +224,70 @@ func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
 		t.Fatal(err)
 	}
 	await(t, "edge", gone)
+}
+
+func TestTargetCluster_CountsItsCindersWithoutARefresh(t *testing.T) {
+	startOperator(t, func(o *targetcluster.Options) {
+		o.Refresh = time.Hour
+		o.CountCinders = func(ctx context.Context, _ string) (int, error) {
+			list := &v1alpha1.CinderList{}
+			err := o.Client.List(ctx, list)
+			return len(list.Items), err
+		}
+	})
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "counted", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}}
+	if err := api.Create(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = api.Delete(context.Background(), secret) })
+	has := func(n int32) {
+		t.Helper()
+		await(t, secret.Name, func(tc *v1alpha1.TargetCluster, _ error) bool {
+			return len(tc.Status.Conditions) > 0 && tc.Status.Cinders == n
+		})
+	}
+	has(0)
+	cinder := harness.Cinder("default", "cinder", secret.Name)
+	if err := api.Create(t.Context(), cinder); err != nil {
+		t.Fatal(err)
+	}
+	has(1)
+	if err := api.Delete(t.Context(), cinder); err != nil {
+		t.Fatal(err)
+	}
+	has(0)
+}
+
+func TestStored_RepeatsAFailedRead(t *testing.T) {
+	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "stored"}}
+	if err := api.Create(t.Context(), tc); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = api.Delete(context.Background(), tc) })
+	var failed atomic.Bool
+	cfg := rest.CopyConfig(environment.Config)
+	cfg.Dial = func(ctx context.Context, network, address string) (net.Conn, error) {
+		if !failed.Swap(true) {
+			return nil, errors.New("the hub does not answer")
+		}
+		return (&net.Dialer{}).DialContext(ctx, network, address)
+	}
+	hub, err := hubcache.New(cfg, cache.Options{Scheme: scheme})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { _ = hub.Start(t.Context()) })
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	hub.WaitForCacheSync(ctx)
+
+	stored := targetcluster.Stored(hub, tc.Namespace)
+	if got := stored(ctx, tc.Name); got == nil || got.UID != tc.UID {
+		t.Errorf("after a failed read, the stored TargetCluster is %v", got)
+	}
+	if got := stored(ctx, "absent"); got != nil || ctx.Err() != nil {
+		t.Errorf("a TargetCluster that does not exist is %v (%v)", got, ctx.Err())
+	}
 }
