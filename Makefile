@@ -161,10 +161,11 @@ test: lab-assets $(if $(PACKAGES),e2e-operator) ## Pure tests, the controllers a
 	@$(call run-tests,$(or $(PACKAGES),$(TEST_PACKAGES)))
 
 .PHONY: test-e2e
-test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, the lab itself, and a small real Cinder.
+test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, the lab itself, a small real Cinder and a small fleet.
 	@$(MAKE) -j2 real-images e2e-tools
 	@$(MAKE) -j2 e2e-suites test-lab
 	@$(MAKE) test-real
+	@$(MAKE) bench-fleet FLEET=3:2 REST=1s # it fails if a restart writes; nobody checks its figures here
 
 .PHONY: e2e-tools e2e-operator e2e-suites
 e2e-tools:

@@ -119,7 +119,9 @@ func (f *fleet) restart(b *testing.B, t *table, s size) *harness.Operator {
 	changed := 0
 	for key, now := range f.conditions(b) {
 		if was := before[key]; was.String() != now.String() {
-			changed++
+			if changed++; changed <= 3 {
+				b.Errorf("the restart has changed the condition %v to %v", was, now)
+			}
 		}
 	}
 	t.add("restart: changed conditions", float64(changed))
@@ -175,7 +177,7 @@ func (t *table) add(row string, value float64) {
 
 func (t *table) last(row string) float64 { return t.values[row][len(t.sizes)-1] }
 
-// addWrites also prints what was written.
+// addWrites fails the benchmark if the operator has written anything.
 func (t *table) addWrites(b *testing.B, row string, since marks) {
 	b.Helper()
 	writes, kinds := since.writes(b), map[string]int{}
@@ -183,7 +185,7 @@ func (t *table) addWrites(b *testing.B, row string, since marks) {
 		kinds[r.Verb+" "+r.ObjectRef.Resource]++
 	}
 	if t.add(row, float64(len(writes))); len(writes) > 0 {
-		fmt.Println(row, kinds)
+		b.Errorf("%s: %v", row, kinds)
 	}
 }
 
