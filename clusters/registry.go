@@ -205,7 +205,7 @@ func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err er
 		duplicate = strconv.Quote(duplicate)
 	}
 	// After a restart, the stored message may name a registration that is about to connect again.
-	if mayChange && st.ChangesDuplicate(tc, duplicate) || !st.Describe(tc, duplicate) {
+	if mayChange && st.DropsDuplicate(tc, duplicate) || !st.Describe(tc, duplicate) {
 		return true, ErrNotKnownYet
 	}
 	return true, nil

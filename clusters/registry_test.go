@@ -397,12 +397,14 @@ func (f *fleet) probes(cluster string) uint64 {
 }
 
 func TestDescribe_NamesAnotherRegistrationOfTheSameCluster(t *testing.T) {
-	f := newFleet(t)
+	f := newFleet(t, func(o *Options) { o.ConnectGrace = time.Hour }) // a new duplicate does not wait for its end
 	f.register("edge", kubeconfig(t, targetConfig, ""))
-	f.connected("edge")
+	f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	f.register("edge-again", kubeconfig(t, targetConfig, ""))
 	f.register("hub-by-mistake", kubeconfig(t, hubConfig, ""))
-	for name, want := range map[string]string{"edge-again": `the same cluster as "edge"`, "hub-by-mistake": "the same cluster as the hub"} {
+	for name, want := range map[string]string{
+		"edge": `the same cluster as "edge-again"`, "edge-again": `the same cluster as "edge"`, "hub-by-mistake": "the same cluster as the hub",
+	} {
 		f.connected(name)
 		eventually(t, 10*time.Second, func(context.Context) error {
 			tc, err := f.targetCluster(name)

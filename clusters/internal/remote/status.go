@@ -88,10 +88,11 @@ func (st *Status) IsStarting() bool {
 	return st.Registration.Refusal == nil && !st.Attempted && inGrace
 }
 
-// ChangesDuplicate reports whether Describe would change the registration that tc names as a duplicate.
-func (st *Status) ChangesDuplicate(tc *v1alpha1.TargetCluster, duplicate string) bool {
+// DropsDuplicate reports whether tc names a duplicate that Describe would remove or replace.
+func (st *Status) DropsDuplicate(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	stored := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionConnected)
-	return st.Conn != nil && stored != nil && stored.Status == metav1.ConditionTrue && stored.Message != st.connectedCondition(duplicate).Message
+	return st.Conn != nil && stored != nil && stored.Status == metav1.ConditionTrue &&
+		stored.Message != st.connectedCondition("").Message && stored.Message != st.connectedCondition(duplicate).Message
 }
 
 // checkNamespace returns an error if the registration does not let custom resources of a namespace
