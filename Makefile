@@ -165,7 +165,7 @@ test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, th
 	@$(MAKE) -j2 real-images e2e-tools
 	@$(MAKE) -j2 e2e-suites test-lab
 	@$(MAKE) test-real
-	@$(MAKE) bench-fleet FLEET=3:2 REST=1s # it fails if a restart writes; nobody checks its figures here
+	@$(MAKE) bench-fleet FLEET=3:2 REST=10s # it fails if a restart writes; nobody checks its figures here
 
 .PHONY: e2e-tools e2e-operator e2e-suites
 e2e-tools:

@@ -213,7 +213,7 @@ func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err er
 
 // duplicateOf returns the first name of another registration that leads to the same cluster as conn, or
 // an empty string. One of the two may have the kubeconfig of the wrong cluster. mayChange is true while
-// the state of any cluster is not known yet.
+// any cluster is still starting.
 func (r *Registry) duplicateOf(conn *remote.Connection) (first string, mayChange bool) {
 	if conn == nil {
 		return "", false

@@ -5,11 +5,11 @@ package targetcluster_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
-	"net"
+	"net/http"
 	"os"
+	"path"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -258,20 +258,30 @@ func TestTargetCluster_CountsItsCindersWithoutARefresh(t *testing.T) {
 	has(0)
 }
 
-func TestStored_RepeatsAFailedRead(t *testing.T) {
+type roundTripper func(*http.Request) (*http.Response, error)
+
+func (f roundTripper) RoundTrip(req *http.Request) (*http.Response, error) { return f(req) }
+
+func TestStored_WaitsForTheCache(t *testing.T) {
 	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "stored"}}
 	if err := api.Create(t.Context(), tc); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = api.Delete(context.Background(), tc) })
-	var failed atomic.Bool
+	// The informer pauses after each refused list, so its cache stays empty for several seconds.
+	var refusedLists atomic.Int32
 	cfg := rest.CopyConfig(environment.Config)
-	cfg.Dial = func(ctx context.Context, network, address string) (net.Conn, error) {
-		if !failed.Swap(true) {
-			return nil, errors.New("the hub does not answer")
-		}
-		return (&net.Dialer{}).DialContext(ctx, network, address)
-	}
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(req *http.Request) (*http.Response, error) {
+			if path.Base(req.URL.Path) != "targetclusters" || refusedLists.Load() == 3 {
+				return next.RoundTrip(req)
+			}
+			if !req.URL.Query().Has("watch") {
+				refusedLists.Add(1)
+			}
+			return &http.Response{StatusCode: http.StatusForbidden, Body: http.NoBody}, nil
+		})
+	})
 	hub, err := hubcache.New(cfg, cache.Options{Scheme: scheme})
 	if err != nil {
 		t.Fatal(err)

@@ -88,7 +88,8 @@ func (st *Status) IsStarting() bool {
 	return st.Registration.Refusal == nil && !st.Attempted && inGrace
 }
 
-// DropsDuplicate reports whether tc names a duplicate that Describe would remove or replace.
+// DropsDuplicate reports whether Describe would remove or replace what the message of Connected in tc says
+// about a duplicate.
 func (st *Status) DropsDuplicate(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	stored := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionConnected)
 	return st.Conn != nil && stored != nil && stored.Status == metav1.ConditionTrue &&
