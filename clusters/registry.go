@@ -231,6 +231,20 @@ func (r *Registry) duplicateOf(conn *remote.Connection) (first string, mayChange
 	return first, mayChange
 }
 
+// notifyDuplicate tells the controllers about the registration whose TargetCluster names this cluster, or
+// must name it now. old or now may be nil.
+func (r *Registry) notifyDuplicate(name string, old, now *remote.Connection) {
+	other, _ := r.duplicateOf(cmp.Or(now, old))
+	if other == "" || old == now {
+		return
+	}
+	if st := r.status(other); st != nil {
+		if named, _ := r.duplicateOf(st.Conn); now == nil || named == name {
+			r.events.ClusterChanged(other)
+		}
+	}
+}
+
 // NamespacesChanged must be called when custom resources start or stop using the cluster. It updates
 // the watched namespaces, and does not block. The name is empty for the hub.
 func (r *Registry) NamespacesChanged(cluster string) {
@@ -316,6 +330,7 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 		return // the operator stops, and the cluster is still registered
 	}
 	r.opts.Logger.Info("The cluster is not registered any more", "cluster", name)
+	r.notifyDuplicate(name, old.Conn, nil)
 	if old.Info() != nil {
 		r.record(old.Registration.Ref, corev1.EventTypeNormal, eventDisconnected, "Deregistered", "The cluster is not registered any more")
 	}
@@ -330,14 +345,7 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 func (r *Registry) publish(name string, old, now *remote.Status, shown []metav1.Condition) {
 	r.connections.Metrics.SetUp(old, now)
 	r.events.ClusterChanged(name)
-	// The TargetCluster of another registration may name this one.
-	if other, _ := r.duplicateOf(cmp.Or(now.Conn, old.Conn)); other != "" && old.Conn != now.Conn {
-		if st := r.status(other); st != nil {
-			if named, _ := r.duplicateOf(st.Conn); now.Conn == nil || named == name {
-				r.events.ClusterChanged(other)
-			}
-		}
-	}
+	r.notifyDuplicate(name, old.Conn, now.Conn)
 	record := func(kind, reason, state, note string) {
 		if !slices.ContainsFunc(shown, func(c metav1.Condition) bool { return c.Reason == state }) {
 			r.record(now.Registration.Ref, kind, reason, state, note)

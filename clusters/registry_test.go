@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -417,4 +418,28 @@ func TestDescribe_NamesAnotherRegistrationOfTheSameCluster(t *testing.T) {
 			return nil
 		})
 	}
+}
+
+func TestDeregister_NotifiesTheControllersOfItsDuplicate(t *testing.T) {
+	f := idleFleet(t, longTimeouts, func(o *Options) { o.ProbeInterval = time.Hour })
+	var alone atomic.Bool
+	f.onClusterChange = func(name string) {
+		alone.CompareAndSwap(false, name == "edge" && f.status("twin") == nil && len(f.recorded("twin")) > 0)
+	}
+	f.start()
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	f.awaitRecorded("edge")
+	before := f.changed("edge")
+	twin := f.register("twin", kubeconfig(t, targetConfig, ""))
+	f.awaitRecorded("twin")
+	f.awaitChanged("edge", before)
+	if err := hubAdmin.Delete(t.Context(), twin); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, 20*time.Second, func(context.Context) error {
+		if !alone.Load() {
+			return fmt.Errorf("the controllers were not notified of the remaining cluster: %w", errNotYet)
+		}
+		return nil
+	})
 }

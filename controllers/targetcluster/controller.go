@@ -56,7 +56,7 @@ type Options struct {
 	// CountCinders returns how many Cinders use a cluster. It must read from a cache.
 	CountCinders func(ctx context.Context, cluster string) (int, error)
 	// Refresh is the interval at which each TargetCluster is compared with the registry without an
-	// event. The message of Connected may name another registration, whose removal sends no event.
+	// event. If more than two registrations lead to one cluster, only one of them gets an event for the others.
 	Refresh time.Duration
 	// SkipNameValidation allows a second controller in one process, which tests need.
 	SkipNameValidation bool
