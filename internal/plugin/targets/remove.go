@@ -37,7 +37,8 @@ func newRemoveCommand(env *cli.Env) *cobra.Command {
 		Aliases: []string{"deregister"},
 		Short:   "Remove the registration of a target cluster",
 		Long: `Delete the registration of a cluster. With --target-context, also delete the operator's account
-on that cluster. The command deletes nothing else there.
+on that cluster, or only this hub's token if the account has other tokens. The command deletes
+nothing else there.
 
 It fails while Cinders use the cluster. Delete these Cinders first, so that the operator removes
 their objects.`,
