@@ -92,10 +92,13 @@ func (b *limitedBody) add(ctx context.Context, p []byte) error {
 	case largest > b.Decoded:
 		return exceeded("one of its responses exceeds the limit of %d MiB once it is decoded", b.Decoded)
 	}
-	for left, burst := int(size), limiter.Burst(); left > 0 && err == nil; left -= burst {
-		err = limiter.WaitN(ctx, min(left, burst))
+	for left, burst := int(size), limiter.Burst(); left > 0; left -= burst {
+		if limiter.WaitN(ctx, min(left, burst)) != nil {
+			<-ctx.Done() // WaitN fails before a deadline that it cannot meet, when ctx has no cause yet
+			return ctx.Err()
+		}
 	}
-	return err
+	return nil
 }
 
 func (b *limitedBody) close() { b.reading.Add(-b.read.Swap(0)) }

@@ -4,6 +4,7 @@
 package transport
 
 import (
+	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -87,6 +88,15 @@ func TestTransport_ReadsAWatchOnlySoFast(t *testing.T) {
 	// The events of the first second arrive at once.
 	if took, least := time.Since(began), (events/perSecond-2)*time.Second; took < least {
 		t.Errorf("%d events came within %s, want at least %s", events, took, least)
+	}
+}
+
+func TestTransport_AResponseThatItDelaysEndsWithTheDeadline(t *testing.T) {
+	c := clientOf(t, Limits{Decoded: jsonValueSize + 1<<10}, runtime.ContentTypeJSON, strings.Repeat("{}", 100))
+	ctx, cancel := context.WithTimeoutCause(t.Context(), 500*time.Millisecond, ErrDeadline)
+	defer cancel()
+	if err := c.List(ctx, &appsv1.DeploymentList{}); !errors.Is(err, ErrDeadline) {
+		t.Errorf("got %v", err)
 	}
 }
 
