@@ -305,3 +305,24 @@ func TestList_ByTheIndexedLabelStaysInItsNamespace(t *testing.T) {
 		}
 	}
 }
+
+func TestStart_RecordsNothingIfItStopsBeforeTheStoredStatusIsRead(t *testing.T) {
+	reading := make(chan struct{})
+	f := idleFleet(t, func(o *Options) {
+		o.Stored = func(ctx context.Context, _ string) *v1alpha1.TargetCluster {
+			close(reading)
+			<-ctx.Done()
+			return nil
+		}
+	})
+	f.register("refused", []byte("none"))
+	f.start()
+	select {
+	case <-reading:
+	case <-time.After(time.Minute):
+		t.Fatal("the registry does not read the stored status")
+	}
+	if f.stop(); len(f.recorded("")) > 0 {
+		t.Errorf("the registry has recorded %v", f.recorded(""))
+	}
+}

@@ -205,7 +205,10 @@ func (r *Registry) Describe(tc *v1alpha1.TargetCluster) (registered bool, err er
 		duplicate = strconv.Quote(duplicate)
 	}
 	// After a restart, the stored message may name a registration that is about to connect again.
-	if mayChange && st.DropsDuplicate(tc, duplicate) || !st.Describe(tc, duplicate) {
+	if mayChange && st.DropsDuplicate(tc, duplicate) {
+		return true, ErrNotKnownYet
+	}
+	if !st.Describe(tc, duplicate) {
 		return true, ErrNotKnownYet
 	}
 	return true, nil
@@ -231,8 +234,8 @@ func (r *Registry) duplicateOf(conn *remote.Connection) (first string, mayChange
 	return first, mayChange
 }
 
-// notifyDuplicate tells the controllers about the registration whose TargetCluster names this cluster, or
-// must name it now. old or now may be nil.
+// notifyDuplicate must be called when the connection of a cluster changes from old to now; both may be nil.
+// It triggers a reconcile of another registration of the same cluster, whose message may have to change.
 func (r *Registry) notifyDuplicate(name string, old, now *remote.Connection) {
 	other, _ := r.duplicateOf(cmp.Or(now, old))
 	if other == "" || old == now {
@@ -308,6 +311,9 @@ func (r *Registry) run(ctx context.Context, name string, a *remote.Accessor) {
 	var shown []metav1.Condition
 	if r.opts.Stored != nil {
 		shown = remote.StoredConditions(r.opts.Stored(ctx, name), old.Registration)
+	}
+	if ctx.Err() != nil {
+		return // the operator stops, and may not have read the stored status
 	}
 	r.publish(name, &remote.Status{Registration: &registration.Parsed{}}, old, shown)
 	if old.Registration.Refusal != nil {

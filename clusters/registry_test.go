@@ -398,7 +398,8 @@ func (f *fleet) probes(cluster string) uint64 {
 }
 
 func TestDescribe_NamesAnotherRegistrationOfTheSameCluster(t *testing.T) {
-	f := newFleet(t, func(o *Options) { o.ConnectGrace = time.Hour }) // a new duplicate does not wait for its end
+	// A new duplicate is named at once, also during the grace period.
+	f := newFleet(t, func(o *Options) { o.ConnectGrace = time.Hour })
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	f.register("edge-again", kubeconfig(t, targetConfig, ""))
@@ -422,9 +423,11 @@ func TestDescribe_NamesAnotherRegistrationOfTheSameCluster(t *testing.T) {
 
 func TestDeregister_NotifiesTheControllersOfItsDuplicate(t *testing.T) {
 	f := idleFleet(t, longTimeouts, func(o *Options) { o.ProbeInterval = time.Hour })
-	var alone atomic.Bool
+	var notified atomic.Bool
 	f.onClusterChange = func(name string) {
-		alone.CompareAndSwap(false, name == "edge" && f.status("twin") == nil && len(f.recorded("twin")) > 0)
+		if removed := f.status("twin") == nil && len(f.recorded("twin")) > 0; removed && name == "edge" {
+			notified.Store(true)
+		}
 	}
 	f.start()
 	f.register("edge", kubeconfig(t, targetConfig, ""))
@@ -437,7 +440,7 @@ func TestDeregister_NotifiesTheControllersOfItsDuplicate(t *testing.T) {
 		t.Fatal(err)
 	}
 	eventually(t, 20*time.Second, func(context.Context) error {
-		if !alone.Load() {
+		if !notified.Load() {
 			return fmt.Errorf("the controllers were not notified of the remaining cluster: %w", errNotYet)
 		}
 		return nil

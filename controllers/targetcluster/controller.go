@@ -56,7 +56,7 @@ type Options struct {
 	// CountCinders returns how many Cinders use a cluster. It must read from a cache.
 	CountCinders func(ctx context.Context, cluster string) (int, error)
 	// Refresh is the interval at which each TargetCluster is compared with the registry without an
-	// event. If more than two registrations lead to one cluster, only one of them gets an event for the others.
+	// event. This updates the message of Connected if three or more registrations lead to one cluster.
 	Refresh time.Duration
 	// SkipNameValidation allows a second controller in one process, which tests need.
 	SkipNameValidation bool
@@ -101,7 +101,7 @@ func (o Options) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) han
 }
 
 // Stored returns the function for clusters.Options.Stored. It repeats a failed read until ctx ends.
-// If the cache of TargetClusters never fills, the controller stops the manager.
+// The wait is limited: the manager stops if the controller's cache does not fill within 2 minutes.
 func Stored(hub cache.Cache, namespace string) func(context.Context, string) *v1alpha1.TargetCluster {
 	return func(ctx context.Context, name string) (found *v1alpha1.TargetCluster) {
 		_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {

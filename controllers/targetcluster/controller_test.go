@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus/promhttp"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -258,10 +259,6 @@ func TestTargetCluster_CountsItsCindersWithoutARefresh(t *testing.T) {
 	has(0)
 }
 
-type roundTripper func(*http.Request) (*http.Response, error)
-
-func (f roundTripper) RoundTrip(req *http.Request) (*http.Response, error) { return f(req) }
-
 func TestStored_WaitsForTheCache(t *testing.T) {
 	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "stored"}}
 	if err := api.Create(t.Context(), tc); err != nil {
@@ -272,7 +269,7 @@ func TestStored_WaitsForTheCache(t *testing.T) {
 	var refusedLists atomic.Int32
 	cfg := rest.CopyConfig(environment.Config)
 	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return roundTripper(func(req *http.Request) (*http.Response, error) {
+		return promhttp.RoundTripperFunc(func(req *http.Request) (*http.Response, error) {
 			if path.Base(req.URL.Path) != "targetclusters" || refusedLists.Load() == 3 {
 				return next.RoundTrip(req)
 			}

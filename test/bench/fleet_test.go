@@ -119,7 +119,7 @@ func (f *fleet) restart(b *testing.B, t *table, s size) *harness.Operator {
 	changed := 0
 	for key, now := range f.conditions(b) {
 		if was := before[key]; was.String() != now.String() {
-			if changed++; changed <= 3 {
+			if changed++; changed <= 3 { // a few examples are enough
 				b.Errorf("the restart has changed the condition %v to %v", was, now)
 			}
 		}

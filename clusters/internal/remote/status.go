@@ -88,8 +88,8 @@ func (st *Status) IsStarting() bool {
 	return st.Registration.Refusal == nil && !st.Attempted && inGrace
 }
 
-// DropsDuplicate reports whether Describe would remove or replace what the message of Connected in tc says
-// about a duplicate.
+// DropsDuplicate reports whether the message of Connected in tc names a duplicate other than the given one.
+// Describe would remove that name.
 func (st *Status) DropsDuplicate(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	stored := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionConnected)
 	return st.Conn != nil && stored != nil && stored.Status == metav1.ConditionTrue &&

@@ -94,7 +94,8 @@ func (b *limitedBody) add(ctx context.Context, p []byte) error {
 	}
 	for left, burst := int(size), limiter.Burst(); left > 0; left -= burst {
 		if limiter.WaitN(ctx, min(left, burst)) != nil {
-			<-ctx.Done() // WaitN fails before a deadline that it cannot meet, when ctx has no cause yet
+			// WaitN fails early if the deadline is too near. Wait for it, so that the call ends as a timeout.
+			<-ctx.Done()
 			return ctx.Err()
 		}
 	}

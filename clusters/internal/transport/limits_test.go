@@ -91,7 +91,7 @@ func TestTransport_ReadsAWatchOnlySoFast(t *testing.T) {
 	}
 }
 
-func TestTransport_AResponseThatItDelaysEndsWithTheDeadline(t *testing.T) {
+func TestTransport_ARateLimitedResponseEndsAsATimeout(t *testing.T) {
 	c := clientOf(t, Limits{Decoded: jsonValueSize + 1<<10}, runtime.ContentTypeJSON, strings.Repeat("{}", 100))
 	ctx, cancel := context.WithTimeoutCause(t.Context(), 500*time.Millisecond, ErrDeadline)
 	defer cancel()
