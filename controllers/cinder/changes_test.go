@@ -328,19 +328,26 @@ func TestChange_StillWaitsWithoutTheRecord(t *testing.T) {
 // createdByAnEarlierOperator changes the children of a paused Cinder as if an operator with other scripts had created them.
 func (f *fixture) createdByAnEarlierOperator(deployments ...string) {
 	f.Helper()
-	old, record := &corev1.ConfigMap{}, &corev1.Secret{}
-	f.awaitChild(old, workload.MountedScripts(f.deployment("cinder").Spec.Template))
+	old := &corev1.ConfigMap{}
+	f.awaitChild(old, scriptFiles)
+	old.Labels[projection.LabelRevisionBase] = "cinder-scripts"
 	f.create(f.children, &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-scripts", Labels: old.Labels}, Data: map[string]string{"start": "old"},
 	})
 	for _, name := range deployments {
 		d := f.deployment(name)
-		i := slices.IndexFunc(d.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == "scripts" })
-		d.Spec.Template.Spec.Volumes[i].ConfigMap.Name = "cinder-scripts"
+		source := scriptsOf(&d.Spec.Template)
+		source.Name, source.Items = "cinder-scripts", nil
 		if err := f.children.Update(f.Context(), d); err != nil {
 			f.Fatal(err)
 		}
 	}
+	f.recordedByAnEarlierOperator()
+}
+
+func (f *fixture) recordedByAnEarlierOperator() {
+	f.Helper()
+	record := &corev1.Secret{}
 	f.awaitChild(record, appliedRecord)
 	record.Data["applied.json"] = bytes.ReplaceAll(record.Data["applied.json"], []byte(operatorVersion), []byte("v0.0.1"))
 	if err := f.children.Update(f.Context(), record); err != nil {
@@ -400,6 +407,8 @@ func TestOperatorUpdate_KeepsPodsUntilTheyMustRestart(t *testing.T) {
 	if name := workload.MountedScripts(f.deployment("cinder-backup").Spec.Template); name == "cinder-scripts" {
 		t.Errorf("the backup service still mounts %s", name)
 	}
+	f.passes()
+	f.absent(old, "cinder-scripts")
 }
 
 func TestOperatorUpdate_HoldsNoCredential(t *testing.T) {

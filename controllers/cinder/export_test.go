@@ -39,6 +39,9 @@ func RunPass(ctx context.Context, mgr mcmanager.Manager, opts Options, cr *v1alp
 	return res.RequeueAfter, err
 }
 
+// ApplyScripts applies and removes the scripts of the pods.
+var ApplyScripts = applyScripts
+
 // AddIndexes registers the field indexes with a cache.
 var AddIndexes = addIndexes
 

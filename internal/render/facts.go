@@ -31,8 +31,9 @@ type Facts struct {
 	SecretConfigName string
 	// SecretConf is the content of that Secret, or empty if it is not known. It must stay in memory.
 	SecretConf string
-	// ScriptsName is the name of the ConfigMap with the scripts. Empty means the name without a digest.
-	ScriptsName string
+	// ScriptKeys has the key of each file in the ConfigMap with the scripts, by its path. Without it, a pod
+	// template names no file. Such a template does not depend on the scripts, and is only good for comparisons.
+	ScriptKeys map[string]string
 	// CABundle has the certificates of spec.caBundle in PEM format.
 	CABundle string
 

@@ -62,7 +62,12 @@ func SecretConfigBase(cinder string) string { return cinder + "-secret-config" }
 // AppliedName returns the name of the Secret with the specs that were applied last.
 func AppliedName(cinder string) string { return cinder + "-applied" }
 
-// ScriptsName returns the name of the ConfigMaps with the scripts for the pods, without the digest of their version.
+// ScriptFilesName returns the name of the ConfigMap with the scripts for the pods. It does not begin with
+// ScriptsName, so that an earlier operator leaves it alone after a rollback.
+func ScriptFilesName(cinder string) string { return cinder + "-script-files" }
+
+// ScriptsName returns the name of the ConfigMaps in which earlier operators store the scripts, without the
+// digest of their version.
 func ScriptsName(cinder string) string { return cinder + "-scripts" }
 
 // BackendBase returns the base name of the immutable Secrets of a backend.

@@ -24,6 +24,7 @@ func TestNamesOfChildren(t *testing.T) {
 		render.VolumeName("cinder", "nfs-a"):        "cinder-volume-nfs-a",
 		render.BackupName("cinder"):                 "cinder-backup",
 		render.ConfigBase("cinder"):                 "cinder-config",
+		render.ScriptFilesName("cinder"):            "cinder-script-files",
 		render.ScriptsName("cinder"):                "cinder-scripts",
 		render.BackendBase("cinder", "nfs-a"):       "cinder-backend-nfs-a",
 		render.BackupBase("cinder", "t"):            "cinder-backup-t",

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // cinderModules replaces the Python modules of Cinder that the script imports. STATE has the
@@ -87,7 +89,7 @@ func TestBackendUsage_CountsAfterTheServiceIsDisabled(t *testing.T) {
 		"an error with the password": {state: "u may not use p@ss", output: disabled, message: "error: RuntimeError: u may not use ***", exit: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			i := newImage(t)
+			i := newImage(t, scripts.Pod{Script: "backend-usage"})
 			for path, text := range cinderModules {
 				i.write("modules/"+path, text)
 			}

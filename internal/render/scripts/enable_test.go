@@ -7,9 +7,6 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
-
-	"c5c3.io/cinder-operator/internal/render/rendertest"
-	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 func TestHealth_EnablesAServiceWhoseBackendIsAttachedAgain(t *testing.T) {
@@ -29,7 +26,7 @@ func TestHealth_EnablesAServiceWhoseBackendIsAttachedAgain(t *testing.T) {
 			t.Parallel()
 			p := newPod(t, "cinder-volume")
 			p.mkdir(p.export)
-			p.write("scripts", scripts.ConfigMap(rendertest.Cinder(), c.detaching...).Data)
+			p.write("scripts", mounted(c.detaching, kinds["cinder-volume"]))
 			p.start("DISABLED_REASON=" + c.reason)
 			p.eventually("")
 			query := exec.CommandContext(t.Context(), "python3", "-c",

@@ -10,6 +10,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
@@ -26,6 +27,7 @@ func TestHealth_NamesAMissingLibraryForObjectStorage(t *testing.T) {
 		}
 		p := newPod(t, "cinder-backup")
 		p.write("etc", files)
+		p.write("scripts", mounted(nil, scripts.Pod{Component: v1alpha1.ComponentBackup, Storage: storage.ForBackup(target).Plan(nil).Probe.Test}))
 		// These files hide the libraries on a machine that has them.
 		const missing = "raise ModuleNotFoundError(name=__name__)"
 		p.write("scripts", map[string]string{"boto3.py": missing, "keystoneclient.py": missing})

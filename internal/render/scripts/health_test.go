@@ -20,6 +20,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
@@ -40,6 +41,13 @@ type pod struct {
 
 	service *exec.Cmd
 	ended   chan struct{}
+}
+
+// kinds are the pods of newPod, by their command.
+var kinds = map[string]scripts.Pod{
+	"cinder-scheduler": {Component: v1alpha1.ComponentScheduler},
+	"cinder-volume":    {Component: v1alpha1.ComponentVolume, Storage: storage.ProbeSharesFile},
+	"cinder-backup":    {Component: v1alpha1.ComponentBackup, Storage: storage.ProbeExport},
 }
 
 // newPod renders the configuration of a volume or backup service. Its exports are below the test's
@@ -74,7 +82,7 @@ func newPod(t *testing.T, binary string) *pod {
 	p.mkdir("mnt")
 	p.mkdir("scripts")
 	p.write("etc", files)
-	p.write("scripts", scripts.ConfigMap(rendertest.Cinder()).Data)
+	p.write("scripts", mounted(nil, kinds[binary]))
 	p.export = "mnt/" + filepath.Base(export)
 
 	p.command = []string{"testdata/bin/" + binary, "--config-dir", dir + "/etc"}
@@ -93,7 +101,11 @@ func newPod(t *testing.T, binary string) *pod {
 func (p *pod) write(folder string, files map[string]string) {
 	p.t.Helper()
 	for name, text := range files {
-		if err := os.WriteFile(filepath.Join(p.dir, folder, name), []byte(text), 0o644); err != nil {
+		file := filepath.Join(p.dir, folder, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			p.t.Fatal(err)
+		}
+		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			p.t.Fatal(err)
 		}
 	}

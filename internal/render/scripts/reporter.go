@@ -4,7 +4,6 @@
 package scripts
 
 import (
-	"embed"
 	"encoding/json"
 	"maps"
 	"strings"
@@ -16,9 +15,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
-
-//go:embed reporter/*.py
-var reporterFiles embed.FS
 
 // Reporter renders the ConfigMap with the Python package of the reporter, and returns the digest of the code.
 func Reporter(c *v1alpha1.Cinder) (_ *corev1.ConfigMap, digest string) {
@@ -34,9 +30,9 @@ func Reporter(c *v1alpha1.Cinder) (_ *corev1.ConfigMap, digest string) {
 
 var reporterCode = sync.OnceValues(func() (map[string]string, string) {
 	code := map[string]string{}
-	for _, entry := range must(reporterFiles.ReadDir("reporter")) {
+	for _, entry := range must(embedded.ReadDir("reporter")) {
 		if name := entry.Name(); !strings.HasPrefix(name, "test_") {
-			code[name] = string(must(reporterFiles.ReadFile("reporter/" + name)))
+			code[name] = string(must(embedded.ReadFile("reporter/" + name)))
 		}
 	}
 	return code, render.Digest(string(must(json.Marshal(code))))

@@ -4,15 +4,20 @@
 // Package scripts contains the scripts that the pods of a Cinder run from render.ScriptsDir. So an
 // image needs only Cinder itself.
 //
-// The name of their ConfigMap has a digest of the scripts. So running pods keep their version, and a new
-// one restarts them. The ConfigMap is not immutable, because the file detaching changes in place.
+// One ConfigMap has all files, each under a key with a digest of its content. A pod mounts only the files
+// that it runs; pods.go has the table. So a changed file restarts only those pods, and running pods keep
+// their version. Only the file detaching changes in place.
 package scripts
 
 import (
 	"embed"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"maps"
+	"regexp"
+	"slices"
+	"strings"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,30 +28,57 @@ import (
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
-//go:embed backend-usage check-heartbeats cinder_driver.py cinder_heartbeat.py cinder_nfs.py cinder_objects.py
-//go:embed health host-access.conf keystone on-host sitecustomize.py start sudo
-var files embed.FS
+// The last pattern matches the Python packages without their subfolders. The name of a folder would
+// leave out the files that begin with an underscore.
+//
+//go:embed backend-usage check-heartbeats health host-access.conf keystone on-host start sudo *.py */*.py
+var embedded embed.FS
 
-// keyDetaching is a file next to the scripts. Each line is the host name of a backend that is being
-// detached. The script health does not enable the volume service of such a backend again.
-const keyDetaching = "detaching"
+// fileDetaching has a line with the host name of each backend that is being detached. The script health
+// does not enable the volume service of such a backend again. Its key has no digest.
+const fileDetaching = "detaching"
 
-// keyProbes is a file next to the scripts. It has the probe of each driver, by Python class.
-const keyProbes = "probes.json"
+// fileProbes has the probe of each driver, by Python class.
+const fileProbes = "probes.json"
 
-// ConfigMap renders the ConfigMap with all scripts of this directory. detaching are the hosts of
-// the volume backends that are being deleted.
-func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
-	return Version(c, render.ScriptsName(c.Name)+"-"+digest(), fixed(), detaching...)
+// maxSize is the number of bytes up to which the ConfigMap takes files of earlier operators. The API
+// server refuses more than 1 MiB.
+const maxSize = 900 << 10
+
+// Key returns the key of the ConfigMap for one version of a file.
+func Key(path, content string) string {
+	return strings.ReplaceAll(path, "/", ".") + "." + render.Digest(content)[:10]
 }
 
-// Version is ConfigMap for any version of the scripts.
-func Version(c *v1alpha1.Cinder, name string, scripts map[string]string, detaching ...string) *corev1.ConfigMap {
-	data := map[string]string{}
+var keyPattern = regexp.MustCompile(`\.[0-9a-f]{10}$`)
+
+// Keys returns the key of each file of this operator, by its path below render.ScriptsDir. All callers
+// share the map, and must not change it.
+var Keys = sync.OnceValue(func() map[string]string {
+	keys := map[string]string{fileDetaching: fileDetaching}
+	for path, content := range files() {
+		keys[path] = Key(path, content)
+	}
+	return keys
+})
+
+// ConfigMap renders the ConfigMap with the files of this operator. detaching are the hosts of the volume
+// backends that are being deleted.
+func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
+	configMap := Revision(c, render.ScriptFilesName(c.Name), current(), detaching...)
+	if len(detaching) == 0 {
+		configMap.Data[fileDetaching] = "" // a pod cannot start without one of its keys
+	}
+	return configMap
+}
+
+// Revision renders a ConfigMap in which an earlier operator has stored one version of all scripts.
+func Revision(c *v1alpha1.Cinder, name string, scripts map[string]string, detaching ...string) *corev1.ConfigMap {
+	data := make(map[string]string, len(scripts)+1)
 	maps.Copy(data, scripts)
-	delete(data, keyDetaching)
+	delete(data, fileDetaching)
 	for _, host := range detaching {
-		data[keyDetaching] += host + "\n"
+		data[fileDetaching] += host + "\n"
 	}
 	return &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
@@ -55,19 +87,54 @@ func Version(c *v1alpha1.Cinder, name string, scripts map[string]string, detachi
 	}
 }
 
-var digest = sync.OnceValue(func() string { return render.Digest(string(must(json.Marshal(fixed()))))[:10] })
+// OldKeys returns the sorted keys under which other versions of the operator have stored their files.
+func OldKeys(data map[string]string) []string {
+	var keys []string
+	for key := range data {
+		if _, ours := current()[key]; !ours && key != fileDetaching && keyPattern.MatchString(key) {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys)
+	return keys
+}
 
-// fixed returns the files that are the same for every Cinder.
-var fixed = sync.OnceValue(func() map[string]string {
+// AddOld copies keys from old to data, in the given order. It leaves out a key that would make the
+// ConfigMap too large.
+func AddOld(data, old map[string]string, keys []string) {
+	size := 0
+	for key, content := range data {
+		size += len(key) + len(content)
+	}
+	for _, key := range keys {
+		if more := len(key) + len(old[key]); size+more <= maxSize {
+			data[key], size = old[key], size+more
+		}
+	}
+}
+
+// current returns the content of the files by key.
+var current = sync.OnceValue(func() map[string]string {
+	data := map[string]string{}
+	for path, content := range files() {
+		data[Keys()[path]] = content
+	}
+	return data
+})
+
+// files returns the files that are the same for every Cinder, by path.
+var files = sync.OnceValue(func() map[string]string {
 	probes := map[string]storage.Probe{}
 	for _, plan := range storage.Plans() {
 		if plan.Class != "" {
 			probes[plan.Class] = plan.Probe
 		}
 	}
-	data := map[string]string{keyProbes: string(must(json.Marshal(probes)))}
-	for _, entry := range must(files.ReadDir(".")) {
-		data[entry.Name()] = string(must(files.ReadFile(entry.Name())))
+	data := map[string]string{fileProbes: string(must(json.Marshal(probes)))}
+	for _, path := range slices.Concat(must(fs.Glob(embedded, "*")), must(fs.Glob(embedded, correctionsDir+"*"))) {
+		if !must(fs.Stat(embedded, path)).IsDir() {
+			data[path] = string(must(embedded.ReadFile(path)))
+		}
 	}
 	return data
 })

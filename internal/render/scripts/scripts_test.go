@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,10 +21,22 @@ type image struct {
 	root string
 }
 
-func newImage(t *testing.T) image {
+// mounted returns the files that a pod sees in its folder of scripts, by path. Without a pod, it returns all.
+func mounted(detaching []string, pods ...scripts.Pod) map[string]string {
+	data, files := scripts.ConfigMap(rendertest.Cinder(), detaching...).Data, map[string]string{}
+	for path, key := range scripts.Keys() {
+		if len(pods) == 0 || slices.ContainsFunc(pods, func(p scripts.Pod) bool { return slices.Contains(p.Paths(), path) }) {
+			files[path] = data[key]
+		}
+	}
+	return files
+}
+
+// newImage mounts the scripts of the pods, or all scripts if there is no pod.
+func newImage(t *testing.T, pods ...scripts.Pod) image {
 	t.Helper()
 	i := image{T: t, root: t.TempDir()}
-	for name, text := range scripts.ConfigMap(rendertest.Cinder()).Data {
+	for name, text := range mounted(nil, pods...) {
 		i.write("etc/cinder/scripts/"+name, text)
 	}
 	data := filepath.Join(i.root, "var/lib/openstack/etc/cinder")

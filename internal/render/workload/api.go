@@ -16,18 +16,20 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/network"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // PortName is the name of the API port on the container and on the Service.
 const PortName = "api"
 
-// keystoneScript has the probes of an API with Keystone. uWSGI also imports it.
+// keystoneScript has the probes of an API with Keystone.
 const keystoneScript = render.ScriptsDir + "/keystone"
 
 // API renders the Deployment of the API. It does not set AnnotationInstalledRelease: an upgrade
 // rolls out the API last, so the API starts with the new RPC versions of its peers.
 func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m := serviceMounts(c, f)
+	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentAPI, Keystone: c.Spec.KeystoneEnabled()})
 	// The CORS middleware reads the configuration separately, from this path. The mount hides a
 	// file that the image may have there.
 	m.mounts = append(m.mounts, corev1.VolumeMount{
@@ -107,9 +109,6 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 	}
 	if settings.Harakiri != nil {
 		command = append(command, "--harakiri", number(*settings.Harakiri))
-	}
-	if c.Spec.KeystoneEnabled() {
-		command = append(command, "--import", keystoneScript)
 	}
 	return append(command,
 		"--module", "cinder.wsgi.api:application",

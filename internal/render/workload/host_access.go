@@ -109,12 +109,11 @@ func withHostAccess(c *v1alpha1.Cinder, f render.Facts, d *appsv1.Deployment, al
 		mount := needs.paths[path]
 		m.add("host-"+render.Digest(path)[:10], path, mount.readOnly, corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: path, Type: &mount.typ}})
 	}
-	commands := configMap(cmp.Or(f.ScriptsName, render.ScriptsName(c.Name)))
-	commands.ConfigMap.DefaultMode = ptr.To(scriptsMode)
+	var commands []corev1.KeyToPath
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(needs.commands, "scsi_id")))) {
-		commands.ConfigMap.Items = append(commands.ConfigMap.Items, corev1.KeyToPath{Key: onHost, Path: name})
+		commands = append(commands, corev1.KeyToPath{Key: cmp.Or(f.ScriptKeys[onHost], onHost), Path: name})
 	}
-	m.add(volumeHostCommands, render.HostCommandsDir, true, commands)
+	m.add(volumeHostCommands, render.HostCommandsDir, true, scriptFiles(c, commands))
 	m.mounts = append(m.mounts, corev1.VolumeMount{Name: volumeHostCommands, MountPath: scsiID, SubPath: "scsi_id", ReadOnly: true})
 	pod.Volumes, container.VolumeMounts = m.volumes, m.mounts
 	return d

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,6 +19,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // ContainerJob is the name of the container in every Job.
@@ -75,8 +77,11 @@ const recountScript = backendUsage + ` "$@" || exit
 // backendUsage is the path of the script that counts the volumes and snapshots on a host.
 const backendUsage = render.ScriptsDir + "/backend-usage"
 
+// checkHeartbeats is the path of the script that looks for other services in a database.
+const checkHeartbeats = render.ScriptsDir + "/check-heartbeats"
+
 // exitInUse is the exit code of backendUsage if the host still has volumes or snapshots, and of
-// check-heartbeats if it finds any. A retry would give the same result. So the Job fails at once, with the reason
+// checkHeartbeats if it finds any. A retry would give the same result. So the Job fails at once, with the reason
 // batchv1.JobReasonPodFailurePolicy.
 const exitInUse int32 = 10
 
@@ -95,7 +100,8 @@ func DBSync(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job { return job(c, f, 
 // lastCheck distinguishes the Job from one that has failed in this way.
 func FirstDBSync(c *v1alpha1.Cinder, f render.Facts, ownHosts []string, lastCheck string) *batchv1.Job {
 	intent := syncIntent(c, f)
-	intent.command = append([]string{render.ScriptsDir + "/check-heartbeats", strings.Join(ownHosts, ",")}, intent.command...)
+	intent.script = checkHeartbeats
+	intent.command = append([]string{checkHeartbeats, strings.Join(ownHosts, ",")}, intent.command...)
 	intent.failsAtOnce = []int32{exitInUse}
 	if lastCheck != "" {
 		intent.annotations[render.AnnotationLastCheck] = lastCheck
@@ -173,6 +179,7 @@ func BackendUsage(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend,
 	return job(c, f, jobIntent{
 		name:        render.BackendUsageName(c.Name, b.Name),
 		command:     append([]string{backendUsage, b.ServiceHost()}, sharedConfAlone()...),
+		script:      backendUsage,
 		rerun:       rerun,
 		annotations: map[string]string{render.AnnotationCountedBackendUID: string(b.UID)},
 		deadline:    detachDeadline,
@@ -185,15 +192,16 @@ func BackendUsage(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend,
 // deleted backend with the same name. If withVolumes is false, the Job first counts again, and
 // fails in the same way as BackendUsage if it finds volumes or snapshots.
 func ServiceRemove(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend, withVolumes bool) *batchv1.Job {
-	script := recountScript + serviceRemoveScript
+	script, counter := recountScript+serviceRemoveScript, backendUsage
 	if withVolumes {
-		script = serviceRemoveScript
+		script, counter = serviceRemoveScript, ""
 	}
 	return job(c, f, jobIntent{
 		name: render.ServiceRemoveName(c.Name, b.Name),
 		command: append([]string{
 			"/bin/sh", "-c", script, "service-remove", b.ServiceHost(),
 		}, sharedConfAlone()...),
+		script:      counter,
 		env:         busEnv(c, f),
 		annotations: map[string]string{render.AnnotationBackendUID: string(b.UID)},
 		deadline:    detachDeadline,
@@ -249,6 +257,8 @@ func manage(args ...string) []string {
 type jobIntent struct {
 	name    string
 	command []string
+	// script is the path of the script that the command runs, if any.
+	script string
 	// rerun is the reason for which the Job runs. A Job that succeeded runs again only when rerun
 	// changes. If rerun is empty, the Job runs again after every change of its pod template or
 	// annotations.
@@ -265,6 +275,9 @@ type jobIntent struct {
 func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 	// A Job reads only cinder.conf. With the whole ConfigMap, its pod template does not depend on the keys.
 	m := podMounts(c, f)
+	if intent.script != "" {
+		m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentJob, Script: path.Base(intent.script)})
+	}
 	settings := c.Spec.EffectiveJob()
 	if intent.env == nil {
 		intent.env = credentials(c)

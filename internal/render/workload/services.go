@@ -10,6 +10,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // Names of the containers.
@@ -55,6 +56,7 @@ func sharedConfAlone() []string {
 func Scheduler(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m := serviceMounts(c, f)
 	m.add(volumeSchedulerConfig, render.SchedulerDir, true, configMap(f.ConfigMapName, sameName(render.KeySchedulerConf)))
+	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentScheduler})
 	s := service{name: render.SchedulerName(c.Name), component: v1alpha1.ComponentScheduler, label: render.ComponentScheduler}
 	s.replicas = c.Spec.EffectiveReplicas(s.component)
 	return busService(c, f, s, m, ContainerScheduler, render.SchedulerDir)
@@ -71,6 +73,7 @@ func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.
 	if len(backend.Destinations) > 0 {
 		m.env = append(m.env, fewArenas)
 	}
+	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentVolume, Storage: backend.Probe.Test})
 	s := service{name: render.VolumeName(c.Name, backend.Name), component: v1alpha1.ComponentVolume, label: render.VolumeComponent(backend.Name), onlyOne: true}
 	d := busService(c, f, s, m, ContainerVolume, render.BackendsDir, render.VolumeDir)
 	d.Spec.Template.Spec.Containers[0].Resources = volumeResources(c, backend)
@@ -115,6 +118,7 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict)
 		}
 	}
 	m.env = append(m.env, fewArenas)
+	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentBackup, Storage: f.Backup.Probe.Test})
 	s := service{name: render.BackupName(c.Name), component: v1alpha1.ComponentBackup, label: render.ComponentBackup, onlyOne: true}
 	return busService(c, f, s, m, ContainerBackup, render.BackupDir), m.conflicts
 }

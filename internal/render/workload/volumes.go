@@ -4,7 +4,6 @@
 package workload
 
 import (
-	"cmp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,8 +16,6 @@ import (
 // secretMode allows only the owner and the group to read a Secret. The process is in that group
 // because of fsGroup.
 const secretMode int32 = 0o440
-
-const scriptsMode int32 = 0o555
 
 // The names of the volumes.
 const (
@@ -68,9 +65,6 @@ func podMounts(c *v1alpha1.Cinder, f render.Facts, keys ...corev1.KeyToPath) *mo
 		secretConfig = secret(f.SecretConfigName)
 	}
 	m.add(volumeSecretConfig, render.SecretConfigDir, true, secretConfig)
-	scripts := configMap(cmp.Or(f.ScriptsName, render.ScriptsName(c.Name)))
-	scripts.ConfigMap.DefaultMode = ptr.To(scriptsMode)
-	m.add(volumeScripts, render.ScriptsDir, true, scripts)
 	m.add(volumeState, render.StateDir, false, emptyDir())
 	m.add(volumeTemp, render.TempDir, false, emptyDir())
 	m.addDatabaseTLS(c)
@@ -147,17 +141,6 @@ func MountedConfig(template corev1.PodTemplateSpec) (name string, keys []string)
 		}
 	}
 	return "", nil
-}
-
-// MountedScripts returns the name of the ConfigMap with the scripts that the pods of a Deployment mount,
-// or an empty string.
-func MountedScripts(template corev1.PodTemplateSpec) string {
-	for _, v := range template.Spec.Volumes {
-		if v.Name == volumeScripts && v.ConfigMap != nil {
-			return v.ConfigMap.Name
-		}
-	}
-	return ""
 }
 
 // MountedSecretConfig returns the name of the Secret with secret.conf that the pods of a Deployment

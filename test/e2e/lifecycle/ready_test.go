@@ -56,13 +56,13 @@ func TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget(t *testing.T) {
 		"Deployment/cinder", "Deployment/cinder-scheduler", "Deployment/cinder-volume-cinder-nfs", "Deployment/cinder-backup",
 		"Service/cinder", "PodDisruptionBudget/cinder", "CronJob/cinder-db-purge", "Job/cinder-db-sync",
 		"Secret/cinder-db-connection", "Secret/cinder-transport-url", "Secret/cinder-applied", "ConfigMap/cinder-release-state",
-		"Deployment/cinder-reporter", "Service/cinder-reporter", "ConfigMap/cinder-reporter",
+		"Deployment/cinder-reporter", "Service/cinder-reporter", "ConfigMap/cinder-reporter", "ConfigMap/cinder-script-files",
 	} {
 		if !slices.Contains(have, want) {
 			t.Errorf("edge-1 lacks %s; it has %v", want, have)
 		}
 	}
-	for _, prefix := range []string{"ConfigMap/cinder-config-", "ConfigMap/cinder-scripts-", "Secret/cinder-backend-cinder-nfs-", "Secret/cinder-backup-cinder-backups-"} {
+	for _, prefix := range []string{"ConfigMap/cinder-config-", "Secret/cinder-backend-cinder-nfs-", "Secret/cinder-backup-cinder-backups-"} {
 		if n := len(slices.DeleteFunc(slices.Clone(have), func(s string) bool { return !strings.HasPrefix(s, prefix) })); n != 1 {
 			t.Errorf("edge-1 has %d objects %s*, want one", n, prefix)
 		}

@@ -21,6 +21,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -73,7 +74,9 @@ func TestTakeover(t *testing.T) {
 	})
 	f.run(t, "a detach disables the cluster, until the backend is attached again", func(t *testing.T) {
 		const disabled = "SELECT disabled FROM cinder.clusters WHERE NOT deleted"
-		f.exec(t, "deployment/cinder-scheduler", "sh", "-c", render.ScriptsDir+"/backend-usage rbd:volumes@Ceph_SSD --config-file "+render.SharedConf+"; test $? = 10")
+		// Only the Jobs of a detach mount this script.
+		count := scripts.ConfigMap(f.cinder).Data[scripts.Keys()["backend-usage"]]
+		f.exec(t, "deployment/cinder-scheduler", "sh", "-c", `python3 -c "$0" rbd:volumes@Ceph_SSD --config-file `+render.SharedConf+"; test $? = 10", count)
 		if got := f.sql(t, disabled); got != "1" {
 			t.Errorf("the column disabled of the cluster is %q after the count", got)
 		}

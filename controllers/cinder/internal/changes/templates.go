@@ -18,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/rollout"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -109,7 +110,28 @@ func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplat
 			}
 		}
 	}
-	return true, nil
+	return hasScripts(ctx, p, old, intent)
+}
+
+// hasScripts reports whether the ConfigMap with the scripts has all keys that the old template names. They are lost
+// if somebody has deleted it. This pass has applied the keys of the new template.
+func hasScripts(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
+	name := render.ScriptFilesName(p.Cinder.Name)
+	applied := workload.MountedKeys(intent, name)
+	keys := slices.DeleteFunc(workload.MountedKeys(old, name), func(key string) bool { return slices.Contains(applied, key) })
+	if len(keys) == 0 {
+		return true, nil
+	}
+	hasAll := func(configMap *corev1.ConfigMap) bool {
+		return !slices.ContainsFunc(keys, func(key string) bool { _, ok := configMap.Data[key]; return !ok })
+	}
+	cached, live := &corev1.ConfigMap{}, &corev1.ConfigMap{}
+	if err := client.IgnoreNotFound(p.Scope.Get(ctx, name, cached)); err != nil || hasAll(cached) {
+		return err == nil, err
+	}
+	// A stale cache must not restart a service.
+	_, err := p.GetLive(ctx, name, live)
+	return hasAll(live), err
 }
 
 // sameCredentials reports whether the old Secret or ConfigMap exists, and has the keys, passwords and certificate

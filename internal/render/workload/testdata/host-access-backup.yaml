@@ -125,9 +125,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -137,6 +134,9 @@ spec:
           readOnly: true
         - mountPath: /var/lib/cinder/backup_mount/266724f97f37cb5273c6525010245e68
           name: backup-export-266724f97f37cb5273c6525010245e68
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
         - mountPath: /dev
           name: host-88d9f7b796
         - mountPath: /etc/iscsi
@@ -173,10 +173,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -196,6 +192,10 @@ spec:
             server: nfs-server.openstack.svc.cluster.local
             share: /backups
         name: backup-export-266724f97f37cb5273c6525010245e68
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
       - hostPath:
           path: /dev
           type: Directory
@@ -221,6 +221,6 @@ spec:
             path: multipathd
           - key: on-host
             path: scsi_id
-          name: cinder-scripts
+          name: cinder-script-files
         name: host-commands
 status: {}

@@ -124,9 +124,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -136,6 +133,9 @@ spec:
           readOnly: true
         - mountPath: /etc/cinder/volume.conf.d
           name: volume-config
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
         - mountPath: /dev
           name: host-88d9f7b796
@@ -180,10 +180,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -204,6 +200,10 @@ spec:
           - key: volume.conf
             path: volume.conf
           secretName: secret-nvme
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
       - hostPath:
           path: /dev
           type: Directory
@@ -243,6 +243,6 @@ spec:
             path: scsi_id
           - key: on-host
             path: vendorctl
-          name: cinder-scripts
+          name: cinder-script-files
         name: host-commands
 status: {}

@@ -167,9 +167,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -179,6 +176,9 @@ spec:
           readOnly: true
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
         - mountPath: /etc/cinder/cinder.conf
           name: config
@@ -223,10 +223,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -254,4 +250,8 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

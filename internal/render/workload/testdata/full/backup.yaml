@@ -121,9 +121,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -141,6 +138,9 @@ spec:
           name: export-6f3cb55ed3b423dbb7791aaf3783754f
         - mountPath: /etc/ceph
           name: ceph
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -167,10 +167,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -229,4 +225,8 @@ spec:
               - key: keyring
                 path: ceph.client.cinder.keyring
               name: cinder-backend-rbd-a-1
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 12770ae0153198ab5f17f263f47adc5eee797b2c5dd9c805cdf6888fcff777e3
+    cinder.c5c3.io/job-spec-hash: 0628243e25e5aabab0d214a2f3f3f83290e35aea94d965806a78f12c624b609e
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
       db.example.org:3306/cinder
   labels:
@@ -103,9 +103,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -139,10 +136,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}

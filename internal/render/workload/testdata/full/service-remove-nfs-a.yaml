@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: e043dafb3fc9161311bba7ff1ad0037d63a1c1bde587c9c12b13fb3949fcfa58
+    cinder.c5c3.io/job-spec-hash: ea9211aa519173fbadf2c637072d4f976e2aec97c61aff50eaa61c45694262ab
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -108,9 +108,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -120,6 +117,9 @@ spec:
           readOnly: true
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
       enableServiceLinks: false
       nodeSelector:
@@ -144,10 +144,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -175,4 +171,8 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 104367c44a4c1c12e52179bf655a4d3e3da36812bbe5e0e2952bae3d0b5e8229
+    cinder.c5c3.io/job-spec-hash: 1e7ff91e168da69ce9869df6c2ad68da71257724f26a80815fcc1a672958c466
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -108,9 +108,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -120,6 +117,9 @@ spec:
           readOnly: true
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
       enableServiceLinks: false
       nodeSelector:
@@ -144,10 +144,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -175,4 +171,8 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

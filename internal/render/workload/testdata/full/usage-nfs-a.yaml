@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 6fb6eecdf4d8ab7a3a8509cf3235a424f4d101f0f46bfa1d3da480d3284ef71f
+    cinder.c5c3.io/job-spec-hash: c0595efcde56ecaef35b47a1b3b3417e5c059655a1e33d3d41a69eb8ee70b3a9
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -96,9 +96,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -108,6 +105,9 @@ spec:
           readOnly: true
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
+          readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
       enableServiceLinks: false
       nodeSelector:
@@ -132,10 +132,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -163,4 +159,8 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

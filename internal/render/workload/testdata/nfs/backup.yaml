@@ -121,9 +121,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -137,6 +134,9 @@ spec:
           name: export-bb24eb5d4e77fcb2863c0417fa8358cc
         - mountPath: /var/lib/cinder/backup_mount/266724f97f37cb5273c6525010245e68
           name: backup-export-266724f97f37cb5273c6525010245e68
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 42424
@@ -158,10 +158,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -197,4 +193,8 @@ spec:
             server: nfs-server.openstack.svc.cluster.local
             share: /backups
         name: backup-export-266724f97f37cb5273c6525010245e68
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: b1352583ea9008ba2cdff29f5c0e7c62580f2024e3f878b531cfab35628c6800
+    cinder.c5c3.io/job-spec-hash: da44e7f48798804992107e2cc3fb81f6d64ac8e12819e205eeff00d1d3a2b21b
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -82,9 +82,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -106,10 +103,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: b99147b965f7fb69bee7e459b5900b26bdf2c5f8b0f65ac87fbe0c171e0ab430
+    cinder.c5c3.io/job-spec-hash: 0d6e7b41b8989030619a7bd7fc58b1c6f67cd18d552bc7260c7371865b7892c0
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -89,13 +89,13 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
           name: tmp
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -113,12 +113,12 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
         name: tmp
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -121,9 +121,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -136,6 +133,9 @@ spec:
           readOnly: true
         - mountPath: /var/lib/cinder/mnt/bb24eb5d4e77fcb2863c0417fa8358cc
           name: export-bb24eb5d4e77fcb2863c0417fa8358cc
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 42424
@@ -157,10 +157,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}
@@ -189,4 +185,8 @@ spec:
             server: nfs-server.openstack.svc.cluster.local
             share: /other
         name: export-bb24eb5d4e77fcb2863c0417fa8358cc
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 2b8277d8601eaaa93e0b5ce7b06c41f5d1872d6d66e3ad5a93bc69f5cdda1d5b
+    cinder.c5c3.io/job-spec-hash: b94c9058220eafeee7b185b7827154b7780618b80fb30c213ac1699576500a34
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -67,9 +67,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -91,10 +88,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}

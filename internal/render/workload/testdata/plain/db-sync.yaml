@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 144172d6305b81204652a929f3cd19fd68959cf1937271a3ec2bc671dc4692e9
+    cinder.c5c3.io/job-spec-hash: da2b566bd486581b5ad8d309a74a8a4b10fc1f38bfeef1600fc026e2fad04d21
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder:2026.1 db.example.org:3306/cinder
   labels:
     app.kubernetes.io/component: job
@@ -80,9 +80,6 @@ spec:
         - mountPath: /etc/cinder/secret.conf.d
           name: secret-config
           readOnly: true
-        - mountPath: /etc/cinder/scripts
-          name: scripts
-          readOnly: true
         - mountPath: /var/lib/cinder
           name: state
         - mountPath: /tmp
@@ -104,10 +101,6 @@ spec:
         name: config
       - emptyDir: {}
         name: secret-config
-      - configMap:
-          defaultMode: 365
-          name: cinder-scripts
-        name: scripts
       - emptyDir: {}
         name: state
       - emptyDir: {}

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package scripts
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/storage"
+)
+
+// correctionsDir is the Python package with a file for each of v1alpha1.Corrections. The files that begin
+// with an underscore are shared code.
+const correctionsDir = "corrections/"
+
+// Pod has the properties of a pod that decide which files it runs.
+type Pod struct {
+	Component v1alpha1.Component
+	// Storage is the probe of the driver of a volume or backup service. It tells the kind of the storage.
+	Storage storage.ProbeTest
+	// Keystone says that the API checks tokens.
+	Keystone bool
+	// HostAccess says that the pod is root on its node.
+	HostAccess bool
+	// Script is the script that a Job runs, if any.
+	Script string
+}
+
+const (
+	api       = v1alpha1.ComponentAPI
+	scheduler = v1alpha1.ComponentScheduler
+	volume    = v1alpha1.ComponentVolume
+	backup    = v1alpha1.ComponentBackup
+)
+
+// runBy says which pods run a file. The first row with a matching pattern applies. A correction also
+// requires one of its components in v1alpha1.Corrections.
+var runBy = []struct {
+	patterns string
+	runs     func(Pod) bool
+}{
+	{"health cinder_heartbeat.py cinder_driver.py detaching", in(scheduler, volume, backup)},
+	{"probes.json", in(volume, backup)},
+	{"cinder_objects.py", func(p Pod) bool { return p.Storage == storage.ProbeS3 || p.Storage == storage.ProbeSwift }},
+	{"corrections/swift_login.py", func(p Pod) bool { return p.Storage == storage.ProbeSwift }},
+	// The class of a backend of the type Driver may be any subclass of the NFS driver.
+	{"corrections/_nfs.py corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},
+	{"keystone corrections/keystone_url.py corrections/access_rules.py", func(p Pod) bool { return p.Keystone }},
+	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
+	{"corrections/_refusals.py", in(api, volume, backup)},
+	{"start sudo sitecustomize.py corrections/*", in(api, scheduler, volume, backup)},
+	{"backend-usage", func(p Pod) bool { return p.Script == "backend-usage" }},
+	{"check-heartbeats", func(p Pod) bool { return p.Script == "check-heartbeats" }},
+}
+
+func in(components ...v1alpha1.Component) func(Pod) bool {
+	return func(p Pod) bool { return slices.Contains(components, p.Component) }
+}
+
+// Paths returns the sorted paths below render.ScriptsDir of the files that the pod runs.
+func (p Pod) Paths() []string {
+	var paths []string
+	for _, file := range rules() {
+		if file.runs(p) {
+			paths = append(paths, file.path)
+		}
+	}
+	return paths
+}
+
+// rule says which pods run one file.
+type rule struct {
+	path string
+	runs func(Pod) bool
+}
+
+var rules = sync.OnceValue(func() (all []rule) {
+	for _, file := range slices.Sorted(maps.Keys(Keys())) {
+		runs := rowOf(file)
+		if module, ok := strings.CutPrefix(file, correctionsDir); ok && !strings.HasPrefix(module, "_") {
+			// An unknown correction has no component.
+			correction, _ := v1alpha1.CorrectionNamed(strings.ReplaceAll(strings.TrimSuffix(module, ".py"), "_", "-"))
+			row := runs
+			runs = func(p Pod) bool { return correction.RunsIn(p.Component) && row(p) }
+		}
+		all = append(all, rule{file, runs})
+	}
+	return all
+})
+
+// rowOf returns the condition of a file in runBy. No pod runs a file without a row, which fails a test.
+func rowOf(file string) func(Pod) bool {
+	for _, row := range runBy {
+		if slices.ContainsFunc(strings.Fields(row.patterns), func(pattern string) bool { return must(path.Match(pattern, file)) }) {
+			return row.runs
+		}
+	}
+	return in()
+}

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
+)
+
+const scriptsMode int32 = 0o555
+
+// addScripts mounts the files that a pod runs. Call it after the storage, which decides about host access.
+func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod) {
+	pod.HostAccess = len(m.host) > 0
+	var items []corev1.KeyToPath
+	for _, path := range pod.Paths() {
+		if key, known := f.ScriptKeys[path]; known {
+			items = append(items, corev1.KeyToPath{Key: key, Path: path})
+		}
+	}
+	m.add(volumeScripts, render.ScriptsDir, true, scriptFiles(c, items))
+}
+
+func scriptFiles(c *v1alpha1.Cinder, items []corev1.KeyToPath) corev1.VolumeSource {
+	source := configMap(render.ScriptFilesName(c.Name), items...)
+	source.ConfigMap.DefaultMode = ptr.To(scriptsMode)
+	return source
+}
+
+// MountedScripts returns the name of the ConfigMap with the scripts that the pods of a template mount,
+// or an empty string.
+func MountedScripts(template corev1.PodTemplateSpec) string {
+	for _, v := range template.Spec.Volumes {
+		if v.Name == volumeScripts && v.ConfigMap != nil {
+			return v.ConfigMap.Name
+		}
+	}
+	return ""
+}
+
+// MountedKeys returns the keys of a ConfigMap that a template names. Its pods cannot start without them.
+func MountedKeys(template corev1.PodTemplateSpec, configMap string) []string {
+	var keys []string
+	for _, v := range template.Spec.Volumes {
+		if v.ConfigMap != nil && v.ConfigMap.Name == configMap {
+			for _, item := range v.ConfigMap.Items {
+				keys = append(keys, item.Key)
+			}
+		}
+	}
+	return keys
+}

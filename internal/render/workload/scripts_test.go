@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload_test
+
+import (
+	"maps"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/render/scripts"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// everyKindOfPod renders a template for each kind of pod. The name of a service begins with its component.
+func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
+	c, f := plain()
+	f.ScriptKeys = keys
+	all := objects(c, f)
+	all["api-keystone"] = workload.API(rendertest.KeystoneCinder(), f)
+
+	array := rendertest.NFSBackend("array")
+	array.Spec.Type, array.Spec.NFS = v1alpha1.CinderBackendTypeDriver, nil
+	array.Spec.Driver = &v1alpha1.DriverBackendSpec{Class: "vendor.Driver", HostAccess: &v1alpha1.HostAccessSpec{Backups: true}}
+	for name, b := range map[string]*v1alpha1.CinderBackend{"nfs": rendertest.NFSBackend("a"), "ceph": rendertest.RBDBackend("a"), "host": array} {
+		all["volume-"+name] = workload.Volume(c, f, rendertest.Backend(b, "secret", "key"))
+	}
+	for name, b := range map[string]*v1alpha1.CinderBackupBackend{
+		"nfs": rendertest.NFSBackup("b"), "ceph": rendertest.RBDBackup("b"), "s3": rendertest.S3Backup("b"), "swift": rendertest.SwiftBackup("b"),
+	} {
+		f.Backup = rendertest.BackupTarget(b, "secret", "key")
+		all["backup-"+name], _ = workload.Backup(c, f)
+	}
+	f.Backends, f.Backup = []render.Backend{rendertest.Backend(array, "secret", "key")}, rendertest.BackupTarget(rendertest.NFSBackup("b"), "secret", "")
+	all["backup-host"], _ = workload.Backup(c, f)
+
+	all["first-sync"] = workload.FirstDBSync(c, f, nil, "")
+	all["usage"] = workload.BackendUsage(c, f, array, "")
+	all["remove"] = workload.ServiceRemove(c, f, array, false)
+	all["remove-with-volumes"] = workload.ServiceRemove(c, f, array, true)
+	all["cleanup"] = workload.BackupCleanup(c, f)
+	return templates(all)
+}
+
+func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
+	const (
+		api       = " api api-keystone "
+		scheduler = " scheduler "
+		volume    = " volume-ceph volume-host volume-nfs "
+		backup    = " backup-ceph backup-host backup-nfs backup-s3 backup-swift "
+		services  = api + scheduler + volume + backup
+		maybeNFS  = "volume-host volume-nfs"
+	)
+	restarts := map[string]string{
+		"start":                       services,
+		"sudo":                        services,
+		"sitecustomize.py":            services,
+		"health":                      scheduler + volume + backup,
+		"cinder_heartbeat.py":         scheduler + volume + backup,
+		"cinder_driver.py":            scheduler + volume + backup,
+		"detaching":                   scheduler + volume + backup, // the operator never changes its key
+		"probes.json":                 volume + backup,
+		"cinder_objects.py":           "backup-s3 backup-swift",
+		"keystone":                    "api-keystone",
+		"on-host":                     "backup-host volume-host",
+		"host-access.conf":            "backup-host volume-host",
+		"backend-usage":               "remove usage",
+		"check-heartbeats":            "first-sync",
+		"corrections/_nfs.py":         maybeNFS,
+		"corrections/_refusals.py":    api + volume + backup,
+		"corrections/swift_login.py":  "backup-swift",
+		"corrections/keystone_url.py": "api-keystone",
+		"corrections/access_rules.py": "api-keystone",
+	}
+	byComponent := map[v1alpha1.Component]string{
+		v1alpha1.ComponentAPI: api, v1alpha1.ComponentScheduler: scheduler, v1alpha1.ComponentVolume: volume, v1alpha1.ComponentBackup: backup,
+	}
+	for _, correction := range v1alpha1.Corrections() {
+		file := "corrections/" + strings.ReplaceAll(correction.Name, "-", "_") + ".py"
+		if _, shipped := scripts.Keys()[file]; !shipped {
+			t.Errorf("the correction %s has no file %s", correction.Name, file)
+		}
+		switch {
+		case strings.HasPrefix(correction.Name, "nfs-"):
+			restarts[file] = maybeNFS
+			if !slices.Equal(correction.Components, []v1alpha1.Component{v1alpha1.ComponentVolume}) {
+				t.Errorf("the correction %s names %v, but only volume services mount it", correction.Name, correction.Components)
+			}
+		case restarts[file] == "":
+			for _, component := range correction.Components {
+				restarts[file] += byComponent[component]
+			}
+		}
+	}
+
+	before := everyKindOfPod(scripts.Keys())
+	for file := range scripts.Keys() {
+		keys := maps.Clone(scripts.Keys())
+		keys[file] = scripts.Key(file, "# another comment")
+		var got []string
+		for name, template := range everyKindOfPod(keys) {
+			if !reflect.DeepEqual(template, before[name]) {
+				got = append(got, name)
+			}
+		}
+		want := restarts[file]
+		if want == "" && strings.HasPrefix(file, "corrections/_") {
+			want = services
+		}
+		slices.Sort(got)
+		if len(got) == 0 {
+			t.Errorf("no pod mounts %s: add it to the table runBy or to v1alpha1.Corrections", file)
+		} else if want := slices.Sorted(strings.FieldsSeq(want)); !slices.Equal(got, want) {
+			t.Errorf("a change of %s restarts %v, want %v", file, got, want)
+		}
+	}
+}
+
+func TestScripts_APodMountsTheFilesThatItNames(t *testing.T) {
+	configMap := scripts.ConfigMap(rendertest.Cinder())
+	for name, template := range everyKindOfPod(scripts.Keys()) {
+		for _, key := range workload.MountedKeys(template, configMap.Name) {
+			if _, ok := configMap.Data[key]; !ok {
+				t.Errorf("%s mounts the key %s, which the ConfigMap lacks", name, key)
+			}
+		}
+		var items []corev1.KeyToPath
+		if source := mounted(template)[render.ScriptsDir].ConfigMap; source != nil {
+			if items = source.Items; len(items) == 0 {
+				t.Errorf("%s mounts the whole ConfigMap", name)
+			}
+		}
+		// The commands and the probes have the paths.
+		for _, rest := range strings.Split(rendertest.JSON(t, template.Spec.Containers), render.ScriptsDir+"/")[1:] {
+			file := rest[:strings.IndexAny(rest, `" `)]
+			if !slices.ContainsFunc(items, func(item corev1.KeyToPath) bool { return item.Path == file }) {
+				t.Errorf("%s runs %s, and does not mount it", name, file)
+			}
+		}
+	}
+}
+
+func TestScripts_APodMountsTheModulesThatItsFilesImport(t *testing.T) {
+	// An indented import may depend on the kind of the pod.
+	imports := regexp.MustCompile(`(?m)^(?:from \.(\w+) import|from \. import ([\w, ]+)|(?:from|import) (cinder_\w+))`)
+	data := scripts.ConfigMap(rendertest.Cinder()).Data
+	for name, template := range everyKindOfPod(scripts.Keys()) {
+		source := mounted(template)[render.ScriptsDir].ConfigMap
+		if source == nil {
+			continue
+		}
+		for _, item := range source.Items {
+			for _, match := range imports.FindAllStringSubmatch(data[item.Key], -1) {
+				for module := range strings.SplitSeq(strings.Join(match[1:], ""), ", ") {
+					module, _, _ = strings.Cut(module, " as ")
+					file := module + ".py"
+					if match[3] == "" {
+						file = "corrections/" + file
+					}
+					// A name without a file is an attribute of the package.
+					if _, shipped := scripts.Keys()[file]; shipped && !slices.ContainsFunc(source.Items, func(i corev1.KeyToPath) bool { return i.Path == file }) {
+						t.Errorf("%s mounts %s, but not its import %s", name, item.Path, file)
+					}
+				}
+			}
+		}
+	}
+}
