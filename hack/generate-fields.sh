@@ -14,7 +14,7 @@ trap 'rm -rf "${scratch}"' EXIT
 
 cat >"${scratch}/config.yaml" <<'END'
 processor:
-  ignoreTypes: ['\.(Cinder|CinderBackend|CinderBackupBackend|CinderRollout|TargetCluster)List$', 'LoggingSettings$', 'StorageBlocks?$']
+  ignoreTypes: ['\.(Cinder|CinderBackend|CinderBackupBackend|CinderRollout|TargetCluster)List$', 'LoggingSettings$', 'StorageBlocks?$', '\.Correction$']
 render:
   kubernetesVersion: "1.36"
 END

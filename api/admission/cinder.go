@@ -135,6 +135,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.secretStore(path.Child("secretStoreRef"), spec.SecretStoreRef)
 	c.extraConfig(path.Child("extraConfig"), obj, old)
 	c.secretConfig(path.Child("secretConfig"), obj, old)
+	c.corrections(path.Child("corrections", "disabled"), obj, old)
 }
 
 func deploymentPath(component v1alpha1.Component) *field.Path {

@@ -148,6 +148,8 @@ func list(errs field.ErrorList) string {
 var beyondSchemas = map[string]string{
 	"invalid-cinder-schema/129-extra-config-value-type.yaml": "spec.extraConfig[no_such_section][key]: no such option in the cinder 2026.1 option catalog",
 	"invalid-cinder-schema/190-maintenance-too-long.yaml":    "spec.maintenance.windows[0].timeZone: unknown time zone",
+	"invalid-cinder-schema/197-corrections-too-many.yaml":    "spec.corrections.disabled: no such correction",
+	"invalid-cinder-schema/198-correction-too-long.yaml":     "spec.corrections.disabled: no such correction",
 	"invalid-cinderbackend-schema/06-cinder-too-long.yaml":   "metadata.name: name and cinderRef.name must together be at most 47 characters",
 }
 

@@ -64,6 +64,8 @@ var (
 		"must be http:// or https://, a host name or an IPv4 address, and an optional port and path, such as https://storage.example.org:8443")
 	patternUUID = newPattern(`^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$`,
 		"must be a UUID with its four hyphens, such as 457eb676-33da-42ec-9a8c-9293d545c337")
+	patternCorrection = newPattern(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`,
+		"must be the name of a correction: lower-case letters, digits and hyphens, with a letter or digit at both ends")
 )
 
 // match rejects a value that does not match the pattern.

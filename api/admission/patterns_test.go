@@ -75,6 +75,7 @@ func TestPatterns_AreSaidInTheSameWordsBySchemasAndWebhooks(t *testing.T) {
 		patternRelease, patternRepository, patternTag, patternDigest, patternSubdomain, patternOptionalName, patternDataKey,
 		patternHost, patternDatabase, patternStorageSize, patternOneLine, patternEndpoint, patternNFSServer, patternNFSPath,
 		patternMountOptions, patternCephName, patternCephCluster, patternMonitor, patternIPv4CIDR, patternUUID, patternServerURL,
+		patternCorrection,
 	} {
 		words[p.String()], unused[p.String()] = p.words, true
 		if !strings.HasPrefix(p.words, "must ") || strings.ContainsAny(p.words, `^$\`) {

@@ -207,6 +207,11 @@ type CinderSpec struct {
 	// +kubebuilder:validation:MaxProperties=16
 	SecretConfig map[string]SecretOptions `json:"secretConfig,omitempty"`
 
+	// corrections switches off changes that the operator makes to Cinder's code in
+	// the pods. By default the services run all corrections that they need.
+	// +optional
+	Corrections *CorrectionsSpec `json:"corrections,omitempty"`
+
 	// maintenance lets a change that restarts pods or migrates the schema wait for a
 	// window, or for the end of running work. By default a change acts at once.
 	// +optional
@@ -320,6 +325,14 @@ type CinderStatus struct {
 	// +optional
 	// +listType=atomic
 	Services []ServiceStatus `json:"services,omitempty"`
+
+	// corrections are the changes to Cinder's code that are active, missing or
+	// disabled. Services with the same state share an entry. A service is listed only
+	// while it has a ready pod and the reporter has recent data of it. A missing
+	// correction does not count for Ready.
+	// +optional
+	// +listType=atomic
+	Corrections []CorrectionsStatus `json:"corrections,omitempty"`
 
 	// targetCluster is the cluster that has the objects of this Cinder. The operator
 	// compares its UID to detect that the registration points to another cluster.

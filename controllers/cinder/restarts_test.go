@@ -112,6 +112,12 @@ var cinderRestarts = []restart{
 		c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
 	}, nil},
 	{"spec.logging", "asvb", "", func(c *v1alpha1.Cinder) { c.Spec.Logging = &v1alpha1.LoggingSpec{Debug: ptr.To(true)} }, nil},
+	{"spec.corrections.disabled", "asvb", "only those that run a [correction](corrections.md) that you add or remove", func(c *v1alpha1.Cinder) {
+		c.Spec.Corrections = &v1alpha1.CorrectionsSpec{}
+		for _, correction := range v1alpha1.Corrections() {
+			c.Spec.Corrections.Disabled = append(c.Spec.Corrections.Disabled, correction.Name)
+		}
+	}, nil},
 	{"spec.policyOverrides", "a", "", func(c *v1alpha1.Cinder) {
 		c.Spec.PolicyOverrides = &v1alpha1.PolicySpec{Rules: map[string]v1alpha1.PolicyRule{"volume:create": "role:member"}}
 	}, nil},

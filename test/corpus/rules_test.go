@@ -68,6 +68,7 @@ var admissionRules = map[string]map[string]verbs{
 		"secret-config-names":    both,
 		"secret-config-owned":    both,
 		"pod-metadata":           both, // the syntax of labels and annotations
+		"correction-known":       both, // a name that is added to spec.corrections.disabled
 		"all-at-once":            both,
 	},
 	"cinderbackend": with(shared, map[string]verbs{

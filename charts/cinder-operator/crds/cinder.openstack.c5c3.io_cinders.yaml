@@ -2051,6 +2051,29 @@ spec:
                     > 0)
                 - message: clusterRef.name must not contain a newline
                   rule: '!has(self.clusterRef) || !self.clusterRef.name.matches(''[\\n\\r]'')'
+              corrections:
+                description: |-
+                  corrections switches off changes that the operator makes to Cinder's code in
+                  the pods. By default the services run all corrections that they need.
+                properties:
+                  disabled:
+                    description: |-
+                      disabled names the corrections that the services do not run. Without a guard,
+                      Cinder can damage data; the webhook warns of the risk of each name. A change
+                      restarts the services that run the correction. At most 64 names of at most 63
+                      characters.
+                    items:
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be the name of a correction: lower-case letters,
+                          digits and hyphens, with a letter or digit at both ends'
+                        rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: set
+                type: object
               database:
                 description: database configures the connection to the SQL database.
                 properties:
@@ -5797,6 +5820,57 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              corrections:
+                description: |-
+                  corrections are the changes to Cinder's code that are active, missing or
+                  disabled. Services with the same state share an entry. A service is listed only
+                  while it has a ready pod and the reporter has recent data of it. A missing
+                  correction does not count for Ready.
+                items:
+                  description: |-
+                    CorrectionsStatus is the state of the corrections in some services. A correction
+                    that these services do not need is in none of the lists.
+                  properties:
+                    active:
+                      description: active are the corrections that run.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    disabled:
+                      description: disabled are the corrections that spec.corrections.disabled
+                        has switched off.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    missing:
+                      description: |-
+                        missing are the corrections that cannot run, because the image lacks what they
+                        need. The log of the service says what that is.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    missingGuards:
+                      description: |-
+                        missingGuards are those of the missing corrections that protect data. The
+                        services refuse the guarded operations for the volumes at risk.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    services:
+                      description: |-
+                        services are the services that have reported this state: api, scheduler,
+                        volume-<backend> or backup.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               endpoint:
                 description: endpoint is the URL of the API.
                 type: string

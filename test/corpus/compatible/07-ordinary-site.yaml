@@ -19,6 +19,7 @@ spec:
   podAnnotations:
     example.org/owner: Storage team, second floor
   deletionProtection: true
+  corrections: {}
   maintenance:
     windows:
     - {schedule: "0 2 * * 6", duration: 4h, timeZone: Europe/Berlin}

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package admission
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// corrections rejects an unknown name only when the user adds it. Another version of the operator may
+// have accepted a stored one.
+func (c *check) corrections(path *field.Path, obj, old *v1alpha1.Cinder) {
+	names := obj.Spec.DisabledCorrections()
+	c.count(path, len(names), 0, 64)
+	var unknown []string
+	for i, name := range names {
+		c.required(path.Index(i), name, validation.DNS1123LabelMaxLength, patternCorrection)
+		switch correction, known := v1alpha1.CorrectionNamed(name); {
+		case slices.Contains(names[:i], name):
+			c.errs = append(c.errs, field.Duplicate(path.Index(i), name))
+		case known && correction.Guard:
+			c.warn("%s: the guard %s is switched off. %s", path, name, correction.Risk)
+		case known:
+			c.warn("%s: the correction %s is switched off. %s", path, name, correction.Risk)
+		case old != nil && slices.Contains(old.Spec.DisabledCorrections(), name):
+			c.warn("%s: this operator has no correction %q, so the entry has no effect", path, name)
+		default:
+			unknown = append(unknown, name)
+		}
+	}
+	if len(unknown) == 0 {
+		return
+	}
+	var valid []string
+	for _, correction := range v1alpha1.Corrections() {
+		valid = append(valid, correction.Name)
+	}
+	slices.Sort(valid)
+	c.invalid(path, strings.Join(unknown, ", "), "no such correction; the valid names are %s", strings.Join(valid, ", "))
+}

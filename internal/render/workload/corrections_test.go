@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload_test
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+func TestDisabledCorrections_ChangeOnlyThePodsThatRunThem(t *testing.T) {
+	c, f := full()
+	before := templates(objects(c, f))
+	all := v1alpha1.Corrections()
+	for _, disabled := range append(slices.Collect(slices.Chunk(all, 1)), all) {
+		// The unknown name is here as if the Cinder had bypassed admission.
+		c.Spec.Corrections = &v1alpha1.CorrectionsSpec{Disabled: []string{"unknown"}}
+		for _, correction := range disabled {
+			c.Spec.Corrections.Disabled = append(c.Spec.Corrections.Disabled, correction.Name)
+		}
+		for name, template := range templates(objects(c, f)) {
+			component, _, _ := strings.Cut(template.Labels[render.LabelComponent], "-")
+			var want []string
+			for _, correction := range disabled {
+				if correction.RunsIn(v1alpha1.Component(component)) {
+					want = append(want, correction.Name)
+				}
+			}
+			slices.Sort(want)
+			if len(want) > 0 {
+				env := &template.Spec.Containers[0].Env
+				i := slices.Index(*env, corev1.EnvVar{Name: "CINDER_CORRECTIONS_DISABLED", Value: strings.Join(want, ",")})
+				if i < 0 {
+					t.Fatalf("%s does not disable %v: %v", name, want, *env)
+				}
+				*env = slices.Delete(*env, i, i+1)
+			}
+			if !reflect.DeepEqual(template, before[name]) {
+				t.Errorf("%v changes %s, which runs only %v of them", c.Spec.Corrections.Disabled, name, want)
+			}
+		}
+	}
+}

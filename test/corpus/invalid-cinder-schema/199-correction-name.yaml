@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.corrections.disabled[0]: should match '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+# expect: spec.corrections.disabled[0]: must be the name of a correction
+# valid: {spec: {corrections: {disabled: []}}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: Cinder
+metadata:
+  name: cinder
+spec:
+  openStackRelease: '2026.1'
+  image:
+    repository: registry.example.org/openstack/cinder
+    tag: '2026.1'
+  database:
+    host: mariadb.example.org
+    database: cinder
+    secretRef:
+      name: cinder-db
+  cache:
+    servers:
+    - memcached.example.org:11211
+  messaging:
+    secretRef:
+      name: cinder-bus
+  corrections:
+    disabled: ['one,two']
