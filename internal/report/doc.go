@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package report reads what the reporter of a Cinder says about its services, pools and work.
+// Package report reads what the reporter of a Cinder says about its services, pools, work and corrections.
 // docs/reference/reporter.md describes the format.
 //
 // The report comes from a pod on a target cluster, so Parse distrusts it. A parsed Report has only
-// known words, host names that are safe to print, and numbers within limits.
+// known words, names that are safe to print, and numbers within limits.
 package report

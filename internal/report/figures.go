@@ -59,10 +59,11 @@ func (r *Report) Summary(now time.Time) string {
 	}
 	sum := sha256.New()
 	note := func(values ...any) { _, _ = fmt.Fprintln(sum, values...) } // a hash never fails
-	for _, part := range []Part{r.Services.Part, r.Pools.Part, r.Work.Part} {
+	for _, part := range []Part{r.Services.Part, r.Pools.Part, r.Work.Part, r.Corrections.Part} {
 		note(part.Fresh(now), part.Error)
 	}
 	note(r.Services.ReadOnly, r.Services.Items)
+	note(r.Corrections.Items)
 	for _, pool := range r.Pools.Items {
 		percent, known := pool.FullPercent()
 		note(pool.Host, pool.Full, pool.Down, known, math.Round(percent))

@@ -42,6 +42,7 @@ func Parse(body []byte, now time.Time) (*Report, error) {
 	r.Services.clean(now)
 	r.Pools.clean(now)
 	r.Work.clean(now)
+	r.Corrections.clean(now)
 	return r, nil
 }
 
@@ -54,6 +55,9 @@ func (r *Report) Or(earlier *Report) *Report {
 	keep(&r.Services, earlier.Services, &r.Services.Part)
 	keep(&r.Pools, earlier.Pools, &r.Pools.Part)
 	keep(&r.Work, earlier.Work, &r.Work.Part)
+	if r.Corrections.served() {
+		keep(&r.Corrections, earlier.Corrections, &r.Corrections.Part)
+	}
 	return r
 }
 

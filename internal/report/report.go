@@ -25,11 +25,17 @@ type Report struct {
 	Services Services `json:"services"`
 	Pools    Pools    `json:"pools"`
 	Work     Work     `json:"work"`
+	// Corrections is empty in the report of an older reporter.
+	Corrections Corrections `json:"corrections"`
 }
 
-// Complete reports whether the reporter has tried to read every part.
+// Complete reports whether the reporter has tried to read every part that it has.
 func (r *Report) Complete() bool {
-	return !slices.ContainsFunc([]Part{r.Services.Part, r.Pools.Part, r.Work.Part}, func(p Part) bool { return p.AgeSeconds == nil && p.Error == "" })
+	parts := []Part{r.Services.Part, r.Pools.Part, r.Work.Part}
+	if r.Corrections.served() {
+		parts = append(parts, r.Corrections.Part)
+	}
+	return !slices.ContainsFunc(parts, func(p Part) bool { return p.AgeSeconds == nil && p.Error == "" })
 }
 
 // Part says how old the data of one part is.
@@ -76,8 +82,9 @@ type Services struct {
 	Items    []Service `json:"items"`
 }
 
-// The binaries of the services.
+// The binaries of the services. The API has no row in the table of services.
 const (
+	BinaryAPI       = "cinder-api"
 	BinaryScheduler = "cinder-scheduler"
 	BinaryVolume    = "cinder-volume"
 	BinaryBackup    = "cinder-backup"

@@ -75,6 +75,10 @@ func TestReporter_WritesEachFieldThatTheHubReads(t *testing.T) {
 			Hosts:  []report.Host{{Host: "cinder@a", Volumes: 1}},
 			States: []report.State{{Kind: report.KindVolume, State: "creating", Count: 1, Stuck: 1}},
 		},
+		Corrections: report.Corrections{Part: part(10), Items: []report.CorrectionStates{{
+			Binary: report.BinaryVolume, Hosts: []string{"cinder@a"},
+			Active: []string{"is-active"}, Missing: []string{"is-missing"}, Disabled: []string{"is-disabled"},
+		}}},
 	}
 	want.Work.Failures.NoValidBackend, want.Work.Failures.Other = ptr.To[uint32](1), ptr.To[uint32](0)
 	if got := sampleReport(t, "small", now); !reflect.DeepEqual(got, want) {
@@ -85,7 +89,7 @@ func TestReporter_WritesEachFieldThatTheHubReads(t *testing.T) {
 func TestReporter_SaysNothingBeforeItsFirstRead(t *testing.T) {
 	now := time.Now()
 	got := sampleReport(t, "unread", now)
-	if got.Services.Fresh(now) || got.Pools.Fresh(now) || got.Work.Fresh(now) || got.Work.Failures.Other != nil {
+	if got.Services.Fresh(now) || got.Pools.Fresh(now) || got.Work.Fresh(now) || got.Corrections.Fresh(now) || got.Work.Failures.Other != nil {
 		t.Errorf("the hub reads %+v, want no fresh part", got)
 	}
 }
@@ -95,5 +99,8 @@ func TestReporter_StaysWithinTheSizeLimit(t *testing.T) {
 	// The hub sorts the volume service behind thousands of stale backup services.
 	if rows := got.Services.Items; len(rows) < 100 || !rows[len(rows)-1].Up {
 		t.Errorf("the report has %d services, want many, and the one that is up among them", len(rows))
+	}
+	if states := got.Corrections.Of(report.BinaryVolume, "cinder@a"); len(states.Missing) == 0 {
+		t.Errorf("the missing correction has no room in the report: %+v", states)
 	}
 }

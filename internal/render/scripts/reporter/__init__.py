@@ -7,7 +7,7 @@ only the report, so none of them waits for another.
 
     main       configuration and wiring
     readers    when each part is read
-    queries    services and work, as SQL
+    queries    services, corrections and work, as SQL
     capacity   pools, as the scheduler's capacity filter sees them
     report     the last result of each part, and its JSON
     server     HTTP

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Services and work, as SQL for MariaDB and MySQL. No statement selects a user's data.
+"""Services, corrections and work, as SQL for MariaDB and MySQL. None selects a user's data.
 
 Cinder writes times in UTC by the clocks of its pods, and the scheduler compares them with its own
 clock. So now is the time of this pod, in UTC and without a zone. The clock and the time zone of the
@@ -13,10 +13,12 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
-from .report import Data, fit
+from .report import LOG, MAX_CORRECTIONS_BYTES, Data, encode, fit
 
 # More rows than this never fit into the report. The limit bounds the memory for an answer.
 MAX_ROWS = 4000
+# A service has a row for each of its corrections.
+MAX_CORRECTION_ROWS = 16000
 
 # These states end within seconds. So does creating, until the scheduler has chosen a host.
 # reserved is not among them: the volumes of a shelved server stay in it for any time.
@@ -40,6 +42,10 @@ ERROR = "error"
 # The detail of a user message that means "Could not find any available weighted backend".
 NO_VALID_BACKEND = "003"
 
+# Each service writes the states of its corrections every 5 minutes, and no row says that it ended.
+CORRECTIONS_LIMIT = timedelta(minutes=15)
+CORRECTION_STATES = ("active", "missing", "disabled")
+
 
 class Query(Protocol):
     """Runs a statement with :named parameters, and returns its rows."""
@@ -57,6 +63,12 @@ WHERE deleted = 0 AND host <> ''
 ORDER BY updated_at DESC, id LIMIT {MAX_ROWS}"""
 
 HEARTBEATS = "SELECT COUNT(*) FROM services WHERE deleted = 0 AND updated_at >= :since"
+
+# Drivers keep credentials in other namespaces of this table. Missing corrections come first.
+CORRECTIONS = f"""
+SELECT initiator, `key`, value FROM driver_initiator_data
+WHERE namespace = 'cinder-operator.corrections' AND updated_at >= :since
+ORDER BY value <> 'missing', initiator, `key` LIMIT {MAX_CORRECTION_ROWS}"""
 
 # The inner query reads only the index on (deleted, host).
 HOSTS = f"""
@@ -127,6 +139,29 @@ def heartbeats_since(query: Query, since: datetime) -> bool:
     """Return whether any service has written a heartbeat since then."""
     [[count]] = query(HEARTBEATS, {"since": _time(since)})
     return bool(count)
+
+
+def corrections(query: Query, now: datetime) -> list[Data]:
+    """Return the items of the part corrections. Hosts with the same states share an item."""
+    rows = query(CORRECTIONS, {"since": _time(now - CORRECTIONS_LIMIT)})
+    by_service: dict[str, dict[str, list[str]]] = {}
+    for initiator, name, state in rows:
+        if state in CORRECTION_STATES:
+            by_service.setdefault(initiator, {}).setdefault(state, []).append(name)
+    items: dict[bytes, Data] = {}
+    size = 0
+    # The services keep the order of the rows, so those that miss a correction get room first.
+    for kept, (initiator, states) in enumerate(by_service.items()):
+        binary, _, host = initiator.partition(" ")
+        item: Data = {"binary": binary, "hosts": []}
+        item.update({state: states.get(state, []) for state in CORRECTION_STATES})
+        key = encode(item)
+        size += len(encode(host)) + 1 + (0 if key in items else len(key) + 1)
+        if size > MAX_CORRECTIONS_BYTES:
+            LOG.warning("the report has room for the corrections of %d services", kept)
+            break
+        items.setdefault(key, item)["hosts"].append(host)
+    return list(items.values())
 
 
 def work(query: Query, now: datetime) -> Data:

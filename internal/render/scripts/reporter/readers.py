@@ -48,7 +48,7 @@ def as_read_error(error: Exception, source: Source) -> ReadError:
 
 
 class DatabaseReader:
-    """Reads services in each step, and work when it is due, on one connection."""
+    """Reads services and corrections in each step, and work when it is due, on one connection."""
 
     def __init__(
         self,
@@ -78,17 +78,28 @@ class DatabaseReader:
         except Exception as error:  # noqa: BLE001 - the report shows every failure
             failure = as_read_error(error, "database")
             report.services.fail(failure, report.INTERVAL)
+            report.corrections.fail(failure, report.INTERVAL)
             if self._clock() >= self._work_due:
                 report.work.fail(failure, report.work.state.interval)
             return
         report.services.succeed(
             {"readOnly": read_only, "items": items}, report.INTERVAL
         )
+        self._read_corrections()
         if self._clock() >= self._work_due:
             self._read_work()
         if read_only:
             # After a switchover, this connection stays on the former primary.
             database.close()
+
+    def _read_corrections(self) -> None:
+        part = self._report.corrections
+        try:
+            items = queries.corrections(self._database.query, utc_now())
+        except Exception as error:  # noqa: BLE001 - the report shows every failure
+            part.fail(as_read_error(error, "database"), Report.INTERVAL)
+        else:
+            part.succeed({"items": items}, Report.INTERVAL)
 
     def _read_work(self) -> None:
         began = self._clock()

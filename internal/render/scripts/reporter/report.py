@@ -14,8 +14,10 @@ from typing import Any, Literal
 LOG = logging.getLogger(__name__)
 
 VERSION = 1
-# The hub refuses more than 256 KiB. A report has three lists that can grow, and little else.
+# The hub refuses more than 256 KiB. A report has three long lists, the corrections, and less
+# than 4 KiB of other data.
 MAX_LIST_BYTES = 80 * 1024
+MAX_CORRECTIONS_BYTES = 12 * 1024
 
 Data = dict[str, Any]
 Source = Literal["database", "broker", "scheduler"]
@@ -103,7 +105,7 @@ class Part:
 
 
 class Report:
-    """The three parts. Ages come from a monotonic clock, so the hub's clock may differ."""
+    """The four parts. Ages come from a monotonic clock, so the hub's clock may differ."""
 
     # The shortest pauses between two reads, in seconds.
     INTERVAL = 10
@@ -115,6 +117,7 @@ class Report:
         self.services = Part("services", services, self.INTERVAL, clock)
         self.pools = Part("pools", {"items": []}, self.INTERVAL, clock)
         self.work = Part("work", work, self.WORK_INTERVAL, clock)
+        self.corrections = Part("corrections", {"items": []}, self.INTERVAL, clock)
 
     def render(self) -> bytes:
         """Return the JSON of the report. It reads only memory."""
@@ -124,5 +127,6 @@ class Report:
                 "services": self.services.render(),
                 "pools": self.pools.render(),
                 "work": self.work.render(),
+                "corrections": self.corrections.render(),
             }
         )

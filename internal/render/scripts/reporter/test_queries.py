@@ -85,3 +85,27 @@ class Queries(unittest.TestCase):
         for detail, age in (("003", 60), ("003", HOURS), ("001", 60), (None, 60)):
             self.db.add("messages", age, detail_id=detail)
         self.assertEqual(self.work()["failures"], {"noValidBackend": 1, "other": 2})
+
+    def test_services_with_the_same_recent_corrections_share_an_item(self):
+        add = self.db.add_correction
+        for host in ("c@a", "c@b", "c@c"):
+            add("cinder-volume " + host, "one", "active", age=14 * 60)
+        add("cinder-volume c@c", "two", "missing")
+        add("cinder-volume c@a", "old", "missing", age=16 * 60)
+        add("cinder-volume c@a", "of-a-driver", "active", namespace="driver")
+        add("cinder-volume c@a", "odd", None)
+        same = {"binary": "cinder-volume", "active": ["one"], "disabled": []}
+        self.assertEqual(
+            queries.corrections(self.db.query, utc_now()),
+            [
+                {**same, "hosts": ["c@c"], "missing": ["two"]},
+                {**same, "hosts": ["c@a", "c@b"], "missing": []},
+            ],
+        )
+
+    def test_the_corrections_of_400_backends_fit(self):
+        for n in range(400):
+            for name in "abcdefghijklmnop":
+                self.db.add_correction(f"cinder-volume cinder@nfs-{n}", name, "active")
+        [item] = queries.corrections(self.db.query, utc_now())
+        self.assertEqual((len(item["hosts"]), len(item["active"])), (400, 16))

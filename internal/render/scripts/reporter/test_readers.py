@@ -50,7 +50,7 @@ class Readers(unittest.TestCase):
 
         self.db.add("services", binary="cinder-volume", host="c@a")
         self.reader.step()
-        before = {name: self.part(name) for name in ("services", "work")}
+        before = {name: self.part(name) for name in ("services", "corrections", "work")}
         self.db.before, self.clock.now = refuse, 40
         with self.assertLogs("reporter") as log:
             self.reader.step()
@@ -58,12 +58,21 @@ class Readers(unittest.TestCase):
         for name, part in before.items():
             want = {**part, "ageSeconds": 40, "error": "database"}
             self.assertEqual(self.part(name), want)
-        self.assertEqual(len(log.output), 2)
+        self.assertEqual(len(log.output), len(before))
         self.assertNotIn("secret", str(log.output))
 
         self.db.before = lambda _: None
         self.reader.step()
         self.assertEqual({name: self.part(name) for name in before}, before)
+
+    def test_unreadable_corrections_hide_no_other_part(self):
+        self.db.query("DROP TABLE driver_initiator_data", {})
+        with self.assertLogs("reporter"):
+            self.reader.step()
+        self.assertEqual(self.part("corrections")["error"], "database")
+        for name in ("services", "work"):
+            part = self.part(name)
+            self.assertEqual((part["ageSeconds"], part["error"]), (0, None))
 
     def test_a_read_only_server_is_left_for_a_new_connection(self):
         self.reader.step()

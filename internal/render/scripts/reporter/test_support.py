@@ -10,6 +10,7 @@ from .readers import DatabaseReader, PoolReader, utc_now
 from .report import Report
 
 DOWN_TIME = timedelta(seconds=150)
+CORRECTIONS = "cinder-operator.corrections"
 
 RBD = {
     "total_capacity_gb": 100,
@@ -51,6 +52,14 @@ class Database:
             self._db.execute(
                 f"CREATE TABLE {table} ({columns}, created_at, updated_at, deleted DEFAULT 0)"
             )
+        self._db.execute(
+            "CREATE TABLE driver_initiator_data"
+            " (initiator, namespace, key, value, created_at, updated_at)"
+        )
+
+    def add_correction(self, service, name, state, age=0, namespace=CORRECTIONS):
+        row = {"initiator": service, "key": name, "value": state}
+        self.add("driver_initiator_data", age, namespace=namespace, **row)
 
     def add(self, table, age=0, **row):
         """Add a row that was written age seconds ago."""
@@ -82,12 +91,15 @@ def sample(name):
     db.add("services", age=60, **row)
     db.add("volumes", host="cinder@a#a", status="creating", age=2 * 86400)
     db.add("messages", detail_id="003")
+    for state in ("active", "missing", "disabled"):
+        db.add_correction("cinder-volume cinder@a", "is-" + state, state)
     full = {**RBD, "allocated_capacity_gb": 2000, "backend_state": "down"}
     pools = [{"name": "cinder@a#a", "capabilities": full}]
     for n in range(5000 if name == "huge" else 0):
         host = f"z{n}" + '"\U0001f4be' * (n % 100)
         db.add("services", binary="cinder-backup", host=host, age=3600)
         db.add("volumes", host=host, status=f"error_{n}")
+        db.add_correction(f"cinder-backup {host}", f"c{n % 7}", "active")
         pools.append({"name": host, "capabilities": RBD})
     DatabaseReader(report, db, DOWN_TIME, Clock()).step()
     PoolReader(report, lambda: pools, "20.0", 60).step()

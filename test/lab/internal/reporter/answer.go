@@ -26,6 +26,7 @@ const (
 	labelInstance  = "app.kubernetes.io/instance"
 	labelComponent = "app.kubernetes.io/component"
 
+	binaryAPI       = "cinder-api"
 	binaryScheduler = "cinder-scheduler"
 	binaryVolume    = "cinder-volume"
 	binaryBackup    = "cinder-backup"

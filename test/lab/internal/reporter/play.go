@@ -29,6 +29,9 @@ const (
 	removedBackup   = "removed-backup"
 )
 
+// missing is the fault missing=CORRECTION: the image lacks what that correction needs.
+const missing = "missing"
+
 var (
 	serviceFaults = []string{down, disabled, frozen, full, noPool}
 	cinderFaults  = []string{readOnly, silentScheduler, stuck, stranded, staleRow, removedBackup}
@@ -36,7 +39,7 @@ var (
 
 // Usage lists the faults.
 func Usage() string {
-	return strings.Join(serviceFaults, "[=NAME], ") + "[=NAME], " + strings.Join(cinderFaults, ", ")
+	return strings.Join(serviceFaults, "[=NAME], ") + "[=NAME], " + strings.Join(cinderFaults, ", ") + ", " + missing + "=CORRECTION"
 }
 
 // Play says what a reporter reports. The zero value is a healthy Cinder.
@@ -53,8 +56,9 @@ func (p Play) Validate() error {
 		return fmt.Errorf("a body replaces the whole report, so the faults %v have no effect; give one or the other", p.Faults)
 	}
 	for _, fault := range p.Faults {
-		kind, _, _ := strings.Cut(fault, "=")
-		if strings.HasSuffix(fault, "=") || !slices.Contains(serviceFaults, kind) && !slices.Contains(cinderFaults, fault) {
+		kind, _, named := strings.Cut(fault, "=")
+		known := slices.Contains(serviceFaults, kind) || slices.Contains(cinderFaults, fault) || kind == missing && named
+		if !known || strings.HasSuffix(fault, "=") {
 			return fmt.Errorf("unknown fault %q; use %s", fault, Usage())
 		}
 	}
@@ -65,4 +69,14 @@ func (p Play) has(fault string) bool { return slices.Contains(p.Faults, fault) }
 
 func (p Play) hits(s service, fault string) bool {
 	return p.has(fault+"="+s.name) || s.Binary == binaryVolume && p.has(fault)
+}
+
+func (p Play) missingCorrections() []string {
+	var names []string
+	for _, fault := range p.Faults {
+		if name, ok := strings.CutPrefix(fault, missing+"="); ok {
+			names = append(names, name)
+		}
+	}
+	return names
 }

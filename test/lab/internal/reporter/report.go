@@ -74,7 +74,20 @@ func compose(cluster, cinder string, running []service, play Play) object {
 			"ageSeconds": 12, "intervalSeconds": 30, "error": nil, "hosts": hosts, "states": states,
 			"failures": object{"noValidBackend": refused, "other": 0},
 		},
+		"corrections": object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "items": corrections(cinder, running, play)},
 	}
+}
+
+// corrections lets every service report the missing corrections, and no other one. The lab does not know
+// which service runs which correction, and the hub ignores the wrong ones.
+func corrections(cinder string, running []service, play Play) []object {
+	items := []object{}
+	if names := play.missingCorrections(); len(names) > 0 {
+		for _, s := range append([]service{{Binary: binaryAPI, Host: cinder}}, running...) {
+			items = append(items, object{"binary": s.Binary, "hosts": []string{s.Host}, "missing": names})
+		}
+	}
+	return items
 }
 
 // size makes up how large and how full a backend is: 1 to 16 TiB, and 15 to 70 percent, which raises no alert.

@@ -36,11 +36,12 @@ func TestCompose_PlaysFaults(t *testing.T) {
 		"disabled=a":       {`"host":"c@a","up":true,"disabled":true`, 1},
 		"frozen=a":         {`"host":"c@a","up":true,"disabled":false,"frozen":true`, 1},
 		"full=a":           {`"freeGiB":0,"full":true,"host":"c@a"`, 2},
-		"no-pool":          {`"error":null,"intervalSeconds":10,"items":[]`, 0},
+		"no-pool":          {`"pools":{"ageSeconds":3,"error":null,"intervalSeconds":10,"items":[]`, 0},
 		"read-only":        {`"readOnly":true`, 0},
 		"silent-scheduler": {`"error":"scheduler"`, 0},
 		"stuck":            {`"stuck":5`, 2},
 		"stranded":         {`"host":"c@removed","volumes":3`, 2},
+		"missing=x":        {`"hosts":["c@a"],"missing":["x"]`, 2},
 		"stale-row":        {`"host":"old-host@lvm","up":false`, 2},
 		"removed-backup":   {`"host":"c-backup","up":false`, 2},
 	} {
@@ -57,7 +58,7 @@ func TestCompose_PlaysFaults(t *testing.T) {
 }
 
 func TestPlay_RefusesInvalidInput(t *testing.T) {
-	for _, play := range []Play{{Faults: []string{"slow"}}, {Faults: []string{"down="}}, {Faults: []string{"stuck=a"}}, {Faults: []string{stuck}, Body: []byte{}}} {
+	for _, play := range []Play{{Faults: []string{"slow"}}, {Faults: []string{"down="}}, {Faults: []string{missing}}, {Faults: []string{"stuck=a"}}, {Faults: []string{stuck}, Body: []byte{}}} {
 		if play.Validate() == nil {
 			t.Errorf("%+v is accepted", play)
 		}
