@@ -410,6 +410,22 @@ groups:
         Volumes of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} on a host without a volume service: {{ $value }}.
         Nobody can attach or delete them. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderVolumesStranded.md
+  # One image is one cause, so the alert has no label for the guard or the service.
+  - alert: CinderGuardMissing
+    expr: |-
+      count by (namespace, cinder, target_cluster) (max by (namespace, cinder, target_cluster, correction) (cinder_operator_missing_guard))
+      and on (target_cluster) cinder_operator:connected_clusters
+      unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+    for: 15m
+    keep_firing_for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: Services of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} miss a guard
+      description: >-
+        Guards that services of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} cannot run with their image: {{ $value }}.
+        The services refuse the guarded operations for the volumes at risk. Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
+      runbook_url: docs/runbooks/CinderGuardMissing.md
   # A Cinder whose reporter is switched off has no such conditions. One that is not Ready may have no database to report on.
   - alert: CinderReportStale
     expr: |-

@@ -424,6 +424,17 @@ tests:
   - {eval_time: 29m, expr: *firing}
   - {eval_time: 30m, expr: *firing, exp_samples: [{labels: '{alertname="CinderVolumesStranded"}', value: 1}]}
 
+- name: CinderGuardMissing fires after 15 minutes, once for a Cinder, and outlasts a restart of the pods
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_missing_guard{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", correction="one"}', values: '1x20 stale'}
+  - {series: 'cinder_operator_missing_guard{cinder="a", namespace="n", target_cluster="", service="backup", backend="", correction="two"}', values: '1x20 stale'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderGuardMissing"}', value: 1}]}
+  - {eval_time: 30m, expr: *firing, exp_samples: [{labels: '{alertname="CinderGuardMissing"}', value: 1}]}
+  - {eval_time: 40m, expr: *firing}
+
 - name: CinderReportStale fires after 15 minutes, once for all three conditions
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
@@ -443,11 +454,13 @@ tests:
   - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="edge-1", service="volume", backend="rbd", state="Frozen"}', values: '1x60'}
   - {series: 'cinder_operator_work_stuck{cinder="a", namespace="n", target_cluster="edge-1", kind="volume"}', values: '1x60'}
   - {series: 'cinder_operator_volumes_stranded{cinder="a", namespace="n", target_cluster="edge-1"}', values: '1x60'}
+  - {series: 'cinder_operator_missing_guard{cinder="a", namespace="n", target_cluster="edge-1", service="backup", backend="", correction="one"}', values: '1x60'}
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="edge-1", type="ServicesUp", reason="ReportUnavailable"}', values: '0x60'}
   - {series: 'cinder_operator_service_state{cinder="b", namespace="n", target_cluster="", service="volume", backend="nfs", state="Down"}', values: '1x60'}
   - {series: 'cinder_operator_service_state{cinder="b", namespace="n", target_cluster="", service="volume", backend="rbd", state="Frozen"}', values: '1x60'}
   - {series: 'cinder_operator_work_stuck{cinder="b", namespace="n", target_cluster="", kind="volume"}', values: '1x60'}
   - {series: 'cinder_operator_volumes_stranded{cinder="b", namespace="n", target_cluster=""}', values: '1x60'}
+  - {series: 'cinder_operator_missing_guard{cinder="b", namespace="n", target_cluster="", service="backup", backend="", correction="one"}', values: '1x60'}
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="ServicesUp", reason="ReportUnavailable"}', values: '0x60'}
   - {series: 'cinder_operator_backend_capacity_bytes{cinder="c", namespace="n", target_cluster="edge-1", backend="nfs"}', values: '100x60'}
   - {series: 'cinder_operator_backend_free_bytes{cinder="c", namespace="n", target_cluster="edge-1", backend="nfs"}', values: '1x60'}

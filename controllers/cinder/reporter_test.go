@@ -9,6 +9,8 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"reflect"
+	"slices"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -98,6 +100,43 @@ func TestReporter_ShowsTheStateOutsideReady(t *testing.T) {
 	f.register("edge")
 	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Annotations, v1alpha1.AnnotationPaused) })
 	f.awaitServices("Up Disabled Up")
+}
+
+func TestReporter_ShowsAMissingGuardOutsideReady(t *testing.T) {
+	t.Parallel()
+	f := onTarget(t)
+	registration := f.register("edge")
+	f.report()
+	f.install()
+	f.awaitServices("Up Up (100Gi 40) Up")
+	await := func(want []v1alpha1.CorrectionsStatus) {
+		t.Helper()
+		f.eventually("status.corrections", func(context.Context) error {
+			if got := f.get().Status.Corrections; !reflect.DeepEqual(got, want) {
+				return fmt.Errorf("got %+v, want %+v", got, want)
+			}
+			return nil
+		})
+	}
+	all := v1alpha1.Corrections()
+	guard := []string{all[slices.IndexFunc(all, func(c v1alpha1.Correction) bool { return c.Guard && c.RunsIn(v1alpha1.ComponentVolume) })].Name}
+	ofAPI := []string{all[slices.IndexFunc(all, func(c v1alpha1.Correction) bool { return c.RunsIn(v1alpha1.ComponentAPI) })].Name}
+	f.report(func(r *report.Report) {
+		r.Corrections = report.Corrections{Part: r.Services.Part, Items: []report.CorrectionStates{
+			{Binary: report.BinaryAPI, Hosts: []string{"cinder"}, Active: ofAPI},
+			{Binary: report.BinaryVolume, Hosts: []string{"cinder@nfs-a"}, Missing: guard},
+		}}
+	})
+	await([]v1alpha1.CorrectionsStatus{
+		{Services: []string{"api"}, Active: ofAPI}, {Services: []string{"volume-nfs-a"}, Missing: guard, MissingGuards: guard},
+	})
+	f.awaitReady()
+
+	if err := f.hub.Delete(f.Context(), registration); err != nil {
+		t.Fatal(err)
+	}
+	await(nil)
+	f.register("edge")
 }
 
 func TestReporter_CanBeSwitchedOff(t *testing.T) {

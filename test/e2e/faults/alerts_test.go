@@ -16,6 +16,7 @@ import (
 	"math/big"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -69,7 +70,9 @@ func TestEachAlertFires(t *testing.T) {
 	harness.Consistently(t, 4*time.Second, "no alert fires for a healthy fleet with a waiting change", noAlert)
 
 	op.Stop(t)
-	edge.Report(t, ns, "down=backup", "full", "stuck", "stranded")
+	corrections := v1alpha1.Corrections()
+	guard := corrections[slices.IndexFunc(corrections, func(c v1alpha1.Correction) bool { return c.Guard })].Name
+	edge.Report(t, ns, "down=backup", "full", "stuck", "stranded", "missing="+guard)
 	t.Cleanup(func() { edge.Report(t, ns) })
 	prometheus.WaitAlert(t, time.Minute, "CinderOperatorDown")
 	removeFieldFromCRD(t)
@@ -128,6 +131,7 @@ func TestEachAlertFires(t *testing.T) {
 		{"CinderNoBackendAvailable", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderWorkStuck", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderVolumesStranded", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
+		{"CinderGuardMissing", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderBackendDetachStuck", "namespace", ns, "name", "backend"},
 		{"CinderDeletionStuck", "namespace", ns, "cinder", "held"},
 		{"CinderRolloutStopped", "rollout", "invalid"},

@@ -37,6 +37,7 @@ var (
 	strandedMetric    = describe("volumes_stranded", "Volumes whose host is no backend of the Cinder, and has no service that is up.")
 	staleMetric       = describe("stale_services", "Services in the database that are down, and that the Cinder does not run.")
 	failuresMetric    = describe("user_failures_last_hour", "Failures that Cinder showed to users in the last hour. The cause is no_valid_backend or other.", "cause")
+	guardMetric       = describe("missing_guard", "A guard that a service cannot run with its image, as in status.corrections; always 1. The service refuses the guarded operations for the volumes at risk.", "service", "backend", "correction")
 	readMetric        = describe("report_timestamp_seconds", "Unix time at which the reporter last read a part: services, pools or work.", "part")
 )
 
@@ -65,6 +66,14 @@ func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	for _, s := range c.Status.Services {
 		v.services = append(v.services, newService(c.Name, s.Type, s.Backend, c.Status.VolumeServices))
 		send(serviceMetric, 1, strings.ToLower(string(s.Type)), s.Backend, string(s.State))
+	}
+	for _, entry := range c.Status.Corrections {
+		for _, name := range entry.Services {
+			component, backend, _ := strings.Cut(name, "-")
+			for _, guard := range entry.MissingGuards {
+				send(guardMetric, 1, component, backend, guard)
+			}
+		}
 	}
 	if last == nil {
 		return

@@ -25,8 +25,8 @@ import (
 // Conditions are the types of the conditions that come from the report.
 var Conditions = []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable}
 
-// Update writes status.services and the Conditions. It reads only from memory while the reporter works.
-// If a read fails, the status stays as it is: the steps report the same failure.
+// Update writes status.services, status.corrections and the Conditions. It reads only from memory while
+// the reporter works. If a read fails, the status stays as it is: the steps report the same failure.
 func (r *Reconciler) Update(ctx context.Context, p *pass.Pass) {
 	cr := p.Cinder
 	secrets := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionSecretsReady)
@@ -37,6 +37,7 @@ func (r *Reconciler) Update(ctx context.Context, p *pass.Pass) {
 		for i, s := range cr.Status.Services {
 			cr.Status.Services[i] = v1alpha1.ServiceStatus{Type: s.Type, Backend: s.Backend, State: v1alpha1.ServiceUnknown}
 		}
+		cr.Status.Corrections = nil
 		for _, typ := range Conditions {
 			p.SetUnknown(typ, v1alpha1.ReasonTargetClusterUnavailable, "the cluster of the services is unavailable; SecretsReady says why")
 		}
@@ -70,7 +71,7 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 			backends = append(backends, v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: b.ServiceHost()})
 		}
 	}
-	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, deployments)}
+	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, deployments), apiReady: hasReadyPod(deployments[cr.Name])}
 	pending, err := r.addReport(ctx, p, &v, deployments[render.ReporterName(cr.Name)])
 	if err != nil {
 		return err
@@ -83,7 +84,7 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 			statuses[i] = was
 		}
 	}
-	cr.Status.Services = statuses
+	cr.Status.Services, cr.Status.Corrections = statuses, v.corrections(cr.Status.Corrections, pending)
 	for _, c := range []metav1.Condition{v.servicesUp(), v.volumesHealthy(), v.upgradeable()} {
 		if pending && c.Status == metav1.ConditionUnknown {
 			if meta.FindStatusCondition(*p.Conditions(), c.Type) != nil {

@@ -22,6 +22,8 @@ type view struct {
 	cinder   string
 	now      time.Time
 	services []service
+	// apiReady says that the API has a ready pod.
+	apiReady bool
 	// report is never nil. Only its fresh parts count.
 	report *report.Report
 	// reporter names the Deployment of the reporter.
