@@ -28,6 +28,7 @@ func NewCommand(env *cli.Env) *cobra.Command {
   - the target clusters are connected, with valid credentials and all permissions
   - every Cinder is ready, or its upgrade makes progress
   - its services are up, and every backend takes volumes and is less than 85% full
+  - no service misses a guard, which is a correction of Cinder that protects data
   - no volume is stuck or stranded, and no stale service would hold an upgrade
   - volumes can move to the backends that spec.migrateTo names
   - no two Cinders share a database, a virtual host or an NFS export for volumes

@@ -48,6 +48,12 @@ func (c *checker) checkState(cinder *v1alpha1.Cinder) {
 				"backend %s of Cinder %s is %s; add storage, or delete or move volumes", s.Backend, name, inspect.Capacity(s.Capacity))
 		}
 	}
+	for _, missing := range inspect.MissingGuardsOf(cinder) {
+		c.add(Finding{
+			Level: Warning, Check: "Guards", Namespace: cinder.Namespace, Name: cinder.Name,
+			Message: fmt.Sprintf("in Cinder %s, %s", name, missing.Message), Next: missing.Next, On: inspect.ClusterName(cinder),
+		})
+	}
 	for _, w := range cinder.Status.Warnings {
 		if w.Reason == v1alpha1.EventMigrationTargetUnusable {
 			add(Warning, "Migration", fmt.Sprintf("kubectl describe cinderbackend -n %s %s", cinder.Namespace, w.Subject),

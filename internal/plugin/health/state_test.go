@@ -101,3 +101,23 @@ func TestCheckCinder_ReportsEachProblemOnce(t *testing.T) {
 		})
 	}
 }
+
+func TestCheckState_ReportsOnlyMissingGuardsOfTheCorrections(t *testing.T) {
+	cinder := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}}
+	cinder.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: "edge-1"}
+	cinder.Status.Corrections = []v1alpha1.CorrectionsStatus{
+		{Services: []string{"backup"}, Missing: []string{"convenience"}, Disabled: []string{"unwanted"}},
+		{Services: []string{"volume-a", "volume-b"}, Missing: []string{"one", "convenience"}, MissingGuards: []string{"one"}},
+	}
+	c := &checker{Result: &Result{}}
+	c.checkState(cinder)
+	want := Finding{
+		Level: Warning, Check: "Guards", Namespace: "openstack", Name: "cinder",
+		Message: "in Cinder openstack/cinder, volume-a, volume-b cannot run the guard one, so the guarded operations are refused for the volumes at risk; " +
+			"the log names what the image lacks; use an image whose Cinder fits, or a newer operator",
+		Next: "kubectl logs -n openstack deployment/cinder-volume-a", On: "edge-1",
+	}
+	if len(c.Findings) != 1 || c.Findings[0] != want {
+		t.Errorf("got %+v, want %+v", c.Findings, want)
+	}
+}

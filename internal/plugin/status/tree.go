@@ -32,7 +32,10 @@ func Text(env *cli.Env, s *inspect.Subject) string {
 // show prints the cause, the next command, the tree, and the objects that could not be read.
 func show(env *cli.Env, s *inspect.Subject, w io.Writer, paint output.Painter) {
 	name := s.Cinder.Namespace + "/" + s.Cinder.Name
-	switch cause, problem := inspect.CauseOf(s.Cinder), firstProblem(s.Cinder); {
+	switch cause, problem, guards := inspect.CauseOf(s.Cinder), firstProblem(s.Cinder), inspect.MissingGuardsOf(s.Cinder); {
+	case cause == nil && problem == nil && len(guards) > 0:
+		fmt.Fprintln(w, paint.Paint(output.Warn, fmt.Sprintf("Cinder %s is ready, but has a problem: %s", name, guards[0].Message)))
+		fmt.Fprintf(w, "Next: %s\n", paint.Paint(output.Bold, env.Command(guards[0].Next, inspect.ClusterName(s.Cinder))))
 	case cause == nil && problem == nil:
 		fmt.Fprintln(w, paint.Paint(output.Good, fmt.Sprintf("Cinder %s is ready.", name)))
 	case cause == nil:
@@ -77,6 +80,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	t.warnings(root)
 	t.satellites(root)
 	t.services(root)
+	t.corrections(root)
 	if c.Spec.TargetClusterRef == nil {
 		t.children(root.Add(output.Plain, "On the hub"))
 		return root

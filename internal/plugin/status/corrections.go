@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"slices"
+	"strings"
+
+	"c5c3.io/cinder-operator/internal/plugin/output"
+)
+
+// corrections adds a line for each group of services whose corrections have the same states.
+func (t *treeBuilder) corrections(root *output.Node) {
+	if len(t.s.Cinder.Status.Corrections) == 0 {
+		return
+	}
+	parent := root.Add(output.Plain, "Corrections")
+	for _, entry := range t.s.Cinder.Status.Corrections {
+		conveniences := slices.DeleteFunc(slices.Clone(entry.Missing), func(name string) bool { return slices.Contains(entry.MissingGuards, name) })
+		var parts []string
+		add := func(state string, names []string) {
+			if len(names) > 0 {
+				parts = append(parts, state+": "+strings.Join(names, ", "))
+			}
+		}
+		add("missing guards", entry.MissingGuards)
+		add("missing", conveniences)
+		add("disabled", entry.Disabled)
+		add("active", entry.Active)
+		style := output.Good
+		switch {
+		case len(entry.MissingGuards) > 0:
+			style = output.Bad
+		case len(entry.Missing)+len(entry.Disabled) > 0:
+			style = output.Warn
+		}
+		parent.Add(style, "%s (%s)", strings.Join(entry.Services, ", "), strings.Join(parts, "; "))
+	}
+}
