@@ -69,8 +69,6 @@ spec:
         - --http-keepalive=75
         - --harakiri
         - "40"
-        - --import
-        - /etc/cinder/scripts/keystone
         - --module
         - cinder.wsgi.api:application
         - --pyargv

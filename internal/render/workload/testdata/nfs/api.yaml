@@ -78,8 +78,6 @@ spec:
         - --threads
         - "1"
         - --http-keepalive
-        - --import
-        - /etc/cinder/scripts/keystone
         - --module
         - cinder.wsgi.api:application
         - --pyargv
