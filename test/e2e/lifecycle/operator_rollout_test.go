@@ -37,29 +37,34 @@ type updateRollout struct {
 	before  map[*v1alpha1.Cinder]map[types.UID]runningPod
 }
 
-// beginRollout updates the operator, and waits until the first Cinder restarts. Its pods hang until
-// the caller releases them.
-func (u *operatorUpdate) beginRollout(update func()) (r *updateRollout, release func()) {
+func operatorUpdateRollout() *v1alpha1.CinderRollout {
+	return &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}}
+}
+
+// holdUpdate updates the operator. New pods of the services hang until the caller releases them.
+func (u *operatorUpdate) holdUpdate() (r *updateRollout, release func()) {
 	u.Helper()
-	r = &updateRollout{
-		operatorUpdate: u, before: map[*v1alpha1.Cinder]map[types.UID]runningPod{},
-		rollout: &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}},
-	}
+	r = &updateRollout{operatorUpdate: u, before: map[*v1alpha1.Cinder]map[types.UID]runningPod{}, rollout: operatorUpdateRollout()}
 	for _, c := range u.cinders {
 		r.before[c] = u.runningPods(c)
 	}
 	release = u.holdNewPods()
-	update()
-	r.waitFor("begins with one Cinder", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updating: 1, Waiting: 5})
-	r.expectUntouched()
+	u.replaceOperator(u.current)
 	return r, release
 }
 
-// followRollout takes an update through a failure to its end. It shortens times, and changes no
-// other default.
-func (u *operatorUpdate) followRollout(update func()) {
-	history := harness.Record[*v1alpha1.Cinder](u, u.lab.Hub, &v1alpha1.CinderList{})
-	r, release := u.beginRollout(update)
+// waitForFirstCinder waits until the first Cinder restarts.
+func (r *updateRollout) waitForFirstCinder() {
+	r.Helper()
+	r.waitFor("begins with one Cinder", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updating: 1, Waiting: 5})
+	r.expectUntouched()
+}
+
+// follow takes a held update through a failure to its end. It shortens times, and changes no other
+// default.
+func (r *updateRollout) follow(release func()) {
+	u := r.operatorUpdate
+	r.waitForFirstCinder()
 	deadline := r.rollout.Spec.ProgressDeadline
 	harness.Change(u, u.lab.Hub, r.rollout, func(r *v1alpha1.CinderRollout) { r.Spec.ProgressDeadline = "1s" })
 	r.waitFor("stops at the first failure", v1alpha1.RolloutStopped, v1alpha1.RolloutCounts{Failed: 1, Waiting: 5})
@@ -96,13 +101,30 @@ func (u *operatorUpdate) followRollout(update func()) {
 	if meta.IsStatusConditionTrue(u.unready.Status.Conditions, v1alpha1.ConditionReady) {
 		u.Errorf("Cinder %s is Ready, so the test has no unready Cinder", u.unready.Name)
 	}
-	history.Replay(u, oneAndThenAFew)
+}
+
+// followRollback waits until the release has restarted all Cinders in a rollout of its own. The
+// Cinders must have the status from before the rollback.
+func (r *updateRollout) followRollback() {
+	r.Helper()
+	for _, c := range r.cinders {
+		undone := c.Status.OperatorUpdate.ID
+		harness.Eventually(r, harness.RolloutTimeout, "the rollback of Cinder "+c.Name, harness.Seldom(func(context.Context) error {
+			r.lab.Hub.Get(r, client.ObjectKeyFromObject(c), c)
+			if update := c.Status.OperatorUpdate; update == nil || update.ID == undone || update.State != v1alpha1.ChangeApplied {
+				return fmt.Errorf("the update is %+v", update)
+			}
+			return nil
+		}))
+	}
+	r.waitFor("ends the rollback without a failure", v1alpha1.RolloutIdle, v1alpha1.RolloutCounts{Updated: 6})
 }
 
 // abandonRollout rolls the operator back while the first Cinder hangs. The others keep their pods.
-func (u *operatorUpdate) abandonRollout(update, rollBack func()) {
-	r, release := u.beginRollout(update)
-	rollBack()
+func (u *operatorUpdate) abandonRollout() {
+	r, release := u.holdUpdate()
+	r.waitForFirstCinder()
+	u.rollBack()
 	release()
 	u.waitForReconciliation()
 	r.expectUntouched()
@@ -121,15 +143,23 @@ func (r *updateRollout) expectUntouched() (ready []*v1alpha1.Cinder) {
 		if harness.RolloutState(&r.rollout.Status, c) != v1alpha1.RolloutCinderWaiting {
 			continue
 		}
-		if diff := cmp.Diff(r.before[c], r.runningPods(c)); diff != "" {
-			r.Fatalf("the pods of Cinder %s changed while its update waited (-before +now):\n%s", c.Name, diff)
-		}
+		r.expectSamePods(c)
 		if c != r.unready {
 			r.lab.WaitReady(r, harness.ReadyTimeout, c)
 			ready = append(ready, c)
 		}
 	}
 	return ready
+}
+
+// expectSamePods checks that the Cinders have the pods from before the update, with the same files.
+func (r *updateRollout) expectSamePods(cinders ...*v1alpha1.Cinder) {
+	r.Helper()
+	for _, c := range cinders {
+		if diff := cmp.Diff(r.before[c], r.runningPods(c)); diff != "" {
+			r.Fatalf("the pods of Cinder %s changed, although no update was released for it (-before +now):\n%s", c.Name, diff)
+		}
+	}
 }
 
 // oneAndThenAFew checks one moment of an update.
@@ -153,13 +183,18 @@ func oneAndThenAFew(_ *v1alpha1.Cinder, all map[client.ObjectKey]*v1alpha1.Cinde
 // holdNewPods keeps the new pods of all services from starting.
 func (u *operatorUpdate) holdNewPods() (release func()) {
 	u.Helper()
-	services := fmt.Sprintf(`request.namespace == %q && 'pod-template-hash' in object.metadata.labels &&
-		object.metadata.labels['app.kubernetes.io/component'] != 'reporter'`, updateNamespace)
+	services := servicePodsIn(updateNamespace)
 	onHub, onEdge := u.lab.Hub.HoldNewPods(u, services), u.edge.HoldNewPods(u, services)
 	return func() {
 		onHub()
 		onEdge()
 	}
+}
+
+// servicePodsIn returns a CEL expression that is true for the pods of the services in a namespace.
+func servicePodsIn(namespace string) string {
+	return fmt.Sprintf(`request.namespace == %q && 'pod-template-hash' in object.metadata.labels &&
+		object.metadata.labels['app.kubernetes.io/component'] != 'reporter'`, namespace)
 }
 
 func (u *operatorUpdate) runningPods(c *v1alpha1.Cinder) map[types.UID]runningPod {

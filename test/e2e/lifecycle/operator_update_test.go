@@ -5,6 +5,7 @@ package lifecycle
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -23,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/projection"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -34,19 +36,22 @@ const (
 	updateNamespace = "openstack"
 )
 
-// operatorUpdate is a fleet on a lab of its own, because the charts install the CRDs. The fleet has
-// three Cinders on the hub and three on the target, each with its backends.
+// operatorUpdate is a fleet on a lab of its own, because the charts install the CRDs.
 type operatorUpdate struct {
 	*testing.T
-	lab     *harness.Lab
-	edge    *harness.Cluster
+	lab  *harness.Lab
+	edge *harness.Cluster
+	// name and release are the name and the folder of the release. current is the program of this tree.
+	name, release, current string
+	running                *harness.Operator
+
 	cinders []*v1alpha1.Cinder
-	// unready is one of the Cinders. Its API fails from the start.
+	// unready is one of the Cinders of deploy. Its API fails from the start.
 	unready *v1alpha1.Cinder
 	// all contains the other Cinders, and all backends.
 	all []client.Object
-	// restarts is true if the changelog announces restarts since the release.
-	restarts bool
+	// mayRestart is true if the changelog announces restarts since the release.
+	mayRestart bool
 }
 
 // The update starts from the newest release. With CINDER_SOAK, it starts from each release.
@@ -56,59 +61,124 @@ func TestOperator_UpdatesFromTheRelease(t *testing.T) {
 		names = names[len(names)-1:]
 	}
 	for _, name := range names {
-		t.Run(name, func(t *testing.T) { updateFrom(t, name) })
+		t.Run(name, func(t *testing.T) {
+			t.Run("a fleet is updated and rolled back", func(t *testing.T) { startRelease(t, name).updateAndRollBack() })
+			if knowsRollouts(name) {
+				t.Run("a waiting change and a stopped rollout are kept", func(t *testing.T) { startRelease(t, name).updateWithWaitingChanges() })
+			}
+		})
 	}
 }
 
-// updateFrom installs a release, updates it to this tree, and rolls it back. If the update restarts
-// pods, it also rolls back a second update that has only begun.
-func updateFrom(t *testing.T, name string) {
-	release := released(t, name)
+// knowsRollouts reports whether a release has maintenance windows and CinderRollouts.
+func knowsRollouts(release string) bool { return release != "v0.1.0" && release != "f76e17a" }
+
+// startRelease starts a lab on which the operator of a release runs, with one target.
+func startRelease(t *testing.T, name string) *operatorUpdate {
 	u := &operatorUpdate{
-		T: t, restarts: announcesRestarts(t, name),
+		T: t, name: name, release: released(t, name), mayRestart: announcesRestarts(t, name),
 		lab: harness.Start(t, harness.Options{Targets: 1, Bare: true}),
 	}
 	u.edge = u.lab.Targets[target]
-	u.installRelease(filepath.Join(release, "source", "charts"))
+	u.installRelease(filepath.Join(u.release, "source", "charts"))
 	u.lab.Namespace(t, updateNamespace, u.lab.Hub, u.edge)
-	current := u.lab.UseOperator(filepath.Join(release, operatorName))
-	running := u.startOperator()
+	u.current = u.lab.UseOperator(filepath.Join(u.release, operatorName))
+	u.running = u.startOperator()
 	u.lab.Register(t, target, u.edge, func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyNamespaces] = []byte(updateNamespace) })
+	return u
+}
+
+// updateAndRollBack updates a fleet to this tree, and rolls it back. If the update restarts pods,
+// it also rolls back a second update that has only begun.
+func (u *operatorUpdate) updateAndRollBack() {
 	u.deploy()
 	before := u.state()
 
-	replaceOperator := func(binary string) {
-		u.lab.UseOperator(binary)
-		// As in a rollout, the new operator waits for the lease of the old one.
-		next := u.startOperator()
-		running.Stop(t)
-		running = next
-	}
-	rollBack := func() {
-		t.Log("roll back")
-		u.helm(u.lab.Hub, "rollback", operatorName, "--wait", "--timeout", "2m")
-		replaceOperator(filepath.Join(release, operatorName))
-	}
-
 	u.updateCharts()
-	if u.restarts {
-		u.followRollout(func() { replaceOperator(current) })
+	history := harness.Record[*v1alpha1.Cinder](u, u.lab.Hub, &v1alpha1.CinderList{})
+	r, release := u.holdUpdate()
+	restarts := u.restartsServices()
+	if restarts {
+		r.follow(release)
+		history.Replay(u, oneAndThenAFew)
 	} else {
-		replaceOperator(current)
+		release()
 	}
 	u.waitForReconciliation()
 	for _, cinder := range u.cinders {
-		u.lab.WaitReported(t, cinder)
+		u.lab.WaitReported(u, cinder)
 	}
 	u.expectState(before)
-	rollBack()
+	if !restarts {
+		r.expectSamePods(u.cinders...)
+	}
+
+	u.rollBack()
+	if restarts && knowsRollouts(u.name) {
+		r.followRollback()
+	}
 	u.waitForReconciliation()
 	u.expectState(before)
-
-	if u.restarts {
-		u.updateCharts()
-		u.abandonRollout(func() { replaceOperator(current) }, rollBack)
+	if !restarts {
+		r.expectSamePods(u.cinders...)
+		return
 	}
+	u.updateCharts()
+	u.abandonRollout()
+}
+
+func (u *operatorUpdate) replaceOperator(binary string) {
+	u.Helper()
+	u.lab.UseOperator(binary)
+	// As in a rollout, the new operator waits for the lease of the old one.
+	next := u.startOperator()
+	u.running.Stop(u)
+	u.running = next
+}
+
+func (u *operatorUpdate) rollBack() {
+	u.Helper()
+	u.Log("roll back")
+	u.helm(u.lab.Hub, "rollback", operatorName, "--wait", "--timeout", "2m")
+	u.replaceOperator(filepath.Join(u.release, operatorName))
+}
+
+// restartsServices reports whether the new operator has other pod templates than the release. The
+// changelog cannot tell: it may announce restarts that this fleet does not need.
+func (u *operatorUpdate) restartsServices() bool {
+	u.Helper()
+	c := u.cinders[0]
+	u.waitForPass(c)
+	update := c.Status.OperatorUpdate
+	if update != nil && !u.mayRestart {
+		u.Fatalf("the update restarts %v; name these pods in CHANGELOG.md, under Unreleased, Restarts", update.Restarts)
+	}
+	u.Logf("the update restarts services: %t", update != nil)
+	return update != nil
+}
+
+// waitForPass waits until the running operator has compared all pod templates of a Cinder with its own.
+func (u *operatorUpdate) waitForPass(c *v1alpha1.Cinder) {
+	u.Helper()
+	// Without a record of the applied specs, a change of any field restarts the pods at once.
+	harness.Eventually(u, harness.ReadyTimeout, "the record of Cinder "+c.Name, harness.Seldom(func(context.Context) error {
+		if u.lab.Hub.Get(u, client.ObjectKeyFromObject(c), c); c.Status.AppliedRevision == "" {
+			return errors.New("the status has no applied revision")
+		}
+		return nil
+	}))
+	u.changeRetention(c)
+	harness.Eventually(u, harness.ReadyTimeout, "a pass over Cinder "+c.Name, harness.Seldom(func(context.Context) error {
+		u.lab.Hub.Get(u, client.ObjectKeyFromObject(c), c)
+		for _, typ := range []string{
+			v1alpha1.ConditionSchedulerReady, v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionBackupServiceReady, v1alpha1.ConditionDeploymentReady,
+		} {
+			if condition := meta.FindStatusCondition(c.Status.Conditions, typ); condition == nil || condition.ObservedGeneration != c.Generation {
+				return fmt.Errorf("%s is %+v at generation %d", typ, condition, c.Generation)
+			}
+		}
+		return nil
+	}))
 }
 
 func (u *operatorUpdate) expectState(before map[string]string) {
@@ -166,7 +236,8 @@ func (u *operatorUpdate) startOperator() *harness.Operator {
 	return u.lab.StartBehindService(u, append(args, "--leader-election-namespace", harness.SystemNamespace)...)
 }
 
-// deploy creates the fleet and waits until it is Ready.
+// deploy creates three Cinders on the hub and three on the target, each with its backends, and waits
+// until they are Ready.
 func (u *operatorUpdate) deploy() {
 	u.Helper()
 	const cephKey = "ceph-client-cinder"
@@ -224,20 +295,25 @@ func (u *operatorUpdate) waitReady() {
 	}))
 }
 
-// waitForReconciliation changes a field that restarts no pods, and waits until the operator has
-// applied it.
+// waitForReconciliation changes each Cinder, and waits until the operator has applied the change.
 func (u *operatorUpdate) waitForReconciliation() {
 	u.Helper()
 	for _, cinder := range u.cinders {
-		harness.Change(u, u.lab.Hub, cinder, func(c *v1alpha1.Cinder) {
-			days := int32(30)
-			if c.Spec.DBPurge != nil {
-				days = ptr.Deref(c.Spec.DBPurge.RetentionDays, days)
-			}
-			c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(days + 1)}
-		})
+		u.changeRetention(cinder)
 	}
 	u.waitReady()
+}
+
+// changeRetention changes a field that restarts no pods, and that never waits.
+func (u *operatorUpdate) changeRetention(cinder *v1alpha1.Cinder) {
+	u.Helper()
+	harness.Change(u, u.lab.Hub, cinder, func(c *v1alpha1.Cinder) {
+		days := int32(30)
+		if c.Spec.DBPurge != nil {
+			days = ptr.Deref(c.Spec.DBPurge.RetentionDays, days)
+		}
+		c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(days + 1)}
+	})
 }
 
 // state returns the values that an update must not change: the UIDs of all children and pods, the
@@ -252,7 +328,7 @@ func (u *operatorUpdate) state() map[string]string {
 				u.Fatal(err)
 			}
 			err := meta.EachListItem(list, func(o runtime.Object) error {
-				if key, value := stableState(o, u.restarts); value != "" {
+				if key, value := stableState(o, u.mayRestart); value != "" {
 					out[key+" on "+cluster.Name] = value
 				}
 				return nil
@@ -262,7 +338,7 @@ func (u *operatorUpdate) state() map[string]string {
 			}
 		}
 	}
-	if u.restarts {
+	if u.mayRestart {
 		return out
 	}
 	for _, obj := range u.all {
@@ -285,6 +361,11 @@ func stableState(o runtime.Object, restarts bool) (key, value string) {
 	switch obj := obj.(type) {
 	case *batchv1.Job:
 		return "", ""
+	case *corev1.ConfigMap:
+		// New pods may mount other revisions, and the operator prunes the old ones. Up to f76e17a, the scripts are no revision.
+		if restarts && (obj.Labels[projection.LabelRevisionBase] != "" || strings.HasSuffix(obj.Name, "-scripts")) {
+			return "", ""
+		}
 	case *corev1.Pod:
 		if restarts || metav1.GetControllerOf(obj).Kind == "Job" {
 			return "", ""
