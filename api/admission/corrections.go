@@ -5,6 +5,7 @@ package admission
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -39,7 +40,7 @@ func (c *check) corrections(path *field.Path, obj, old *v1alpha1.Cinder) {
 	}
 	var valid []string
 	for _, correction := range v1alpha1.Corrections() {
-		valid = append(valid, correction.Name)
+		valid = append(valid, strconv.Quote(correction.Name))
 	}
 	slices.Sort(valid)
 	c.invalid(path, strings.Join(unknown, ", "), "no such correction; the valid names are %s", strings.Join(valid, ", "))

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: correction-known
-# expect: spec.corrections.disabled: no such correction; the valid names are
+# expect: spec.corrections.disabled: no such correction; the valid names are "
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:
