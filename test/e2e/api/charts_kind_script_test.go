@@ -37,6 +37,7 @@ func (l chartLab) testKindScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.start(t)
+	l.PoliciesAnswer(t)
 	cinder := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cinder-" + edge}}
 	registration := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: edge}}
 	t.Cleanup(func() {

@@ -30,6 +30,7 @@ func (l chartLab) testKustomizations(t *testing.T) {
 	cinder := harness.Cinder(l.Namespace(t, "kustomize", target), "cinder", edge)
 	backend, backup := l.Deploy(t, cinder)
 	l.waitReady(t, cinder, backend, backup)
+	l.PoliciesAnswer(t)
 	l.expectDeletionProtection(t, cinder, backend)
 }
 

@@ -100,6 +100,7 @@ func (l chartLab) install(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	l.PoliciesAnswer(t)
 }
 
 func helm(t *testing.T, c *harness.Cluster, args ...string) {

@@ -217,6 +217,7 @@ func (u *operatorUpdate) updateCharts() {
 	u.lab.Run(u, "kubectl", "--", "apply", "--server-side", "--force-conflicts", "-f", crds)
 	u.helm(u.lab.Hub, "upgrade", operatorName, u.lab.Chart(operatorName), "--wait", "--timeout", "2m", "--reset-then-reuse-values")
 	u.helm(u.edge, "upgrade", accessChart, u.lab.Chart(accessChart), "--reset-then-reuse-values")
+	u.lab.PoliciesAnswer(u)
 }
 
 func (u *operatorUpdate) helm(c *harness.Cluster, args ...string) {

@@ -112,6 +112,7 @@ func (c checkout) testKind(t *testing.T, l *harness.Lab) {
 	}
 
 	// The next test makes these objects itself. Their finalizers need the operator.
+	l.PoliciesAnswer(t)
 	for _, obj := range []client.Object{
 		&v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: cinder.Namespace, Name: "volumes-edge-1"}},
 		&v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: cinder.Namespace, Name: "backups-edge-1"}},
