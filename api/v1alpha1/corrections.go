@@ -25,56 +25,76 @@ type Correction struct {
 func Corrections() []Correction {
 	return []Correction{
 		{
-			Name: "nfs-snapshots", Guard: true, Components: []Component{ComponentVolume},
-			Risk: "Snapshots, clones and backups of NFS volumes can have wrong data or a wrong size.",
+			Name: "nfs-copies", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "A clone or a volume from a snapshot on NFS can have a wrong size or format.",
 		},
 		{
-			Name: "nfs-revert", Guard: true, Components: []Component{ComponentVolume},
-			Risk: "A revert to a snapshot can damage an NFS volume.",
+			Name: "nfs-format", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "An NFS volume whose data looks like an image can lose that data, and its chain of files is checked only in part.",
 		},
 		{
 			Name: "nfs-migration", Guard: true, Components: []Component{ComponentVolume},
-			Risk: "A migration can damage an NFS volume.",
+			Risk: "A migration between two names of one NFS directory deletes the volume.",
+		},
+		{
+			Name: "nfs-qcow2", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "A backup of an NFS volume that has had a snapshot lacks data, and a restore or a migration destroys the volume.",
+		},
+		{
+			Name: "nfs-revert", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "A revert of an NFS volume fails, and destroys the volume if nfs-qcow2 is also off.",
 		},
 		{
 			Name: "restore", Guard: true, Components: []Component{ComponentBackup},
 			Risk: "A restore can succeed with wrong data or a wrong size.",
 		},
 		{
+			Name: "access-rules", Components: []Component{ComponentAPI},
+			Risk: "The API refuses access rules that name Cinder by another service type than its own.",
+		},
+		{
+			Name: "backup-wait", Components: []Component{ComponentBackup},
+			Risk: "A backup or a restore fails if a volume service restarts meanwhile.",
+		},
+		{
+			Name: "backup-zones", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
+			Risk: "Volumes in another zone than the backup service cannot be backed up.",
+		},
+		{
 			Name: "database-pool", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "The services can exceed their limit of database connections.",
 		},
 		{
-			Name: "backup-zones", Components: []Component{ComponentAPI, ComponentScheduler},
-			Risk: "Volumes in another zone than the backup service cannot be backed up.",
+			Name: "driver-failure", Components: []Component{ComponentVolume},
+			Risk: "The status does not say why a driver cannot start, and the debug log can show secretOptions.",
 		},
 		{
-			Name: "backup-wait", Components: []Component{ComponentBackup},
-			Risk: "A backup service that starts before the volume services can leave volumes in backing-up.",
+			Name: "early-refusals", Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
+			Risk: "A request that a guard refuses ends in a status of error, and only the log has the reason.",
 		},
 		{
-			Name: "file-owners", Components: []Component{ComponentBackup},
-			Risk: "Backups and restores of NFS volumes can fail when Cinder changes the owner of a file.",
+			Name: "failed-backups", Components: []Component{ComponentVolume},
+			Risk: "A backup that cannot start leaves its volume in backing-up.",
 		},
 		{
-			Name: "swift-login", Components: []Component{ComponentBackup},
-			Risk: "The backup service can fail to log in to Swift.",
+			Name: "file-owners", Components: []Component{ComponentVolume, ComponentBackup},
+			Risk: "Backups, restores and migrations fail for NFS files that belong to another user.",
 		},
 		{
 			Name: "heartbeat-record", Components: []Component{ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "A pod stays ready while its service cannot write heartbeats.",
 		},
 		{
-			Name: "driver-failure", Components: []Component{ComponentVolume},
-			Risk: "The status does not say why a volume driver cannot start.",
-		},
-		{
 			Name: "keystone-url", Components: []Component{ComponentAPI},
 			Risk: "The API checks tokens at the address in Keystone's catalog instead of keystoneEndpoint.",
 		},
 		{
-			Name: "access-rules", Components: []Component{ComponentAPI},
-			Risk: "The API can refuse application credentials that have access rules.",
+			Name: "nfs-failed-snapshots", Components: []Component{ComponentVolume},
+			Risk: "A failed clone or backup on NFS leaves a file, and a snapshot in creating.",
+		},
+		{
+			Name: "swift-login", Components: []Component{ComponentBackup},
+			Risk: "A deletion that a restart has interrupted leaves the objects of a backup in Swift.",
 		},
 	}
 }

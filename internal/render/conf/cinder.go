@@ -113,6 +113,8 @@ func setDefaults(doc *ini.Document, c *v1alpha1.Cinder) {
 
 // setStart makes a service ready soon after its start.
 func setStart(set func(key, value string)) {
+	// By default the API refuses the availability zone of a new backend for an hour.
+	set("az_cache_duration", "10")
 	// The scheduler sends backups only to services that reported their state. With the default
 	// values, the first report can take two minutes.
 	set("backup_driver_stats_polling_interval", "10")

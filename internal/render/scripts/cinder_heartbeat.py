@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tells whether the service of this pod sends its heartbeats to the database.
 
-sitecustomize.py calls `install` in the service, which then notes each heartbeat in a file.
+The correction heartbeat-record makes the service note each heartbeat in a file.
 The script health reads that file. The database could not tell the same: all schedulers
 share one row, and a query would cost each pod a process and a connection.
 
@@ -129,26 +129,6 @@ class Recorder:
             update(stage=REFUSED)
         else:
             self.sent()
-
-
-def install(module: Any) -> None:
-    """Make each service of the module cinder.service note its heartbeats."""
-    start = module.Service.start
-
-    def start_with_recorder(service: Any) -> None:
-        recorder = None
-        with contextlib.suppress(AttributeError, TypeError):
-            if service.report_interval:
-                recorder = Recorder(service, module)
-        # Cinder starts a process again when it dies. Only a heartbeat may count for that one.
-        if not recorder or read():
-            start(service)
-            return
-        recorder.sent(START)
-        start(service)
-        recorder.sent()
-
-    module.Service.start = start_with_recorder
 
 
 def process(notes: dict[str, Any]) -> tuple[str, float]:

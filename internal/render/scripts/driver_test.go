@@ -53,8 +53,10 @@ func TestHealth_TestsTheAddressAndTheExportsOfADriver(t *testing.T) {
 func TestHealth_EndsWithTheErrorOfADriver(t *testing.T) {
 	t.Parallel()
 	const manager = `import logging, os, time, types
-class CONF:
-    def _get_opt_info(name, group): raise type('NoSuchGroupError', (Exception,), {})(group)
+from oslo_config import cfg
+class Conf(dict):
+    set_override = dict.__setitem__
+cfg.CONF = Conf(volume_manager="cinder.volume.manager.VolumeManager")
 def fail(at):
     if os.environ["FAILS"] == at:
         raise PermissionError("the array refuses " + os.environ["PIN"])
@@ -79,7 +81,14 @@ os.write(2, b"a line without an end")
 		p.write("scripts/cinder", map[string]string{"__init__.py": ""})
 		p.write("scripts/cinder/volume", map[string]string{"manager.py": manager})
 		p.command[0] = filepath.Join(p.dir, "bin", "cinder-volume")
-		service := "#!" + python() + "\nfrom cinder.volume import manager\nm = manager.VolumeManager()\nm.init_host()\nm.init_host_with_rpc()\n"
+		service := "#!" + python() + `
+from cinder.volume import manager
+from corrections import _patch, driver_failure
+driver_failure.apply(_patch.Patch("driver-failure", ""))
+m = _patch.load_class(manager.cfg.CONF["volume_manager"])()
+m.init_host()
+m.init_host_with_rpc()
+`
 		if err := os.WriteFile(p.command[0], []byte(service), 0o755); err != nil {
 			t.Fatal(err)
 		}

@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// startBeating starts a mock of Cinder's service class with the real import hook, and waits until it
+// startBeating starts a mock of Cinder's service class with the real correction, and waits until it
 // is ready. testdata/python/cinder/service.py has the faults that a test can cause.
 func startBeating(t *testing.T, binary string) *pod {
 	t.Helper()

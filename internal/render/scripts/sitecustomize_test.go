@@ -4,107 +4,84 @@
 package scripts_test
 
 import (
+	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// In Cinder, a constructor replaces the pool, and so does a service before it forks.
-func TestStart_KeepsThePoolOfAService(t *testing.T) {
-	for release, c := range map[string]struct{ init, owner string }{
-		"2026.1": {"from cinder.db.api import *", "cinder.db"},
-		"2026.2": {"", "cinder.db.api"},
-	} {
+// The libraries here are mocks: their Cinder has none of the names that the corrections need.
+// TestCorrections of test/e2e/real has the real ones.
+func TestStart_RunsAServiceWhoseCinderDoesNotFit(t *testing.T) {
+	for _, onlyCompiled := range []bool{false, true} {
 		i := newImage(t)
 		i.write("python/sitecustomize.py", "print('the image is customized')")
+		i.write("python/oslo_log/__init__.py", "")
+		i.write("python/oslo_log/log.py", "import logging\ndef setup(conf, product_name): logging.basicConfig(level='INFO')")
 		i.write("python/cinder/__init__.py", "")
-		i.write("python/cinder/db/__init__.py", c.init)
-		i.write("python/cinder/db/api.py", "def dispose_engine(): print('pool replaced')")
-		i.write("python/cinder/db/base.py", "import "+c.owner+"\nclass Base:\n def __init__(self): "+c.owner+".dispose_engine()")
+		i.write("python/cinder/utils.py", "def temporary_chown(path): return 'as in Cinder'")
+		i.write("python/cinder/service.py", "class Service: pass")
+		if onlyCompiled {
+			compile := exec.CommandContext(t.Context(), "sh", "-c", "python3 -m compileall -q -b cinder oslo_log && rm cinder/*.py oslo_log/*.py")
+			compile.Dir = filepath.Join(i.root, "python")
+			if out, err := compile.CombinedOutput(); err != nil {
+				t.Fatalf("%v\n%s", err, out)
+			}
+		}
 		i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
-import cinder.db.base
-cinder.db.base.Base()
-print('before the fork')
-cinder.db.api.dispose_engine()
+from oslo_log import log
+log.setup(None, 'cinder')
+from cinder import utils
+print('the service runs with', type(utils.temporary_chown('/')).__name__)
 `)
-		got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python")}, "start", "cinder-service")
-		if want := "the image is customized\nbefore the fork\npool replaced\n"; err != nil || got != want {
-			t.Errorf("release %s says %q, error %v, want %q", release, got, err, want)
+		env := []string{"PYTHONPATH=" + filepath.Join(i.root, "python"), "CINDER_CORRECTIONS_SERVICE=cinder-backup", "CINDER_CORRECTIONS_DISABLED=backup-wait"}
+		got, err := i.run("usr/bin", env, "start", "cinder-service")
+		for _, want := range []string{
+			"the image is customized",
+			"correction file-owners is active",
+			"correction backup-wait is disabled",
+			"correction heartbeat-record is missing, because the image lacks the function Service.report_state",
+			"ERROR:cinder.corrections:correction restore is missing",
+			"the service runs with nullcontext",
+		} {
+			if err != nil || !strings.Contains(got, want) {
+				t.Errorf("only compiled files: %t: the output lacks %q (error %v):\n%s", onlyCompiled, want, err, got)
+			}
 		}
 	}
 }
 
-// Two backends can reach one directory by different names. The copy must not replace the original
-// then, because Cinder deletes the file of the original next. The driver here is a mock.
-func TestStart_KeepsAMigratedVolumeFromReplacingAFile(t *testing.T) {
-	i := newImage(t)
-	for _, folder := range []string{"cinder", "cinder/volume", "cinder/volume/drivers"} {
-		i.write("python/"+folder+"/__init__.py", "")
+// The modules, the list of the API and the reference page must say the same.
+func TestCorrections_AreListedInTheAPIAndOnTheirPage(t *testing.T) {
+	out, err := exec.CommandContext(t.Context(), "python3", "-B", "-c", `
+from corrections import _loader
+for name, c in _loader.corrections():
+    services = [s.removeprefix("cinder-") for s in c.services or ["volume"]]
+    print(name, c.refuse is not None, ", ".join(services), ", ".join(c.releases), *c.bugs, sep="|")`).CombinedOutput()
+	page, readErr := os.ReadFile("../../../docs/reference/corrections.md")
+	if err != nil || readErr != nil {
+		t.Fatalf("%v, %v\n%s", err, readErr, out)
 	}
-	i.write("export/volume-shared", "")
-	i.write("python/cinder/volume/drivers/nfs.py", `
-import os, types
-CONF = types.SimpleNamespace(volume_name_template='volume-%s')
-class NfsDriver:
-    def local_path(self, volume): return os.environ['EXPORT'] + '/volume-' + volume.id
-    def update_migrated_volume(self, ctxt, volume, new_volume, original_volume_status):
-        return 'renamed' if original_volume_status == 'available' else 'kept'
-`)
-	i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
-from types import SimpleNamespace as Volume
-from cinder.volume.drivers import nfs
-for name in 'shared', 'elsewhere':
-    print(name, nfs.NfsDriver().update_migrated_volume(None, Volume(id=name), Volume(id='copy'), 'available'))
-`)
-	got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python"), "EXPORT=" + filepath.Join(i.root, "export")}, "start", "cinder-service")
-	if want := "shared kept\nelsewhere renamed\n"; err != nil || got != want {
-		t.Errorf("got %q, error %v, want %q", got, err, want)
-	}
-}
-
-// The manager here is a mock. TestFaults_BackupWaitsForItsVolumeService in test/e2e/real has the real one.
-func TestStart_MakesABackupWaitForVolumeServices(t *testing.T) {
-	i := newImage(t)
-	i.write("python/cinder/__init__.py", "")
-	i.write("python/cinder/backup/__init__.py", "")
-	i.write("python/cinder/backup/manager.py", `
-from types import SimpleNamespace as Object
-CONF = Object(rpc_response_timeout=60)
-class BackupManager:
-    def __init__(self, host): self.volume_rpcapi = Object(client=Object(timeout=None))
-    def reset(self): self.volume_rpcapi = Object(client=Object(timeout=None))
-`)
-	i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
-from cinder.backup import manager
-service = manager.BackupManager(host='backup')
-print(service.volume_rpcapi.client.timeout, manager.CONF.rpc_response_timeout)
-manager.CONF.rpc_response_timeout = 7200
-service.reset()
-print(service.volume_rpcapi.client.timeout)
-`)
-	got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python")}, "start", "cinder-service")
-	if want := "1800 60\n7200\n"; err != nil || got != want {
-		t.Errorf("got %q, error %v, want %q", got, err, want)
-	}
-}
-
-// The driver here is a mock with the constructor of the real one.
-func TestStart_ConnectsToSwiftWithoutAUser(t *testing.T) {
-	i := newImage(t)
-	for _, folder := range []string{"cinder", "cinder/backup", "cinder/backup/drivers"} {
-		i.write("python/"+folder+"/__init__.py", "")
-	}
-	i.write("python/cinder/backup/drivers/swift.py", `
-class SwiftBackupDriver:
-    def __init__(self, user):
-        if user: self.initialize()
-    def initialize(self): self.conn = getattr(self, 'conn', 0) + 1
-`)
-	i.write("usr/bin/cinder-service", `#!/usr/bin/env python3
-from cinder.backup.drivers.swift import SwiftBackupDriver
-print(SwiftBackupDriver('user').conn, SwiftBackupDriver(None).conn)
-`)
-	got, err := i.run("usr/bin", []string{"PYTHONPATH=" + filepath.Join(i.root, "python")}, "start", "cinder-service")
-	if want := "1 1\n"; err != nil || got != want {
-		t.Errorf("got %q, error %v, want %q", got, err, want)
+	for line := range strings.Lines(string(out)) {
+		fields := strings.Split(strings.TrimSpace(line), "|")
+		name, guard, services, releases, bugs := fields[0], fields[1] == "True", fields[2], fields[3], fields[4:]
+		var components []v1alpha1.Component
+		for service := range strings.SplitSeq(services, ", ") {
+			components = append(components, v1alpha1.Component(service))
+		}
+		if c, _ := v1alpha1.CorrectionNamed(name); c.Guard != guard || !slices.Equal(c.Components, components) {
+			t.Errorf("the module of %s runs in %s and is a guard: %t; the API has %+v", name, services, guard, c)
+		}
+		row := regexp.MustCompile("(?m)^\\| \\[?`" + name + "`.*$").Find(page)
+		for _, want := range append([]string{"| " + services + " |", "| " + releases + " |"}, bugs...) {
+			if !strings.Contains(string(row), want) {
+				t.Errorf("the row of %s on its page lacks %q", name, want)
+			}
+		}
 	}
 }

@@ -1,0 +1,147 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The files of an NFS volume, and their formats.
+
+A volume starts as one file, its base. Each snapshot puts a qcow2 overlay on top, which links to the
+file below it. The file NAME.info names the active file. An overlay can stay after its snapshot is
+gone. Only Cinder and QEMU write the header of an overlay, but a guest writes all bytes of a raw base.
+
+Of a driver, this module needs only the public method local_path, so a missing guard can use it too.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from typing import Any
+
+from ._patch import load, parameters_of
+from ._refusals import GIB, read_volume
+
+NFS = "NfsDriver"
+RAW, QCOW2 = "raw", "qcow2"
+QCOW2_MAGIC = b"QFI\xfb"
+# Cinder writes NAME.info in place, so the file can be empty for a moment.
+INFO_WRITE_SECONDS = 10
+
+
+def generic_driver() -> Any:
+    """Return Cinder's own class."""
+    return load("cinder.volume.drivers.nfs").NfsDriver
+
+
+def inherits(driver: Any, *methods: str) -> bool:
+    """Tell whether a driver runs Cinder's own code for these methods."""
+    return all(
+        getattr(driver.uncorrected, name, None) is getattr(generic_driver(), name, None)
+        for name in methods
+    )
+
+
+def has_snapshots(driver: Any) -> bool:
+    """Tell whether users get snapshots with overlays. Otherwise a driver has its own kind, or none."""
+    return bool(driver.configuration.safe_get("nfs_snapshot_support"))
+
+
+def read_info(driver: Any, volume: Any) -> dict[str, str]:
+    """Return the name of the file of each snapshot, and that of the file "active"."""
+    if not volume.provider_location:
+        return {}
+    deadline = time.monotonic() + INFO_WRITE_SECONDS
+    while True:
+        try:
+            with open(driver.local_path(volume) + ".info", encoding="utf-8") as file:
+                return dict(json.load(file))
+        except FileNotFoundError:
+            return {}
+        except json.JSONDecodeError:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.1)
+
+
+def active_path(driver: Any, volume: Any) -> str:
+    """Return the file that a server opens."""
+    base: str = driver.local_path(volume)
+    active = read_info(driver, volume).get("active")
+    return os.path.join(os.path.dirname(base), active) if active else base
+
+
+def has_overlay(driver: Any, volume: Any) -> bool:
+    return bool(read_info(driver, volume).get("active", volume.name) != volume.name)
+
+
+def first_bytes(path: str, count: int) -> bytes:
+    try:
+        with open(path, "rb") as file:
+            return file.read(count)
+    except FileNotFoundError:
+        return b""
+
+
+def looks_like_qcow2(path: str) -> bool:
+    """A guest can write this header. So it can rule a format out, but never proves one."""
+    return first_bytes(path, len(QCOW2_MAGIC)) == QCOW2_MAGIC
+
+
+def records(volume: Any) -> dict[str, str]:
+    """Return the current keys format and base_format, among others."""
+    return dict(read_volume(volume.obj_context, volume.id).admin_metadata)
+
+
+def record(volume: Any, **metadata: str) -> None:
+    with volume.obj_as_admin():
+        volume.admin_metadata_update(metadata, False)
+
+
+def forget_formats(volume: Any) -> None:
+    others = records(volume)
+    others.pop("format", None)
+    others.pop("base_format", None)
+    with volume.obj_as_admin():
+        volume.admin_metadata_update(others, True)
+
+
+def record_plain_file(volume: Any, file_format: str) -> None:
+    """Record the format of a volume whose only file was just written."""
+    record(volume, format=file_format, base_format=file_format)
+
+
+def recorded_base_format(known: dict[str, str], overlay: bool) -> str | None:
+    """Return what the database says of the base. The key format is about the active file."""
+    if RAW in (known.get("format"), known.get("base_format")):
+        return RAW
+    return known.get("base_format") or (None if overlay else known.get("format"))
+
+
+def attaches_as_recorded() -> bool:
+    """Tell whether Cinder itself attaches a file as raw if the database says so. 2025.1 probes it."""
+    return "img_format" in parameters_of(generic_driver(), "_qemu_img_info")
+
+
+def base_format(driver: Any, volume: Any) -> str | None:
+    """Return the format of the base of a volume, or None if the evidence does not decide it.
+
+    The evidence is the database, the backend's settings and the length of the file, which a guest
+    cannot change for a raw file. Cinder's own probe is safe for an encrypted volume: that gives None.
+    """
+    if volume.encryption_key_id or not volume.provider_location:
+        return None
+    path = driver.local_path(volume)
+    if not os.path.isfile(path):
+        return None
+    overlay = has_overlay(driver, volume)
+    recorded = recorded_base_format(records(volume), overlay)
+    configured = QCOW2 if driver.configuration.safe_get("nfs_qcow2_volumes") else RAW
+    length = os.path.getsize(path)
+    # Below an overlay, the base keeps its length when the volume grows.
+    raw_length = length % GIB == 0 if overlay else length == volume.size * GIB
+    header = looks_like_qcow2(path)
+    if raw_length and (RAW in (recorded, configured) or not header):
+        return RAW
+    if QCOW2 in (recorded, configured):
+        return QCOW2 if header and not raw_length else None
+    if not header or (recorded == RAW and attaches_as_recorded()):
+        return RAW
+    return None

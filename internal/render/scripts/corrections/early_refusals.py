@@ -1,0 +1,176 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Lets the API answer with status 400 and the reason if a guard would refuse a request.
+
+The API asks the service over the message bus before it changes anything. Without an answer the
+request goes on: the guard then refuses it in the service, and the object gets a status of error.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ._correction import API, BACKUP, VOLUME, Correction
+from ._patch import Patch, Proceed, extension, load, need
+from ._refusals import (
+    Operation,
+    Request,
+    attached,
+    on_nfs,
+    read_volume,
+    reason,
+    refusal,
+)
+from ._states import LOG
+
+# Seconds. A service that restarts must not hold the workers of the API for long.
+TIMEOUT = 10
+
+
+def why_refused(
+    self: Any, context: Any, operation: str, volume_id: str, size: int
+) -> str | None:
+    """Answer the API. This is a method of the volume manager and of the backup manager."""
+    request = Request(Operation(operation), read_volume(context, volume_id), size)
+    return reason(getattr(self, "driver", self), request)
+
+
+def ask(topic: str, version: str, context: Any, request: Request) -> None:
+    """Raise the refusal of a service."""
+    target = load("oslo_messaging").Target(topic=topic, version=version)
+    try:
+        client = load("cinder.rpc").get_client(target).prepare(timeout=TIMEOUT, retry=0)
+        text = client.call(
+            context,
+            why_refused.__name__,
+            operation=request.operation.value,
+            volume_id=request.volume.id,
+            size=request.size,
+        )
+    except Exception as error:  # noqa: BLE001 - the service may be down, or lack the method
+        LOG.warning("%s does not say what it refuses: %s", topic, type(error).__name__)
+        return
+    if text:
+        raise refusal(text)
+
+
+def ask_driver(context: Any, operation: Operation, volume: Any, size: int = 0) -> None:
+    """Only the guards for NFS have checks."""
+    if on_nfs(volume) and volume.host:
+        topic = "cinder-volume." + volume.service_topic_queue.partition("#")[0]
+        ask(topic, "3.0", context, Request(operation, volume, size))
+
+
+def before(patch: Patch, api: Any, method: str, operation: Operation) -> None:
+    """Ask before a method whose first arguments are the context and the volume."""
+
+    def wrapper(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
+        # Nova moves an attached volume, and QEMU knows its format.
+        if not (operation == Operation.MIGRATE and attached(volume)):
+            ask_driver(context, operation, volume)
+        return proceed()
+
+    wrapper.__name__ = method
+    patch.wrap(api, wrapper)
+
+
+def delete_snapshot(proceed: Proceed, self: Any, context: Any, snapshot: Any) -> Any:
+    if snapshot.status == "available":
+        ask_driver(context, Operation.DELETE_SNAPSHOT, snapshot.volume)
+    return proceed()
+
+
+def retype(
+    proceed: Proceed,
+    self: Any,
+    context: Any,
+    volume: Any,
+    new_type: Any,
+    migration_policy: str | None,
+) -> Any:
+    """Cinder's NFS driver can change a type only by a migration, unless the types are equal."""
+    if migration_policy == "on-demand" and on_nfs(volume) and not attached(volume):
+        types = load("cinder.volume.volume_types")
+        new_id = types.get_by_name_or_id(context.elevated(), new_type)["id"]
+        _, equal = types.volume_types_diff(
+            context.elevated(), volume.volume_type_id, new_id
+        )
+        if not equal:
+            ask_driver(context, Operation.MIGRATE, volume)
+    return proceed()
+
+
+def correct_volume_api(patch: Patch) -> None:
+    api = extension("volume_api_class")
+    for method, operation in (
+        ("create_snapshot", Operation.SNAPSHOT),
+        ("create_snapshot_force", Operation.SNAPSHOT),
+        ("revert_to_snapshot", Operation.REVERT),
+        ("extend", Operation.EXTEND),
+        ("copy_volume_to_image", Operation.UPLOAD),
+        ("reimage", Operation.REIMAGE),
+        ("migrate_volume", Operation.MIGRATE),
+    ):
+        before(patch, api, method, operation)
+    need(load("cinder.volume.volume_types"), "get_by_name_or_id")
+    need(load("cinder.volume.volume_types"), "volume_types_diff")
+    patch.wrap(api, delete_snapshot)
+    patch.wrap(api, retype)
+
+    def create(
+        proceed: Proceed,
+        self: Any,
+        context: Any,
+        size: Any,
+        *,
+        snapshot: Any,
+        source_volume: Any,
+    ) -> Any:
+        # Cinder reports an invalid size itself.
+        gib = int(size) if str(size).isdecimal() else 0
+        if snapshot:
+            ask_driver(context, Operation.FROM_SNAPSHOT, snapshot.volume, gib)
+        elif source_volume:
+            ask_driver(context, Operation.CLONE, source_volume, gib)
+        return proceed()
+
+    patch.wrap(api, create)
+
+
+def correct_backup_api(patch: Patch) -> None:
+    def create(
+        proceed: Proceed, self: Any, context: Any, *, volume_id: str, snapshot_id: Any
+    ) -> Any:
+        operation = Operation.FROM_SNAPSHOT if snapshot_id else Operation.BACKUP
+        ask_driver(context, operation, self.volume_api.get(context, volume_id))
+        return proceed()
+
+    def restore(
+        proceed: Proceed, self: Any, context: Any, *, backup_id: str, volume_id: Any
+    ) -> Any:
+        if volume_id:
+            size = self.get(context, backup_id).size or 0
+            volume = self.volume_api.get(context, volume_id)
+            ask_driver(context, Operation.RESTORE, volume, size)
+            if volume.size > size:
+                request = Request(Operation.RESTORE, volume, size)
+                ask("cinder-backup", "2.0", context, request)
+        return proceed()
+
+    api = extension("backup_api_class")
+    need(api, "get", "backup_id")
+    patch.wrap(api, create)
+    patch.wrap(api, restore)
+
+
+def apply(patch: Patch) -> None:
+    if patch.service == API:
+        need(load("cinder.rpc"), "get_client", "target")
+        correct_volume_api(patch)
+        correct_backup_api(patch)
+    else:
+        option = "volume_manager" if patch.service == VOLUME else "backup_manager"
+        patch.set(extension(option), why_refused.__name__, why_refused)
+
+
+CORRECTION = Correction(apply, services=(API, VOLUME, BACKUP))

@@ -1,0 +1,119 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Gives a clone on NFS, and a volume from a snapshot, the right size, format and mode.
+
+Cinder leaves such a copy at the size of its source, records the format of the source, and lets
+everybody write to the file. It also leaves the file of a failed copy behind.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from contextvars import ContextVar
+from typing import Any
+
+from . import _nfs as nfs
+from ._correction import Correction
+from ._nfs import QCOW2, RAW
+from ._patch import Patch, Proceed, load, need, setting
+from ._refusals import GIB, Operation, Request, refuse, refuse_at_risk, volume_of
+
+COPIES = (Operation.CLONE, Operation.FROM_SNAPSHOT)
+
+# The files that qemu-img writes for the current copy, with their formats.
+WRITTEN: ContextVar[dict[str, str] | None] = ContextVar("written", default=None)
+
+
+def convert_image(proceed: Proceed, source: str, dest: str, out_format: str) -> Any:
+    if (written := WRITTEN.get()) is not None:
+        # For Cinder, a LUKS file is raw.
+        written[dest] = QCOW2 if out_format == QCOW2 else RAW
+    return proceed()
+
+
+def finish(driver: Any, copy: Any, written: dict[str, str]) -> None:
+    path = driver.local_path(copy)
+    if not os.path.isfile(path):
+        return
+    if path in written:
+        driver._set_rw_permissions(path)
+    # A vendor's driver copies the file in its own way. A raw file has the length of its source.
+    has_raw_length = os.path.getsize(path) % GIB == 0 and not copy.encryption_key_id
+    file_format = written.get(path, RAW if has_raw_length else None)
+    if file_format:
+        nfs.record_plain_file(copy, file_format)
+    if copy.encryption_key_id:
+        return
+    if (file_format or nfs.base_format(driver, copy)) == RAW:
+        if os.path.getsize(path) < copy.size * GIB:
+            os.truncate(path, copy.size * GIB)
+        return
+    info = driver._qemu_img_info(path, copy.name)
+    if info.virtual_size < copy.size * GIB:
+        resize = load("cinder.image.image_utils").resize_image
+        resize(path, copy.size, file_format=info.file_format)
+
+
+def make_copy(proceed: Proceed, driver: Any, copy: Any) -> Any:
+    if not volume_of(copy):
+        return proceed()
+    written: dict[str, str] = {}
+    try:
+        with setting(WRITTEN, written):
+            update = proceed()
+        if location := (update or {}).get("provider_location"):
+            copy.provider_location = location
+            finish(driver, copy, written)
+    except Exception:
+        # Cinder does not know where the unfinished file is.
+        for path in written:
+            if os.path.basename(path) == copy.name:
+                with contextlib.suppress(OSError):
+                    os.remove(path)
+        raise
+    return update
+
+
+def create_cloned_volume(proceed: Proceed, self: Any, volume: Any) -> Any:
+    return make_copy(proceed, self, volume)
+
+
+def create_volume_from_snapshot(proceed: Proceed, self: Any, volume: Any) -> Any:
+    return make_copy(proceed, self, volume)
+
+
+def grows(driver: Any, request: Request) -> bool:
+    """Tell whether a copy may be larger than its source. A snapshot can be smaller than its volume."""
+    source = request.volume
+    if request.operation == Operation.CLONE:
+        return bool(request.size > source.size)
+    snapshots = load("cinder.objects").SnapshotList.get_all_for_volume(
+        source.obj_context, source.id
+    )
+    return any(request.size > snapshot.volume_size for snapshot in snapshots)
+
+
+def grows_encrypted(driver: Any, request: Request) -> str | None:
+    if request.volume.encryption_key_id and grows(driver, request):
+        return "the copy of an encrypted volume on NFS must have the size of its source"
+    return None
+
+
+def apply(patch: Patch) -> None:
+    generic, images = nfs.generic_driver(), load("cinder.image.image_utils")
+    need(generic, "_set_rw_permissions", "path")
+    need(generic, "_qemu_img_info", "path", "volume_name")
+    need(images, "resize_image", "file_format")
+    need(load("cinder.objects.volume").Volume, "admin_metadata_update")
+    patch.wrap(images, convert_image)
+    patch.wrap(patch.driver, create_cloned_volume, like=generic)
+    patch.wrap(patch.driver, create_volume_from_snapshot, like=generic)
+    refuse(patch, grows_encrypted, *COPIES)
+
+
+def refuse_without(patch: Patch) -> None:
+    refuse_at_risk(patch, grows, *COPIES)
+
+
+CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)

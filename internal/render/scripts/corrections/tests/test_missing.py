@@ -1,0 +1,82 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""A driver works in an image that lacks what a guard needs, and refuses only what is at risk."""
+
+import os
+from unittest import mock
+
+from .support import CONTEXT, DriverCase, change, fresh, new_driver
+
+# isort: split
+from cinder.volume.drivers import nfs
+
+from corrections import _loader, _states
+
+
+class Missing(DriverCase):
+    def load_driver(self, correction, state, change_of_cinder):
+        """Load a new class, while Cinder looks different."""
+        with change_of_cinder:
+            self.driver = new_driver(type("Vendor", (nfs.NfsDriver,), {}))
+        self.assertEqual(_states.STATES[correction], state)
+
+    def without(self, correction, method):
+        with self.assertLogs("cinder.corrections", "ERROR") as log:
+            renamed = mock.patch.object(nfs.NfsDriver, method, None)
+            self.load_driver(correction, "missing", renamed)
+        self.assertRegex("\n".join(log.output), f"{correction} is missing.*{method}")
+        return lambda: self.refused(f"the correction {correction} does not fit")
+
+    def test_nfs_format(self):
+        refused = self.without("nfs-format", "_create_snapshot")
+        plain, with_image = self.volume(), self.volume()
+        self.store_image(with_image)
+        self.snapshot(plain)
+        with refused():
+            self.snapshot(with_image)
+
+    def test_nfs_qcow2(self):
+        refused = self.without("nfs-qcow2", "_create_temp_cloned_volume")
+        volume = self.volume()
+        self.backup_source(volume)
+        self.snapshot(volume)
+        with refused():
+            self.backup_source(volume)
+        self.assertEqual(fresh(volume).status, "available")
+        with refused():
+            self.attach(change(volume, status="restoring-backup"))
+
+    def test_nfs_copies(self):
+        refused = self.without("nfs-copies", "_set_rw_permissions")
+        volume = self.volume()
+        self.clone(volume)
+        with refused():
+            self.clone(volume, size=2)
+
+    def test_nfs_revert(self):
+        refused = self.without("nfs-revert", "_do_create_snapshot")
+        volume = self.volume()
+        snapshot = self.snapshot(volume)
+        with refused():
+            self.driver.revert_to_snapshot(CONTEXT, fresh(volume), snapshot)
+
+    def test_nfs_migration(self):
+        refused = self.without("nfs-migration", "update_migrated_volume")
+        self.attach(self.volume(migration_status="target:elsewhere"))
+        with refused():
+            self.attach(self.volume(migration_status=f"target:{self.volume().id}"))
+
+    def test_another_signature_counts_as_missing(self):
+        changed = mock.patch.object(
+            nfs.NfsDriver, "_revert_to_snapshot", lambda self, volume, snapshot: None
+        )
+        with self.assertLogs("cinder.corrections", "ERROR"):
+            self.load_driver("nfs-revert", "missing", changed)
+
+    def test_a_disabled_guard_refuses_nothing(self):
+        off = mock.patch.dict(os.environ, {_loader.DISABLED: "restore,nfs-qcow2"})
+        with self.assertLogs("cinder.corrections", "WARNING"):
+            self.load_driver("nfs-qcow2", "disabled", off)
+        volume = self.volume()
+        self.snapshot(volume)
+        self.assertEqual(self.backup_source(volume), self.attach(volume)[1])

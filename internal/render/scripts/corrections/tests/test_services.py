@@ -1,0 +1,249 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The corrections that a service applies at its start."""
+
+import io
+import os
+import types
+import unittest
+from unittest import mock
+
+from .support import (
+    CONF,
+    CONTEXT,
+    GIB,
+    MIB,
+    TOP,
+    DriverCase,
+    backup_row,
+    change,
+    fresh,
+    new_driver,
+    read,
+    run,
+)
+
+# isort: split
+import cinder.backup
+import cinder.volume
+import cinder_driver
+import oslo_messaging
+from cinder import context, exception, objects, rpc, utils
+from cinder.backup import api as backup_api
+from cinder.db import base
+from cinder.volume import volume_types
+from keystoneauth1 import session
+from keystoneauth1.identity import v3
+from keystonemiddleware import auth_token
+from oslo_utils import timeutils
+
+from corrections import _loader, _states, restore
+from corrections._correction import API, BACKUP, SCHEDULER, VOLUME
+from corrections._patch import Patch, load_class
+
+
+def setUpModule():
+    os.environ[cinder_driver.VARIABLE] = TOP
+    for service in API, SCHEDULER, VOLUME, BACKUP:
+        _loader.correct_service(service)
+        missing = [name for name, state in _states.STATES.items() if state != "active"]
+        # The tests of missing guards change the states of those of the drivers.
+        assert all(name.startswith("nfs-") for name in missing), (service, missing)
+
+
+class All(unittest.TestCase):
+    def test_each_correction_fits_this_cinder(self):
+        new_driver(type("Unused", (new_driver().uncorrected,), {}))
+        want = {name: "active" for name, _ in _loader.corrections()}
+        self.assertEqual(_states.STATES, want)
+
+
+class Conveniences(unittest.TestCase):
+    def test_database_pool(self):
+        with mock.patch("sqlalchemy.engine.Engine.dispose") as dispose:
+            base.Base()
+        dispose.assert_not_called()
+
+    def test_backup_zones(self):
+        objects.Service(
+            CONTEXT,
+            host="backups",
+            binary="cinder-backup",
+            topic="cinder-backup",
+            availability_zone="first",
+            updated_at=timeutils.utcnow(),
+        ).create()
+        for api in cinder.backup.API(), backup_api.API():
+            self.assertEqual(
+                api.get_available_backup_service_host(None, "second"), "backups"
+            )
+        hosts = load_class(CONF.scheduler_host_manager)()
+        hosts.backup_service_states["backups"] = {
+            "backend_state": True,
+            "availability_zone": "first",
+        }
+        self.assertEqual(hosts.get_backup_host(None, "second"), "backups")
+
+    def test_backup_wait(self):
+        manager = load_class(CONF.backup_manager)()
+        self.assertEqual(manager.volume_rpcapi.client.timeout, 1800)
+        manager.reset()
+        self.assertEqual(manager.volume_rpcapi.client.timeout, 1800)
+
+    def test_file_owners(self):
+        path = f"{TOP}/of-a-hypervisor"
+        with open(path, "w"):
+            os.chown(path, 107, os.getgid())
+        with utils.temporary_chown(path):
+            self.assertEqual(os.stat(path).st_uid, 107)
+
+    def test_swift_login(self):
+        from cinder.backup.drivers import swift
+
+        CONF.set_override("backup_swift_auth", "single_user")
+        CONF.set_override("backup_swift_user", "backups")
+        CONF.set_override("backup_swift_auth_url", "http://127.0.0.1:1/v3")
+        self.assertTrue(swift.SwiftBackupDriver(context.get_admin_context()).conn)
+
+    def test_keystone_url(self):
+        auth_token.AuthProtocol(None, {"oslo_config_config": CONF})
+        url = "http://127.0.0.1:1/v3"
+        login = v3.Token(auth_url=url, token="token")
+        found = login.get_endpoint(
+            session.Session(), service_type="identity", interface="internal"
+        )
+        self.assertEqual(found, url)
+
+    def test_access_rules(self):
+        CONF.set_override("service_type", "block-storage", "keystone_authtoken")
+        middleware = auth_token.AuthProtocol(None, {"oslo_config_config": CONF})
+
+        def permits(service, method):
+            rule = {"service": service, "method": "GET", "path": "/v3/volumes"}
+            token = {
+                "application_credential": {"access_rules": [rule]},
+                "catalog": [{"type": "volumev3"}],
+            }
+            request = types.SimpleNamespace(
+                method=method, path="/v3/volumes", service_token=None
+            )
+            try:
+                middleware.validate_allowed_request(request, token)
+            except auth_token.ksm_exceptions.InvalidToken:
+                return False
+            return True
+
+        self.assertTrue(permits("volumev3", "GET"))
+        self.assertFalse(permits("volumev3", "DELETE"))
+        self.assertFalse(permits("compute", "GET"))
+
+    def test_driver_failure(self):
+        with self.assertRaises(ImportError):
+            load_class(CONF.volume_manager)(volume_driver="no_vendor.Driver")
+        self.assertIn("No module named 'no_vendor'", cinder_driver.failure())
+
+
+class EarlyRefusals(DriverCase):
+    def test_the_api_refuses_with_the_reason_and_changes_nothing(self):
+        """The message bus is oslo.messaging's own one for tests, within this process."""
+        manager = load_class(CONF.volume_manager)(
+            volume_driver="cinder.volume.drivers.nfs.NfsDriver", service_name="raw"
+        )
+        server = oslo_messaging.get_rpc_server(
+            rpc.TRANSPORT,
+            oslo_messaging.Target(topic="cinder-volume.host@nfs", server="host"),
+            [manager],
+            executor="threading",
+            serializer=rpc.RequestContextSerializer(None),
+        )
+        server.start()
+        self.addCleanup(server.wait)
+        self.addCleanup(server.stop)
+        volume = self.volume()
+        self.snapshot(volume)
+        backup = backup_row(volume, status="available")
+        with self.refused("restore of volume .* has had a snapshot"):
+            cinder.backup.API().restore(CONTEXT, backup.id, volume.id)
+        with self.refused("reimage of volume .* has had a snapshot"):
+            cinder.volume.API().reimage(CONTEXT, fresh(volume), "image")
+        with self.refused("migration of volume .* qcow2 file"):
+            cinder.volume.API().migrate_volume(
+                CONTEXT, fresh(volume), "a@b", None, 0, 0
+            )
+        other = volume_types.create(CONTEXT, "other", {"volume_backend_name": "other"})
+        with self.refused("migration of volume .* qcow2 file"):
+            cinder.volume.API().retype(CONTEXT, fresh(volume), other["id"], "on-demand")
+        self.assertEqual({fresh(volume).status, fresh(backup).status}, {"available"})
+
+
+class Restore(DriverCase):
+    """The backups are short, to save time. The model test of test/e2e/real has whole ones, and Ceph."""
+
+    def setUp(self):
+        super().setUp()
+        self.service = load_class(CONF.backup_driver)(CONTEXT)
+
+    def back_up(self, data, **fields):
+        backup = backup_row(self.volume(), **fields)
+        self.service.backup(backup, io.BytesIO(data))
+        return change(backup, status="restoring")
+
+    def restore(self, backup, volume, is_new):
+        with open(self.attach(volume)[1], "wb") as file:
+            self.service.restore(backup, volume.id, file, is_new)
+        return file.name
+
+    def test_the_volume_keeps_its_size(self):
+        backup = self.back_up(b"\1" * MIB + bytes(MIB))
+        for backend, size, is_new in (
+            ("raw", 1, True),
+            ("raw", 3, False),
+            ("qcow2", 2, True),
+        ):
+            self.driver = new_driver(backend=backend)
+            volume = self.volume(size=size)
+            path = self.restore(backup, volume, is_new)
+            self.assertEqual(os.path.getsize(path), size * GIB)
+            self.expect(volume, 1, offset=0)
+
+    def test_an_incremental_backup_can_empty_a_block(self):
+        full = self.back_up(b"\1" * 2 * MIB)
+        later = self.back_up(bytes(MIB) + b"\1" * MIB, parent_id=full.id)
+        path = self.restore(later, self.volume(), is_new=True)
+        self.assertEqual(read(path, MIB - 1, 2), b"\0\1")
+
+    def test_the_backup_of_a_qcow2_file_is_restored_as_such(self):
+        run("qemu-img", "create", "-f", "qcow2", f"{TOP}/old", "1G")
+        run("qemu-io", "-f", "qcow2", "-c", "write -P 1 512M 64k", f"{TOP}/old")
+        backup = self.back_up(read(f"{TOP}/old", 0, 4 * MIB))
+        self.driver = new_driver(backend="qcow2")
+        volume = self.volume()
+        self.restore(backup, volume, is_new=True)
+        self.expect(volume, 1)
+        with self.refused("contains a qcow2 file"):
+            self.restore(backup, self.volume(size=2), is_new=False)
+        self.driver = new_driver()
+        with self.refused("contains a qcow2 file"):
+            self.restore(backup, self.volume(), is_new=True)
+
+    def test_without_the_guard_only_a_volume_of_the_same_size_is_accepted(self):
+        backup, patch = self.back_up(b"\1"), Patch("restore", BACKUP)
+        manager = load_class(CONF.backup_manager)
+        self.addCleanup(patch.undo)
+        patch.set(
+            manager, "restore_backup", lambda _, c, backup, volume_id, **__: "runs"
+        )
+        restore.refuse_without(patch)
+
+        def ask(size, is_new):
+            return manager().restore_backup(
+                CONTEXT,
+                backup=backup,
+                volume_id=self.volume(size=size).id,
+                volume_is_new=is_new,
+            )
+
+        self.assertEqual(ask(1, False), "runs")
+        for size, is_new in (2, False), (1, True):
+            self.assertRaises(exception.InvalidVolume, ask, size, is_new)
+        self.assertIn("the correction restore does not fit", fresh(backup).fail_reason)
