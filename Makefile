@@ -218,7 +218,7 @@ bench-fleet: lab-assets e2e-operator ## Memory, CPU, requests and the cost of a 
 	@echo "The figures and the heap profiles are in $(OUTPUT)/bench."
 
 # images.sh ends with 77 on a machine that cannot run real nodes, and says why.
-SMALL_IMAGES := test/e2e/real/images.sh node 2026.1 || [[ $$? == 77 ]]
+SMALL_IMAGES := test/e2e/real/images.sh node servers 2026.1 || [[ $$? == 77 ]]
 REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"
 
 .PHONY: real-images
@@ -227,8 +227,8 @@ real-images:
 
 .PHONY: test-real
 test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a real node (as root on Debian; elsewhere it says that it is left out).
-	@images="$$($(SMALL_IMAGES))"; [[ $$(wc -l <<<"$${images}") != 2 ]] || \
-	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run TestSmallCinder $(TESTFLAGS) ./test/e2e/real
+	@images="$$($(SMALL_IMAGES))"; [[ $$(wc -l <<<"$${images}") != 3 ]] || \
+	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run 'TestCorrections|TestSmallCinder' $(TESTFLAGS) ./test/e2e/real
 
 # Debian's packages install on one core, so the Go programs are built beside them.
 .PHONY: real-assets real-packages real-programs real-operator
@@ -248,13 +248,18 @@ real-operator: lab
 	@go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
 
 # No -race: it takes minutes to build, and would not check the operator, which runs from its image.
-FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 150m
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 240m
 
 .PHONY: e2e-real
 e2e-real: real-assets e2e-operator ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, upgrades, drivers, a takeover (as root on Debian).
 	@test/e2e/real/images.sh radosgw >/dev/null
-	@images="$$(test/e2e/real/images.sh node 2025.1 2026.1)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
-	  -run 'TestFleet|TestDriver|TestObjectStorage|TestHostAccess|TestTakeover|TestOldestRelease' $(TESTFLAGS)
+	@images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
+	  -run 'TestCorrections|TestModel|TestFleet|TestDriver|TestObjectStorage|TestHostAccess|TestTakeover|TestOldestRelease' $(TESTFLAGS)
+
+.PHONY: e2e-model
+e2e-model: lab-assets e2e-operator ## Only the part of e2e-real that tests the corrections and compares random operations with a model.
+	@images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
+	  -run 'TestCorrections|TestModel' $(TESTFLAGS)
 
 .PHONY: e2e-real-faults
 e2e-real-faults: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.

@@ -35,12 +35,13 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	t.Run("a second Cinder leaves the database alone", f.refusesASecondCinder)
 	f.addSnapshotBackend(t)
 	t.Run("snapshots on NFS, in a second zone", f.keepsDataWithSnapshots)
+	t.Run("the model", func(t *testing.T) { f.followsTheModel(t, 1, 1) })
 }
 
 // The backends of the small Cinder, as Deploy of the harness names them.
 const smallBackend, smallBackups = "cinder-nfs", "cinder-backups"
 
-// newSmallCinder returns a Cinder that is Ready. It needs only the hub, one node and two images.
+// newSmallCinder returns a Cinder that is Ready. It needs only the hub and one node.
 func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
 	t.Helper()
 	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
@@ -64,7 +65,7 @@ func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, 
 	operator := lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent", "--hub-host-access-namespaces="+namespace)
 	lab.Deploy(t, f.cinder)
 	f.waitReady(t)
-	f.api = blockStorage(t, lab.Hub, f.cinder)
+	f.api = blockStorage(t, lab.Hub, f.cinder, "0123456789abcdef0123456789abcdef")
 	f.createVolumeTypes(t, smallBackend)
 	return f, operator
 }
@@ -78,25 +79,29 @@ func createExports(t *testing.T, folders ...string) {
 	}
 }
 
-// attach adds a backend to the small Cinder, with a volume type of the same name.
-func (f *fixture) attach(t *testing.T, b *v1alpha1.CinderBackend) {
+// attach adds backends to the small Cinder, each with a volume type of the same name.
+func (f *fixture) attach(t *testing.T, all ...*v1alpha1.CinderBackend) {
 	t.Helper()
-	f.lab.Hub.Create(t, b)
-	f.lab.WaitFor(t, timeout, b, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue})
-	harness.Eventually(t, timeout, "the service of "+b.Name+" is up", harness.Seldom(func(context.Context) error {
-		if status := f.status(t); status.ServiceOf(v1alpha1.ServiceVolume, b.Name).State != v1alpha1.ServiceUp {
-			return fmt.Errorf("%+v, %s", status.Services, status.Reason)
-		}
-		return nil
-	}))
+	for _, b := range all {
+		f.lab.Hub.Create(t, b)
+		f.createVolumeTypes(t, b.Name)
+	}
+	for _, b := range all {
+		f.lab.WaitFor(t, timeout, b, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue})
+		harness.Eventually(t, timeout, "the service of "+b.Name+" is up", harness.Seldom(func(context.Context) error {
+			if status := f.status(t); status.ServiceOf(v1alpha1.ServiceVolume, b.Name).State != v1alpha1.ServiceUp {
+				return fmt.Errorf("%+v, %s", status.Services, status.Reason)
+			}
+			return nil
+		}))
+	}
 	f.waitReady(t)
-	f.createVolumeTypes(t, b.Name)
 }
 
-// blockStorage returns a client of the Cinder API. It goes through the API server to the Service.
-func blockStorage(t *testing.T, c *harness.Cluster, cinder *v1alpha1.Cinder) *gophercloud.ServiceClient {
+// blockStorage returns a client of the Cinder API for a project. It goes through the API server to the Service.
+func blockStorage(t *testing.T, c *harness.Cluster, cinder *v1alpha1.Cinder, project string) *gophercloud.ServiceClient {
 	t.Helper()
-	provider, err := noauth.NewClient(gophercloud.AuthOptions{Username: "admin", TenantName: "0123456789abcdef0123456789abcdef"})
+	provider, err := noauth.NewClient(gophercloud.AuthOptions{Username: "admin", TenantName: project})
 	if err != nil {
 		t.Fatal(err)
 	}

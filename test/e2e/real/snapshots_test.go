@@ -4,8 +4,6 @@
 package real
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -74,18 +72,22 @@ func (f *fixture) act(t *testing.T, v volume, action string, arguments map[strin
 	}
 }
 
-// attachedAs returns the format that Cinder tells a hypervisor.
-func (f *fixture) attachedAs(t *testing.T, v volume) string {
+// connection is what Cinder tells a hypervisor. Only a file has a format.
+type connection struct{ Name, Format string }
+
+func (f *fixture) connect(t *testing.T, v volume) connection {
 	t.Helper()
 	info, err := volumes.InitializeConnection(t.Context(), f.api, v.id, volumes.InitializeConnectionOpts{Host: "hypervisor"}).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}
-	data, _ := info["data"].(map[string]any)
-	return fmt.Sprint(data["format"])
+	fields, _ := info["data"].(map[string]any)
+	name, _ := fields["name"].(string)
+	format, _ := fields["format"].(string)
+	return connection{name, format}
 }
 
-// Without cinder_nfs.py, Cinder loses data in the backup, the restore and the revert, and reports success.
+// Without the corrections, Cinder loses data in the backup, the restore and the revert, and reports success.
 func (f *fixture) keepsDataWithSnapshots(t *testing.T) {
 	source := f.createVolume(t, snapshotBackend)
 	f.fill(t, source)
@@ -99,26 +101,16 @@ func (f *fixture) keepsDataWithSnapshots(t *testing.T) {
 
 	b := f.backUp(t, source, backups.CreateOpts{})
 	f.waitStatus(t, "available", b.resource, source.resource)
-	restore := func(into volume) {
-		if err := backups.RestoreFromBackup(t.Context(), f.api, b.id, backups.RestoreOpts{VolumeID: into.id}).Err; err != nil {
-			t.Fatal(err)
-		}
-	}
-	restored := f.createVolume(t, snapshotBackend)
-	restore(restored)
-	f.waitStatus(t, "available", b.resource, restored.resource)
+	restored := f.requestVolume(t, snapshotBackend, volumes.CreateOpts{BackupID: b.id})
+	f.waitStatus(t, "available", restored.resource, b.resource)
 	f.expectChecksum(t, restored, after)
 
-	restore(source)
-	harness.Eventually(t, timeout, "the restore into the volume with a snapshot fails", harness.Seldom(func(context.Context) error {
-		if status := f.get(t, source.resource).Status; status != "error_restoring" {
-			return errors.New("its status is " + status)
-		}
-		return nil
-	}))
-	f.act(t, source, "os-reset_status", map[string]any{"status": "available"})
+	err := backups.RestoreFromBackup(t.Context(), f.api, b.id, backups.RestoreOpts{VolumeID: source.id}).Err
+	if !gophercloud.ResponseCodeIs(err, http.StatusBadRequest) {
+		t.Fatalf("the restore into the volume with a snapshot gives %v, want status 400", err)
+	}
 
-	if format := f.attachedAs(t, source); format != "qcow2" {
+	if format := f.connect(t, source).Format; format != "qcow2" {
 		t.Errorf("a hypervisor would open the overlay as %q", format)
 	}
 
@@ -147,7 +139,7 @@ func (f *fixture) keepsDataWithSnapshots(t *testing.T) {
 	f.waitStatus(t, "available", source.resource)
 	f.delete(t, snapshot)
 	f.expectChecksum(t, source, f.checksum(t, larger))
-	if format := f.attachedAs(t, source); format != "raw" {
+	if format := f.connect(t, source).Format; format != "raw" {
 		t.Errorf("a hypervisor would open the raw file as %q", format)
 	}
 	f.delete(t, b.resource, source.resource, restored.resource, clone.resource, larger.resource)

@@ -6,7 +6,7 @@
 # those of `lab up`, and `lab down` ends it. EXTRA_IMAGES has more names for images.sh.
 #
 #   hub     node-1  cinder-operator, from its image and its chart
-#   edge-1  node-2  the servers of testdata/servers.yaml, and their operators
+#   edge-1  node-2  the servers of testdata/servers.yaml and ceph.yaml, and their operators
 #           node-3  free for the pods of a Cinder
 #   edge-2  node-4
 
@@ -51,7 +51,8 @@ edge create namespace openstack
 edge apply -f "${here}/testdata/operators.yaml"
 edge -n openstack create configmap start --from-file "${here}/testdata/start"
 edge -n openstack wait --for=create serviceaccount/default
-edge -n openstack apply -f "${here}/testdata/servers.yaml"
+edge label node node-2 lab/ceph=true
+edge -n openstack apply -f "${here}/testdata/servers.yaml" -f "${here}/testdata/ceph.yaml"
 install_mariadb_operator
 
 step "installing cinder-operator on the hub"

@@ -49,6 +49,14 @@ func (f *fixture) storageName(v volume) string {
 type state struct {
 	ID, Name, Status string
 	FailReason       string `json:"fail_reason"`
+	Size             int
+	Host             string `json:"os-vol-host-attr:host"`
+}
+
+// backend returns the backend of a volume, if it has the usual names.
+func (s state) backend() string {
+	_, pool, _ := strings.Cut(s.Host, "#")
+	return pool
 }
 
 // gone is the status of a resource that does not exist.
@@ -124,7 +132,11 @@ func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
 func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.CreateOpts) volume {
 	t.Helper()
 	opts.Size, opts.VolumeType, opts.AvailabilityZone = cmp.Or(opts.Size, 1), backend, zones[backend]
-	v, err := volumes.Create(t.Context(), f.api, opts, nil).Extract()
+	api := *f.api
+	if opts.BackupID != "" {
+		api.Type, api.Microversion = "volume", "3.47"
+	}
+	v, err := volumes.Create(t.Context(), &api, opts, nil).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,20 +185,17 @@ func (f *fixture) backUp(t *testing.T, source volume, opts backups.CreateOpts) b
 	return backup{resource{"backups", b.ID}, source, checksum}
 }
 
-// restoreAndDelete restores each backup into another volume and compares the data. Then it deletes the
-// backups and their volumes. docs/how-to/back-up-volumes.md says why it creates the volume first.
+// restoreAndDelete restores each backup into a new volume and compares the data. Then it deletes the
+// backups and their volumes.
 func (f *fixture) restoreAndDelete(t *testing.T, all ...backup) {
 	t.Helper()
 	restored := make([]volume, len(all))
 	for i, b := range all {
 		f.waitStatus(t, "available", b.resource, b.source.resource)
-		restored[i] = f.createVolume(t, b.source.backend)
-		if err := backups.RestoreFromBackup(t.Context(), f.api, b.id, backups.RestoreOpts{VolumeID: restored[i].id}).Err; err != nil {
-			t.Fatal(err)
-		}
+		restored[i] = f.requestVolume(t, b.source.backend, volumes.CreateOpts{BackupID: b.id})
 	}
 	for i, b := range all {
-		f.waitStatus(t, "available", b.resource, restored[i].resource)
+		f.waitStatus(t, "available", restored[i].resource, b.resource)
 		f.expectChecksum(t, restored[i], b.checksum)
 		f.delete(t, b.resource)
 		f.delete(t, b.source.resource, restored[i].resource)

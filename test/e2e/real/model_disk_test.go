@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	_ "embed"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"strconv"
+	"testing"
+
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+const (
+	blockSize    = 64 << 10
+	blocksPerGiB = 1 << 30 / blockSize
+)
+
+// disk is the content of a volume, a snapshot or a backup. testdata/disk.py prints the same.
+type disk struct {
+	// Size is in bytes.
+	Size int `json:"size"`
+	// Blocks has a hash of each block that is not empty, by its number.
+	Blocks map[int]string `json:"blocks"`
+}
+
+func (d disk) gib() int { return d.Size >> 30 }
+
+// resized returns a copy that has at least this many GiB.
+func (d disk) resized(gib int) disk {
+	blocks := map[int]string{}
+	maps.Copy(blocks, d.Blocks)
+	return disk{max(d.Size, gib<<30), blocks}
+}
+
+func (d disk) equal(other disk) bool {
+	return d.Size == other.Size && maps.Equal(d.Blocks, other.Blocks)
+}
+
+// with returns a copy with a block that has this start, and zeros after it.
+func (d disk) with(block int, start []byte) disk {
+	d = d.resized(0)
+	delete(d.Blocks, block)
+	if len(bytes.Trim(start, "\x00")) > 0 {
+		data := make([]byte, blockSize)
+		copy(data, start)
+		d.Blocks[block] = fmt.Sprintf("%x", sha256.Sum256(data))[:8]
+	}
+	return d
+}
+
+// over returns the disk that results if d replaces the start of a disk that is at least as large.
+func (d disk) over(old disk) disk {
+	result := d.resized(old.gib())
+	for block, hash := range old.Blocks {
+		if block >= d.Size/blockSize {
+			result.Blocks[block] = hash
+		}
+	}
+	return result
+}
+
+// data is the start of a block that a guest writes.
+type data struct {
+	name  string
+	start []byte
+}
+
+var (
+	zeros = data{"zeros", []byte{0}}
+	// imageHeaders are ordinary data for a guest that keeps images on its disk.
+	imageHeaders = []data{
+		{"a qcow2 header", qcow2Header("")},
+		{"a qcow2 header with a backing file", qcow2Header("base.img")},
+		{"a VMDK header", []byte("KDMV\x01\x00\x00\x00")},
+		{"a VHD header", []byte("conectix")},
+		{"a VHDX header", []byte("vhdxfile")},
+		{"a LUKS header", []byte("LUKS\xba\xbe\x00\x01")},
+	}
+)
+
+func text(s string) data { return data{strconv.Quote(s), []byte(s)} }
+
+// qcow2Header returns the header of an empty image of 1 GiB, in version 3 of the format.
+func qcow2Header(backingFile string) []byte {
+	const length = 112
+	header := make([]byte, length)
+	copy(header, "QFI\xfb")
+	// The version, the bits of a cluster, the size, the L1 table, the table of reference counts, and the length.
+	fields := map[int]uint32{4: 3, 20: 16, 28: 1 << 30, 36: 2, 44: 3 * blockSize, 52: blockSize, 56: 1, 96: 4, 100: 104}
+	if backingFile != "" {
+		fields[12], fields[16] = length, uint32(len(backingFile))
+	}
+	for offset, value := range fields {
+		binary.BigEndian.PutUint32(header[offset:], value)
+	}
+	return append(header, backingFile...)
+}
+
+//go:embed testdata/disk.py
+var diskScript string
+
+// readDisk runs testdata/disk.py on a volume, with the connection that Cinder gives a server. The
+// arguments make it write a block first.
+func (f *fixture) readDisk(t *testing.T, v volume, arguments ...string) disk {
+	t.Helper()
+	connection := f.connect(t, v)
+	pod := "deployment/" + render.VolumeName(f.cinder.Name, v.backend)
+	if v.onCeph() {
+		pod = "ceph-0"
+	}
+	script := []string{"python3", "-c", diskScript, cmp.Or(connection.Format, "rbd"), connection.Name}
+	var d disk
+	if err := json.Unmarshal([]byte(f.exec(t, pod, append(script, arguments...)...)), &d); err != nil {
+		t.Fatal(err)
+	}
+	return d
+}
