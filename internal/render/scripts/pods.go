@@ -73,6 +73,11 @@ func (p Pod) Paths() []string {
 	return paths
 }
 
+// Runs reports whether the pod has the module of a correction.
+func (p Pod) Runs(correction string) bool {
+	return slices.Contains(p.Paths(), correctionsDir+strings.ReplaceAll(correction, "-", "_")+".py")
+}
+
 // rule says which pods run one file.
 type rule struct {
 	path string

@@ -49,7 +49,7 @@ func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 		container: corev1.Container{
 			Name:           ContainerAPI,
 			Command:        uwsgi(c),
-			Env:            credentials(c),
+			Env:            append(credentials(c), m.env...),
 			Ports:          []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},
 			StartupProbe:   healthcheck(5, 60),
 			LivenessProbe:  liveness,

@@ -13,10 +13,13 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 func TestDisabledCorrections_ChangeOnlyThePodsThatRunThem(t *testing.T) {
 	c, f := full()
+	f.ScriptKeys = scripts.Keys()
 	before := templates(objects(c, f))
 	all := v1alpha1.Corrections()
 	for _, disabled := range append(slices.Collect(slices.Chunk(all, 1)), all) {
@@ -26,10 +29,10 @@ func TestDisabledCorrections_ChangeOnlyThePodsThatRunThem(t *testing.T) {
 			c.Spec.Corrections.Disabled = append(c.Spec.Corrections.Disabled, correction.Name)
 		}
 		for name, template := range templates(objects(c, f)) {
-			component, _, _ := strings.Cut(template.Labels[render.LabelComponent], "-")
+			mounted := workload.MountedKeys(template, render.ScriptFilesName(c.Name))
 			var want []string
 			for _, correction := range disabled {
-				if correction.RunsIn(v1alpha1.Component(component)) {
+				if slices.Contains(mounted, f.ScriptKeys["corrections/"+strings.ReplaceAll(correction.Name, "-", "_")+".py"]) {
 					want = append(want, correction.Name)
 				}
 			}

@@ -6,7 +6,6 @@ package workload
 import (
 	"maps"
 	"math"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -84,10 +83,6 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 
 func servicePod(c *v1alpha1.Cinder, f render.Facts, s service, spec *v1alpha1.DeploymentSpec) corev1.PodSpec {
 	container := s.container
-	// The reporter has the settings of the scheduler, but runs no code of Cinder.
-	if s.label != render.ComponentReporter {
-		container.Env = slices.Concat(container.Env, disabledCorrections(c, s.component))
-	}
 	finishContainer(c, f, &container)
 	container.Resources = c.Spec.EffectiveResources(s.component)
 	if sleep := spec.EffectivePreStopSleepSeconds(); sleep > 0 {

@@ -6,7 +6,6 @@ package workload
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -66,16 +65,6 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 func busEnv(c *v1alpha1.Cinder, f render.Facts) []corev1.EnvVar {
 	return append(credentials(c),
 		corev1.EnvVar{Name: "CINDER_AMQP_PORT", Value: strconv.Itoa(int(f.EffectiveBrokerPort()))})
-}
-
-// disabledCorrections returns the variable that switches corrections off, or nothing. It has only the
-// names that the component runs, so that a change restarts no other service.
-func disabledCorrections(c *v1alpha1.Cinder, component v1alpha1.Component) []corev1.EnvVar {
-	names := c.Spec.DisabledCorrectionsOf(component)
-	if len(names) == 0 {
-		return nil
-	}
-	return []corev1.EnvVar{{Name: "CINDER_CORRECTIONS_DISABLED", Value: strings.Join(names, ",")}}
 }
 
 // busReady returns a readiness probe. It checks that the process is connected to the message broker

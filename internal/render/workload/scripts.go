@@ -4,6 +4,9 @@
 package workload
 
 import (
+	"slices"
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
@@ -14,7 +17,7 @@ import (
 
 const scriptsMode int32 = 0o555
 
-// addScripts mounts the files that a pod runs. Call it after the storage, which decides about host access.
+// addScripts mounts the files that a pod runs, and names its disabled corrections. Call it after the storage, which decides about host access.
 func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod) {
 	pod.HostAccess = len(m.host) > 0
 	var items []corev1.KeyToPath
@@ -24,6 +27,11 @@ func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod)
 		}
 	}
 	m.add(volumeScripts, render.ScriptsDir, true, scriptFiles(c, items))
+	// The variable has only the names that the pod runs, so that a change restarts no other pod.
+	disabled := slices.DeleteFunc(c.Spec.DisabledCorrectionsOf(pod.Component), func(name string) bool { return !pod.Runs(name) })
+	if len(disabled) > 0 {
+		m.env = append(m.env, corev1.EnvVar{Name: "CINDER_CORRECTIONS_DISABLED", Value: strings.Join(disabled, ",")})
+	}
 }
 
 func scriptFiles(c *v1alpha1.Cinder, items []corev1.KeyToPath) corev1.VolumeSource {
