@@ -26,11 +26,11 @@ func (c *check) corrections(path *field.Path, obj, old *v1alpha1.Cinder) {
 		case slices.Contains(names[:i], name):
 			c.errs = append(c.errs, field.Duplicate(path.Index(i), name))
 		case known && correction.Guard:
-			c.warn("%s: the guard %s is switched off. %s", path, name, correction.Risk)
+			c.warn("%s: this switches the guard %s off. %s", path, name, correction.Risk)
 		case known:
-			c.warn("%s: the correction %s is switched off. %s", path, name, correction.Risk)
+			c.warn("%s: this switches the correction %s off. %s", path, name, correction.Risk)
 		case old != nil && slices.Contains(old.Spec.DisabledCorrections(), name):
-			c.warn("%s: this operator has no correction %q, so the entry has no effect", path, name)
+			c.warn("%s: this operator has no correction %q, so the entry has no effect; correct or remove it", path, name)
 		default:
 			unknown = append(unknown, name)
 		}

@@ -19,7 +19,7 @@ func disabling(names ...string) *v1alpha1.Cinder {
 func TestCorrections_EachDisabledOneWarnsOfItsRisk(t *testing.T) {
 	var names, want []string
 	for _, c := range v1alpha1.Corrections() {
-		names, want = append(names, c.Name), append(want, c.Name+" is switched off. "+c.Risk)
+		names, want = append(names, c.Name), append(want, c.Name+" off. "+c.Risk)
 	}
 	warnings, errs := ValidateCinder(disabling(names...), nil, CinderFacts{})
 	if len(errs) > 0 {

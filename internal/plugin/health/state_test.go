@@ -113,8 +113,8 @@ func TestCheckState_ReportsOnlyMissingGuardsOfTheCorrections(t *testing.T) {
 	c.checkState(cinder)
 	want := Finding{
 		Level: Warning, Check: "Guards", Namespace: "openstack", Name: "cinder",
-		Message: "in Cinder openstack/cinder, volume-a, volume-b cannot run the guard one, so the guarded operations are refused for the volumes at risk; " +
-			"the log names what the image lacks; use an image whose Cinder fits, or a newer operator",
+		Message: "in Cinder openstack/cinder, volume-a, volume-b cannot run the guard one with this image, so some operations are refused. " +
+			"Change spec.image, or update the operator. The page Corrections of Cinder lists these operations",
 		Next: "kubectl logs -n openstack deployment/cinder-volume-a", On: "edge-1",
 	}
 	if len(c.Findings) != 1 || c.Findings[0] != want {

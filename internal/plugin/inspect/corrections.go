@@ -35,8 +35,8 @@ func MissingGuardsOf(c *v1alpha1.Cinder) []MissingGuards {
 			deployment = render.FitName(render.MaxName, c.Name, service)
 		}
 		all = append(all, MissingGuards{
-			Message: fmt.Sprintf("%s cannot run %s, so the guarded operations are refused for the volumes at risk; "+
-				"the log names what the image lacks; use an image whose Cinder fits, or a newer operator",
+			Message: fmt.Sprintf("%s cannot run %s with this image, so some operations are refused. "+
+				"Change spec.image, or update the operator. The page Corrections of Cinder lists these operations",
 				strings.Join(entry.Services, ", "), guards+strings.Join(entry.MissingGuards, ", ")),
 			Next: fmt.Sprintf("kubectl logs -n %s deployment/%s", c.Namespace, deployment),
 		})

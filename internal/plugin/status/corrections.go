@@ -7,16 +7,26 @@ import (
 	"slices"
 	"strings"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/output"
 )
 
 // corrections adds a line for each group of services whose corrections have the same states.
 func (t *treeBuilder) corrections(root *output.Node) {
-	if len(t.s.Cinder.Status.Corrections) == 0 {
+	c := t.s.Cinder
+	if len(c.Status.Corrections)+len(c.Spec.DisabledCorrections()) == 0 {
 		return
 	}
 	parent := root.Add(output.Plain, "Corrections")
-	for _, entry := range t.s.Cinder.Status.Corrections {
+	for _, name := range c.Spec.DisabledCorrections() {
+		if _, known := v1alpha1.CorrectionNamed(name); !known {
+			parent.Add(output.Warn, "spec.corrections.disabled has the unknown name %s; correct or remove it", name)
+		}
+	}
+	if len(c.Status.Corrections) == 0 {
+		parent.Add(output.Warn, "no service has reported them; the spec disables %s", strings.Join(c.Spec.DisabledCorrections(), ", "))
+	}
+	for _, entry := range c.Status.Corrections {
 		conveniences := slices.DeleteFunc(slices.Clone(entry.Missing), func(name string) bool { return slices.Contains(entry.MissingGuards, name) })
 		var parts []string
 		add := func(state string, names []string) {
@@ -25,7 +35,7 @@ func (t *treeBuilder) corrections(root *output.Node) {
 			}
 		}
 		add("missing guards", entry.MissingGuards)
-		add("missing", conveniences)
+		add("missing conveniences", conveniences)
 		add("disabled", entry.Disabled)
 		add("active", entry.Active)
 		style := output.Good
