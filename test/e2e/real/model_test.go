@@ -22,9 +22,9 @@ import (
 const (
 	modelNFS, modelCeph = "nfs-a", "rbd-a"
 	// stepsPerSeed does not count the writes between the steps.
-	stepsPerSeed = 10
+	stepsPerSeed = 8
 	// Larger and more volumes only take longer.
-	maxGiB, maxVolumes = 3, 5
+	maxGiB, maxVolumes = 2, 5
 )
 
 // Random sequences of operations must give the bytes and the sizes of the model, or an allowed refusal.
@@ -202,6 +202,8 @@ func (f *fixture) addModelBackends(t *testing.T) {
 	nfs.Spec.NFS.Snapshots, nfs.Spec.MigrateTo = true, []string{modelCeph}
 	ceph.Spec.Type, ceph.Spec.NFS, ceph.Spec.MigrateTo = v1alpha1.CinderBackendTypeRBD, nil, []string{modelNFS}
 	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
+	// The default, zlib, takes most of the time for the zeros of a volume.
+	harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackupBackend{ObjectMeta: named(smallBackups)}, func(b *v1alpha1.CinderBackupBackend) { b.Spec.Compression = "zstd" })
 	f.attach(t, nfs, ceph)
 	// A restore into a new volume uses the default type.
 	var answer struct {

@@ -42,10 +42,10 @@ def from_ceph() -> bool:
 
 
 def may_skip_zeros(backup: Any) -> bool:
-    """Cinder 29 has the fix for Ceph. A build without such a version writes all blocks."""
+    """Cinder 29 has both fixes. A build without such a version writes all blocks."""
     major = load("cinder.version").version_string().partition(".")[0]
     fixed = major.isdecimal() and int(major) >= 29
-    return not backup.parent_id and (fixed or not from_ceph())
+    return fixed or not (backup.parent_id or from_ceph())
 
 
 def is_file(volume_file: Any) -> bool:

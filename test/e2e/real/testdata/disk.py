@@ -5,9 +5,11 @@
     disk.py FORMAT NAME             prints the size, and a hash of each block that is not empty
     disk.py FORMAT NAME BLOCK HEX   first writes a block that starts with these bytes
 
-FORMAT is rbd, or the format of a file on the pod's NFS export.
+FORMAT is rbd, or the format of a file on the pod's NFS export. Like a guest with fstrim, it discards
+the zeros that it has read, so that the next read is short.
 """
 
+import contextlib
 import glob
 import hashlib
 import json
@@ -20,7 +22,7 @@ BLOCK, CHUNK = 64 << 10, 4 << 20
 ZEROS = bytes(CHUNK)
 
 
-def describe(size, extents, read):
+def describe(size, extents, read, discard):
     chunks = {
         chunk
         for start, length in extents
@@ -30,6 +32,7 @@ def describe(size, extents, read):
     for chunk in chunks:
         data = read(chunk, min(CHUNK, size - chunk))
         if data == ZEROS:
+            discard(chunk, CHUNK)
             continue
         for start in range(0, len(data), BLOCK):
             block = data[start : start + BLOCK]
@@ -51,7 +54,7 @@ def use_image(name, offset, data):
             image.write(data, offset)
         extents = []
         image.diff_iterate(0, image.size(), None, lambda *e: extents.append(e[:2]))
-        describe(image.size(), extents, image.read)
+        describe(image.size(), extents, image.read, image.discard)
 
 
 def use_file(file_format, name, offset, data):
@@ -64,18 +67,25 @@ def use_file(file_format, name, offset, data):
             subprocess.run(
                 ["qemu-io", "-f", file_format, "-c", write, path], check=True
             )
+        if file_format == "raw":
+            subprocess.run(["fallocate", "--dig-holes", path], check=True)
         # The copy has holes where the disk has zeros.
-        subprocess.run(
-            ["qemu-img", "convert", "-f", file_format, path, file.name], check=True
-        )
-        found = subprocess.check_output(
-            ["qemu-img", "map", "-f", "raw", "--output=json", file.name]
-        )
-        extents = [(e["start"], e["length"]) for e in json.loads(found) if e["data"]]
-        size = os.path.getsize(file.name)
+        convert = ["qemu-img", "convert", "-f", file_format, path, file.name]
+        subprocess.run(convert, check=True)
+        size, copy = os.path.getsize(file.name), file.fileno()
         describe(
-            size, extents, lambda start, count: os.pread(file.fileno(), count, start)
+            size, data_of(copy), lambda at, n: os.pread(copy, n, at), lambda *_: None
         )
+
+
+def data_of(file):
+    end = 0
+    # The search fails if only a hole follows.
+    with contextlib.suppress(OSError):
+        while True:
+            start = os.lseek(file, end, os.SEEK_DATA)
+            end = os.lseek(file, start, os.SEEK_HOLE)
+            yield start, end - start
 
 
 def main(disk_format, name, block="0", start=""):

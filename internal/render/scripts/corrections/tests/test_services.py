@@ -60,9 +60,15 @@ class All(unittest.TestCase):
 
 class Conveniences(unittest.TestCase):
     def test_database_pool(self):
-        with mock.patch("sqlalchemy.engine.Engine.dispose") as dispose:
-            base.Base()
-        dispose.assert_not_called()
+        """Cinder never replaces the pool of SQLite, so that gets another name."""
+        with (
+            mock.patch("sqlalchemy.engine.Engine.name", "mysql"),
+            mock.patch("sqlalchemy.engine.Engine.dispose") as dispose,
+        ):
+            database = base.Base().db
+            dispose.assert_not_called()
+            database.dispose_engine()
+            dispose.assert_called_once()
 
     def test_backup_zones(self):
         objects.Service(

@@ -27,6 +27,9 @@ osd_pool_default_pg_autoscale_mode = off
 # The default queue measures the disk first.
 osd_op_queue = wpq
 osd_memory_target = 1G
+# Most data of the tests is zeros, and the machine has few cores.
+bluestore_zero_block_detection = true
+bluestore_csum_type = none
 END
 
 if [[ ! -e installed ]]; then
