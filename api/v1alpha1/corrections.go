@@ -73,8 +73,8 @@ func Corrections() []Correction {
 			Risk: "A request that a guard refuses ends in a status of error, and only the log has the reason.",
 		},
 		{
-			Name: "failed-backups", Components: []Component{ComponentVolume},
-			Risk: "A backup that cannot start leaves its volume in backing-up.",
+			Name: "failed-backups", Components: []Component{ComponentScheduler, ComponentVolume},
+			Risk: "A backup that cannot start leaves its volume or its snapshot in backing-up.",
 		},
 		{
 			Name: "file-owners", Components: []Component{ComponentVolume, ComponentBackup},

@@ -33,6 +33,8 @@ func setIdentity(doc *ini.Document, c *v1alpha1.Cinder) {
 		}
 	}
 	doc.Set("nova", "interface", "internal")
+	// Without a timeout, a Nova that does not answer would hold a volume and its lock forever.
+	doc.Set("nova", "timeout", "120")
 	doc.Set("service_user", "send_service_user_token", "true")
 	// Glance tells the location of an image only to a service, and Ceph clones an image only from its
 	// location. auth_section would hide a login that the user has written into [glance].
@@ -48,7 +50,7 @@ func setTokenValidation(doc *ini.Document, c *v1alpha1.Cinder, f render.Facts) {
 	// Without a timeout, a Keystone that drops packets would hold each API worker forever.
 	set("http_connect_timeout", "30")
 	set("memcached_servers", strings.Join(f.EffectiveCacheServers(c), ","))
-	// Access rules of application credentials name this type. The script keystone adds its aliases.
+	// Access rules of application credentials name this type. The correction access-rules adds its aliases.
 	set("service_type", "volumev3")
 	set("www_authenticate_uri", strings.TrimSpace(c.Spec.EffectiveKeystonePublicEndpoint()))
 }

@@ -61,7 +61,7 @@ func TestCorrections_AreListedInTheAPIAndOnTheirPage(t *testing.T) {
 	out, err := exec.CommandContext(t.Context(), "python3", "-B", "-c", `
 from corrections import _loader
 for name, c in _loader.corrections():
-    services = [s.removeprefix("cinder-") for s in c.services or ["volume"]]
+    services = [s.removeprefix("cinder-") for s in c.services + ("volume",) * bool(c.driver)]
     print(name, c.refuse is not None, ", ".join(services), ", ".join(c.releases), *c.bugs, sep="|")`).CombinedOutput()
 	page, readErr := os.ReadFile("../../../docs/reference/corrections.md")
 	if err != nil || readErr != nil {

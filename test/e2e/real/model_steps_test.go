@@ -6,7 +6,6 @@ package real
 import (
 	"context"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/gophercloud/gophercloud/v2"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -212,17 +212,11 @@ func (m *model) backUpVolume(v *modelVolume, incremental bool) stored {
 	m.logf("back up %s as %s, incremental: %t", v.name, b.name, incremental)
 	id, _ := m.post("backups", object{"backup": object{"volume_id": v.id, "incremental": incremental}}, noRefusal)
 	b.resource = resource{"backups", id}
-	var end state
-	harness.Eventually(m.t, timeout, "the end of "+b.name, harness.Seldom(func(context.Context) error {
-		if end = m.get(m.t, b.resource); end.Status == "creating" {
-			return errors.New("it is running")
-		}
-		return nil
-	}))
+	end := m.waitBackupEnd(m.t, b.resource)
 	m.check(v)
 	if incremental && v.backedUpGiB < v.gib() && strings.Contains(end.FailReason, refusedIncremental) {
 		m.logf("  refused: %s", refusedIncremental)
-		m.forget(b.resource)
+		m.delete(m.t, b.resource)
 		return stored{}
 	}
 	m.waitStatus(m.t, "available", b.resource)
@@ -290,18 +284,11 @@ func (m *model) migrate(v *modelVolume) {
 func (m *model) deleteVolume(v *modelVolume) {
 	m.t.Helper()
 	m.logf("delete %s with its snapshots", v.name)
-	m.forget(resource{"volumes", v.id + "?cascade=true"})
-	m.volumes = slices.DeleteFunc(m.volumes, func(other *modelVolume) bool { return other == v })
-}
-
-// forget deletes a resource, which may have a status of error.
-func (m *model) forget(r resource) {
-	m.t.Helper()
-	if _, err := m.api.Delete(m.t.Context(), m.api.ServiceURL(r.collection, r.id), nil); err != nil { //nolint:bodyclose // Delete closes it
+	if err := volumes.Delete(m.t.Context(), m.api, v.id, volumes.DeleteOpts{Cascade: true}).ExtractErr(); err != nil {
 		m.t.Fatal(err)
 	}
-	r.id, _, _ = strings.Cut(r.id, "?")
-	m.waitStatus(m.t, gone, r)
+	m.waitStatus(m.t, gone, v.resource)
+	m.volumes = slices.DeleteFunc(m.volumes, func(other *modelVolume) bool { return other == v })
 }
 
 // finish checks the volumes once more, and that nothing is left of them, not even a temporary object.

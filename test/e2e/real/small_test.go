@@ -35,6 +35,7 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	t.Run("a second Cinder leaves the database alone", f.refusesASecondCinder)
 	f.addSnapshotBackend(t)
 	t.Run("snapshots on NFS, in a second zone", f.keepsDataWithSnapshots)
+	t.Run("a backup without Nova", f.endsABackupWithoutNova)
 	t.Run("the model", func(t *testing.T) { f.followsTheModel(t, 1, 1) })
 }
 

@@ -148,6 +148,22 @@ func (f *fixture) keepsDataWithSnapshots(t *testing.T) {
 	}
 }
 
+// The backup of an attached volume on NFS needs Nova, and the small Cinder has none.
+func (f *fixture) endsABackupWithoutNova(t *testing.T) {
+	v := f.createVolume(t, snapshotBackend)
+	f.act(t, v, "os-attach", map[string]any{"host_name": "hypervisor", "mountpoint": "/dev/vdb"})
+	f.waitStatus(t, "in-use", v.resource)
+	b := f.backUp(t, v, backups.CreateOpts{Force: true})
+	if end := f.waitBackupEnd(t, b.resource); end.Status != "error" || end.FailReason == "" {
+		t.Fatalf("the backup is %+v, want an error with a reason", end)
+	}
+	f.waitStatus(t, "in-use", v.resource)
+	f.act(t, v, "os-detach", map[string]any{})
+	f.waitStatus(t, "available", v.resource)
+	// Cinder refuses this while the volume has a temporary snapshot.
+	f.delete(t, v.resource, b.resource)
+}
+
 // The oldest release has other code for snapshots, and may skip the next release.
 func TestOldestRelease(t *testing.T) {
 	f, _ := newSmallCinder(t, func(c *v1alpha1.Cinder) { c.Spec.OpenStackRelease, c.Spec.Image.Tag = oldestRelease, oldestRelease })

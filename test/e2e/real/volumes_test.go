@@ -92,6 +92,19 @@ func (f *fixture) waitStatus(t *testing.T, status string, resources ...resource)
 	}
 }
 
+// waitBackupEnd returns a backup when it has succeeded or failed.
+func (f *fixture) waitBackupEnd(t *testing.T, b resource) state {
+	t.Helper()
+	var now state
+	harness.Eventually(t, timeout, fmt.Sprint("the end of ", b), harness.Seldom(func(context.Context) error {
+		if now = f.get(t, b); now.Status == "creating" {
+			return fmt.Errorf("its status is %s", now.Status)
+		}
+		return nil
+	}))
+	return now
+}
+
 func (f *fixture) delete(t *testing.T, resources ...resource) {
 	t.Helper()
 	for _, r := range resources {

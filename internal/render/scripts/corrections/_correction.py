@@ -20,7 +20,7 @@ ALL_RELEASES = ("2025.1", "2026.1", "2026.2")
 
 @dataclass(frozen=True)
 class Correction:
-    """One change to Cinder. It names either services or a driver."""
+    """One change to Cinder. It names services, a driver, or both."""
 
     # Makes the change. If it raises an error, the change is undone and the correction is missing.
     apply: Callable[[Patch], None]

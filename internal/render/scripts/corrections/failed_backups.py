@@ -1,18 +1,22 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Ends a backup for which the volume service cannot provide the data.
+"""Ends a backup that cannot start, and gives its volume or snapshot the earlier status.
 
-The backup service does not wait for that answer. So the backup would stay in creating, and its volume
-in backing-up. With this correction the backup gets the status error, with the reason.
+The backup service does not wait for the volume service to provide the data. If that fails, the backup
+would stay in creating, and its volume in backing-up. If no backup service runs, the scheduler leaves
+a snapshot in backing-up, and changes the status of its volume instead.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from ._correction import Correction
-from ._patch import Patch, Proceed, load, need
-from ._refusals import read_volume
+from ._correction import SCHEDULER, Correction
+from ._patch import Patch, Proceed, extension, load, need
+
+
+def volume_of(context: Any, backup: Any) -> Any:
+    return load("cinder.objects").Volume.get_by_id(context, backup.volume_id)
 
 
 def release_source(context: Any, backup: Any) -> None:
@@ -22,7 +26,7 @@ def release_source(context: Any, backup: Any) -> None:
         )
         snapshot.update_single_status_where("available", "backing-up")
     else:
-        volume = read_volume(context, backup.volume_id)
+        volume = volume_of(context, backup)
         volume.update_single_status_where(volume.previous_status, "backing-up")
 
 
@@ -39,11 +43,25 @@ def get_backup_device(proceed: Proceed, self: Any, context: Any, backup: Any) ->
         raise
 
 
+def create_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
+    before = volume_of(context, backup) if backup.snapshot_id else None
+    proceed()
+    if before and backup.status == "error":
+        release_source(context, backup)
+        before.conditional_update(
+            {"status": before.status, "previous_status": before.previous_status},
+            {"status": before.previous_status, "previous_status": before.status},
+        )
+
+
 def apply(patch: Patch) -> None:
-    need(load("cinder.volume.volume_utils"), "update_backup_error", "backup", "err")
     need(load("cinder.objects.volume").Volume, "update_single_status_where")
+    if patch.service == SCHEDULER:
+        patch.wrap(extension("scheduler_manager"), create_backup)
+        return
+    need(load("cinder.volume.volume_utils"), "update_backup_error", "backup", "err")
     base = load("cinder.volume.driver").BaseVD
     patch.wrap(patch.driver, get_backup_device, like=base)
 
 
-CORRECTION = Correction(apply, driver="BaseVD")
+CORRECTION = Correction(apply, services=(SCHEDULER,), driver="BaseVD")

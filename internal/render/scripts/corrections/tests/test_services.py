@@ -149,6 +149,16 @@ class Conveniences(unittest.TestCase):
         self.assertIn("No module named 'no_vendor'", cinder_driver.failure())
 
 
+class FailedBackups(DriverCase):
+    def test_a_snapshot_is_released_if_no_backup_service_runs(self):
+        volume = change(self.volume(), previous_status="in-use")
+        snapshot = change(self.snapshot(volume), status="backing-up")
+        backup = backup_row(volume, snapshot_id=snapshot.id)
+        load_class(CONF.scheduler_manager)().create_backup(CONTEXT, backup)
+        self.assertEqual(fresh(backup).status, "error")
+        self.assertEqual({fresh(snapshot).status, fresh(volume).status}, {"available"})
+
+
 class EarlyRefusals(DriverCase):
     def test_the_api_refuses_with_the_reason_and_changes_nothing(self):
         """The message bus is oslo.messaging's own one for tests, within this process."""
