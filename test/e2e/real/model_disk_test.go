@@ -12,6 +12,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -101,7 +102,7 @@ func qcow2Header(backingFile string) []byte {
 	for offset, value := range fields {
 		binary.BigEndian.PutUint32(header[offset:], value)
 	}
-	return append(header, backingFile...)
+	return slices.Concat(header, []byte(backingFile))
 }
 
 //go:embed testdata/disk.py
