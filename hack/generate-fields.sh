@@ -32,8 +32,9 @@ Every field of the custom resources, with its default and its limits. `kubectl e
 field. A field that is not marked as required is optional.
 
 END
-  # From the kinds on, without the marks of optional fields, the links to map types and the empty lines that the tool leaves.
+  # From the kinds on, without the marks of optional fields, the CEL rules of items, the links to map types and the empty lines that the tool leaves.
   sed -n '/^### Resource Types/,$p' "${scratch}/fields.md" |
+    sed -e 's/items:XValidation: .*<nil>\\}//' |
     sed -e 's/Optional: \\{\\} <br \/>//g' -e 's/Required: \\{\\} <br \/>/required /g' -e 's/<br \/>/ /g' -e 's/  *|/ |/g' -e 's/[ \t]*$//' \
       -e 's/\[\(map\[string\][A-Za-z]*\)\](#map[^)]*)/\1/' -e 's/^### /## /' -e 's/^#### /### /' | cat -s
 } >"${page}"
