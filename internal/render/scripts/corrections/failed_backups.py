@@ -15,7 +15,7 @@ from ._correction import SCHEDULER, Correction
 from ._patch import Patch, Proceed, extension, load, need
 
 
-def volume_of(context: Any, backup: Any) -> Any:
+def source_volume(context: Any, backup: Any) -> Any:
     return load("cinder.objects").Volume.get_by_id(context, backup.volume_id)
 
 
@@ -26,7 +26,7 @@ def release_source(context: Any, backup: Any) -> None:
         )
         snapshot.update_single_status_where("available", "backing-up")
     else:
-        volume = volume_of(context, backup)
+        volume = source_volume(context, backup)
         volume.update_single_status_where(volume.previous_status, "backing-up")
 
 
@@ -44,7 +44,7 @@ def get_backup_device(proceed: Proceed, self: Any, context: Any, backup: Any) ->
 
 
 def create_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
-    before = volume_of(context, backup) if backup.snapshot_id else None
+    before = source_volume(context, backup) if backup.snapshot_id else None
     proceed()
     if before and backup.status == "error":
         release_source(context, backup)

@@ -27,7 +27,7 @@ from ._refusals import (
     refusal,
 )
 
-# A key in the metadata of a backup. A user who removes it only gets the check for older backups.
+# A key in the metadata of a backup on Ceph. Without it, data that starts like qcow2 may be such a file.
 FORMAT_KEY = "data_format"
 
 
@@ -37,12 +37,21 @@ def backup_driver() -> Any:
     return load_class(load("oslo_config.cfg").CONF.backup_driver)
 
 
+def driver_is(name: str) -> bool:
+    return any(base.__name__ == name for base in backup_driver().__mro__)
+
+
 def from_ceph() -> bool:
-    return any(base.__name__ == "CephBackupDriver" for base in backup_driver().__mro__)
+    return driver_is("CephBackupDriver")
+
+
+def in_chunks() -> bool:
+    """The drivers for NFS, S3 and Swift keep a list of the chunks of each backup."""
+    return driver_is("ChunkedBackupDriver")
 
 
 def may_skip_zeros(backup: Any) -> bool:
-    """Cinder 29 has both fixes. A build without such a version writes all blocks."""
+    """Before Cinder 29, skipping empty blocks damages an incremental backup or one on Ceph."""
     major = load("cinder.version").version_string().partition(".")[0]
     fixed = major.isdecimal() and int(major) >= 29
     return fixed or not (backup.parent_id or from_ceph())
@@ -82,7 +91,7 @@ def may_hold_image(driver: Any, backup: Any, volume: Any) -> bool:
     if from_ceph():
         marked = backup.metadata.get(FORMAT_KEY) == "raw"
         return not marked and volume.admin_metadata.get("format") == "qcow2"
-    if not hasattr(driver, "_read_metadata"):
+    if not in_chunks():
         return False
     while backup.parent_id:
         backup = backup.get_by_id(driver.context, backup.parent_id)
@@ -131,6 +140,8 @@ def restore(
 def apply(patch: Patch) -> None:
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
     need(load("cinder.version"), "version_string")
+    if in_chunks():
+        need(backup_driver(), "_read_metadata", "backup")
     base = load("cinder.backup.driver").BackupDriver
     patch.wrap(backup_driver(), restore, like=base)
     if from_ceph():

@@ -39,7 +39,7 @@ from oslo_utils import timeutils
 
 from corrections import _loader, _states, restore
 from corrections._correction import API, BACKUP, SCHEDULER, VOLUME
-from corrections._patch import Patch, load_class
+from corrections._patch import Missing, Patch, load_class
 
 
 def setUpModule():
@@ -241,6 +241,25 @@ class Restore(DriverCase):
         self.driver = new_driver()
         with self.refused("contains a qcow2 file"):
             self.restore(backup, self.volume(), is_new=True)
+
+    def test_raw_data_that_starts_like_an_image_is_marked_on_ceph(self):
+        """No Ceph runs here, so only the decision is tested."""
+        source = self.volume()
+        self.store_image(source)
+        backup = fresh(backup_row(source))
+        self.driver = new_driver(backend="qcow2")
+        target = self.volume()
+        with mock.patch.object(restore, "from_ceph", lambda: True):
+            self.assertTrue(restore.may_hold_image(None, backup, target))
+            with open(self.driver.local_path(source), "rb") as file:
+                restore.backup(lambda: None, None, backup, file)
+            self.assertFalse(restore.may_hold_image(None, fresh(backup), target))
+
+    def test_the_guard_is_missing_without_the_list_of_chunks(self):
+        patch = Patch("restore", BACKUP)
+        self.addCleanup(patch.undo)
+        with mock.patch.object(type(self.service), "_read_metadata", None):
+            self.assertRaises(Missing, restore.apply, patch)
 
     def test_without_the_guard_only_a_volume_of_the_same_size_is_accepted(self):
         backup, patch = self.back_up(b"\1"), Patch("restore", BACKUP)
