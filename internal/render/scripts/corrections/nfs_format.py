@@ -118,9 +118,9 @@ def correct_records(driver: Any, volume: Any, decided: str | None) -> None:
     # Cinder reads the object, which can be older than the database.
     seen = volume.admin_metadata if volume.obj_attr_is_set("admin_metadata") else known
     changes = {
-        key: value
-        for key, value in wanted.items()
-        if value and (known.get(key) != value or seen.get(key) != value)
+        name: value
+        for name, value in wanted.items()
+        if value and (known.get(name) != value or seen.get(name) != value)
     }
     if changes:
         nfs.record(volume, **changes)
