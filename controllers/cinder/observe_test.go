@@ -38,6 +38,8 @@ func TestConditions_FollowTheWorkloadsWhereverThePassEnds(t *testing.T) {
 	f := onTarget(t)
 	f.register("edge")
 	f.install()
+	// While the upgrade waits for the first report, the steps run for the new generation.
+	f.awaitCondition(v1alpha1.ConditionUpgradeable, metav1.ConditionUnknown, v1alpha1.ReasonReportUnavailable)
 	applied := f.get().Generation
 	for _, c := range []struct {
 		begin             func()
