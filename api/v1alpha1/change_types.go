@@ -7,6 +7,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // Duration is a length of time in hours, minutes and seconds, such as 4h, 90m or
@@ -73,7 +74,7 @@ const (
 	ChangeInvalidWindow ChangeState = ReasonInvalidWindow
 	// ChangeWaitingForWindow means that no maintenance window is open.
 	ChangeWaitingForWindow ChangeState = ReasonWaitingForWindow
-	// ChangeWaitingForWave means that a CinderRollout has not released the change.
+	// ChangeWaitingForWave means that a CinderRollout has not let the change begin.
 	ChangeWaitingForWave ChangeState = ReasonWaitingForWave
 	// ChangeWaitingForIdle means that Cinder has running work, or that no report says so.
 	ChangeWaitingForIdle ChangeState = ReasonWaitingForIdle
@@ -121,6 +122,62 @@ type ChangeStatus struct {
 	// +optional
 	// +listType=atomic
 	Restarts []string `json:"restarts,omitempty"`
+
+	// values are the single values that the change sets or removes. A CinderRollout
+	// compares them, to tell a fix or a revert from the change that failed. The list is
+	// empty if the values are unknown, or more than 64.
+	// +optional
+	// +listType=atomic
+	Values []ChangedValue `json:"values,omitempty"`
+
+	// rollout is the CinderRollout that the Cinder followed when the change began to
+	// wait.
+	// +optional
+	Rollout *ChangeRollout `json:"rollout,omitempty"`
+}
+
+// ChangedValue is one value that a change sets or removes.
+type ChangedValue struct {
+	// field is the path of the value, such as spec.image.tag or
+	// CinderBackend/nfs-a.nfs.path. A list is one value.
+	// +required
+	Field string `json:"field"`
+
+	// from is a digest of the earlier value.
+	// +required
+	From string `json:"from"`
+
+	// to is a digest of the new value. It is the same for each Cinder that gets this
+	// value, whatever the names of its backends are.
+	// +required
+	To string `json:"to"`
+}
+
+// ChangeRolloutState says what has happened to the CinderRollout of a waiting change.
+type ChangeRolloutState string
+
+// The states of the CinderRollout of a change. The state is empty while the Cinder follows that rollout.
+const (
+	// RolloutMissing means that the rollout is deleted or does not name the namespace, and that no other one does.
+	RolloutMissing ChangeRolloutState = "Missing"
+	// RolloutReplaced means that the Cinder follows another rollout, or has done so since the change began to wait.
+	RolloutReplaced ChangeRolloutState = "Replaced"
+)
+
+// ChangeRollout is the CinderRollout of a change.
+type ChangeRollout struct {
+	// name is the name of the CinderRollout.
+	// +required
+	Name string `json:"name"`
+
+	// uid is the UID of the CinderRollout.
+	// +optional
+	UID types.UID `json:"uid,omitempty"`
+
+	// state is Missing if the Cinder follows no rollout any more, and Replaced if it
+	// follows another one. In both cases the change waits for an administrator.
+	// +optional
+	State ChangeRolloutState `json:"state,omitempty"`
 }
 
 // Waits reports whether there is a change that has not begun.

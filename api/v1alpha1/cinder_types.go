@@ -275,10 +275,20 @@ type CinderStatus struct {
 	// +optional
 	AppliedRevision string `json:"appliedRevision,omitempty"`
 
+	// appliedDigest is the whole digest that appliedRevision begins with. The operator
+	// serves the record of the applied specs only if the record has this digest.
+	// +optional
+	AppliedDigest string `json:"appliedDigest,omitempty"`
+
 	// change is the newest change of the specs that restarts pods or migrates the
 	// schema.
 	// +optional
 	Change *ChangeStatus `json:"change,omitempty"`
+
+	// previousChange is a change that was in progress when the next one arrived. It is
+	// set while that next change waits for its CinderRollout.
+	// +optional
+	PreviousChange *ChangeStatus `json:"previousChange,omitempty"`
 
 	// operatorUpdate is the newest restart that an update of the operator needs.
 	// +optional

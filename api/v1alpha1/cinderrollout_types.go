@@ -118,7 +118,7 @@ const (
 	RolloutSoaking RolloutPhase = "Soaking"
 	// RolloutSuspended means that an administrator has suspended the rollout.
 	RolloutSuspended RolloutPhase = "Suspended"
-	// RolloutStopped means that the rollout releases nothing until an administrator resumes it.
+	// RolloutStopped means that the rollout lets no change begin until an administrator resumes it.
 	RolloutStopped RolloutPhase = "Stopped"
 )
 
@@ -151,7 +151,7 @@ const (
 
 // RolloutCounts counts the Cinders that have a change.
 type RolloutCounts struct {
-	// waiting is the number of Cinders whose change is not released.
+	// waiting is the number of Cinders whose change has no go-ahead.
 	// +optional
 	Waiting int32 `json:"waiting"`
 
@@ -181,6 +181,11 @@ type RolloutWaveStatus struct {
 	// cinders is the number of Cinders in the wave, with or without a change.
 	// +optional
 	Cinders int32 `json:"cinders"`
+
+	// changed is true if a Cinder of the wave has had a change in this run, also if
+	// that change was reverted or that Cinder is gone.
+	// +optional
+	Changed bool `json:"changed,omitempty"`
 
 	// RolloutCounts count those with a change.
 	RolloutCounts `json:",inline"`
@@ -225,6 +230,41 @@ type RolloutCinderStatus struct {
 	NeedsApproval bool `json:"needsApproval,omitempty"`
 }
 
+// RolloutResult says how a run has ended.
+type RolloutResult string
+
+// The results of a run.
+const (
+	// RolloutSucceeded means that no Cinder has failed.
+	RolloutSucceeded RolloutResult = "Succeeded"
+	// RolloutHadFailures means that a Cinder has failed in the run, even if it was repaired.
+	RolloutHadFailures RolloutResult = "HadFailures"
+	// RolloutReverted means that no Cinder has failed, and that all changes were reverted.
+	RolloutReverted RolloutResult = "Reverted"
+)
+
+// RolloutRun is the time from the first change that arrives at an idle rollout until the rollout is idle again.
+type RolloutRun struct {
+	// startTime is the time at which the first change arrived.
+	// +optional
+	StartTime metav1.Time `json:"startTime,omitzero"`
+
+	// endTime is the time at which the rollout became idle.
+	// +optional
+	EndTime *metav1.Time `json:"endTime,omitempty"`
+
+	// result is Succeeded, HadFailures or Reverted.
+	// +optional
+	Result RolloutResult `json:"result,omitempty"`
+
+	// firstFailure says which Cinder has failed first, and why.
+	// +optional
+	FirstFailure string `json:"firstFailure,omitempty"`
+
+	// RolloutCounts count the Cinders at the end of the run.
+	RolloutCounts `json:",inline"`
+}
+
 // CinderRolloutStatus is the progress of the current changes, or of the last ones.
 type CinderRolloutStatus struct {
 	// observedGeneration is the generation of the spec that this status describes.
@@ -265,7 +305,20 @@ type CinderRolloutStatus struct {
 	// +optional
 	ResumeTime *metav1.Time `json:"resumeTime,omitempty"`
 
-	// record has the releases, approvals and results of all Cinders, in a compact form
+	// run is the current run. It is not set while the rollout is idle.
+	// +optional
+	Run *RolloutRun `json:"run,omitempty"`
+
+	// lastRun is the last run that has ended. It stays until the next run ends.
+	// +optional
+	LastRun *RolloutRun `json:"lastRun,omitempty"`
+
+	// values has the values that the changes of this run set, and those that have
+	// failed, in a compact form that only the operator reads.
+	// +optional
+	Values []byte `json:"values,omitempty"`
+
+	// record has the go-aheads, approvals and results of all Cinders, in a compact form
 	// that only the operator reads.
 	// +optional
 	Record []byte `json:"record,omitempty"`

@@ -44,4 +44,6 @@ const (
 	EventUpgradeCheckEmissionDeferred  = "UpgradeCheckEmissionDeferred"
 	EventServiceRemoveEmissionDeferred = "ServiceRemoveEmissionDeferred"
 	EventChangeReleased                = "ChangeReleased"
+	EventAppliedSpecsLost              = "AppliedSpecsLost"
+	EventAppliedSpecsTooLarge          = "AppliedSpecsTooLarge"
 )

@@ -44,11 +44,19 @@ const (
 
 	// AnnotationApplyNow, on a Cinder, has the IDs of waiting changes that begin at once, separated by commas.
 	AnnotationApplyNow = "cinder.openstack.c5c3.io/apply-now"
+
+	// AnnotationApplyNowWithoutUpgrade, on a Cinder, has the ID of a waiting change. The operator applies that change at
+	// once, except for its OpenStack release and its images, which go on waiting.
+	AnnotationApplyNowWithoutUpgrade = "cinder.openstack.c5c3.io/apply-now-without-upgrade"
+
+	// AnnotationForgetRollout, on a Cinder, has the IDs of waiting changes that do not wait for their missing
+	// CinderRollout any longer, separated by commas. They still wait for a maintenance window.
+	AnnotationForgetRollout = "cinder.openstack.c5c3.io/forget-rollout"
 )
 
 // Annotations with which an administrator controls a CinderRollout.
 const (
-	// AnnotationSuspended, with the value "true", keeps the rollout from releasing changes.
+	// AnnotationSuspended, with the value "true", keeps the rollout from letting changes begin.
 	AnnotationSuspended = "cinder.openstack.c5c3.io/suspended"
 
 	// AnnotationApprove approves the changes that status.approvalID stands for, if it has that value.

@@ -349,6 +349,51 @@ spec:
                   unready.
                 format: int32
                 type: integer
+              lastRun:
+                description: lastRun is the last run that has ended. It stays until
+                  the next run ends.
+                properties:
+                  endTime:
+                    description: endTime is the time at which the rollout became idle.
+                    format: date-time
+                    type: string
+                  failed:
+                    description: failed is the number of Cinders that the change has
+                      made unready.
+                    format: int32
+                    type: integer
+                  firstFailure:
+                    description: firstFailure says which Cinder has failed first,
+                      and why.
+                    type: string
+                  result:
+                    description: result is Succeeded, HadFailures or Reverted.
+                    type: string
+                  skipped:
+                    description: skipped is the number of Cinders for which no wave
+                      waits, such as paused ones.
+                    format: int32
+                    type: integer
+                  startTime:
+                    description: startTime is the time at which the first change arrived.
+                    format: date-time
+                    type: string
+                  updated:
+                    description: updated is the number of Cinders that have their
+                      change.
+                    format: int32
+                    type: integer
+                  updating:
+                    description: updating is the number of Cinders that change or
+                      soak.
+                    format: int32
+                    type: integer
+                  waiting:
+                    description: waiting is the number of Cinders whose change has
+                      no go-ahead.
+                    format: int32
+                    type: integer
+                type: object
               observedGeneration:
                 description: observedGeneration is the generation of the spec that
                   this status describes.
@@ -361,7 +406,7 @@ spec:
                 type: string
               record:
                 description: |-
-                  record has the releases, approvals and results of all Cinders, in a compact form
+                  record has the go-aheads, approvals and results of all Cinders, in a compact form
                   that only the operator reads.
                 format: byte
                 type: string
@@ -370,6 +415,51 @@ spec:
                   the rollout last.
                 format: date-time
                 type: string
+              run:
+                description: run is the current run. It is not set while the rollout
+                  is idle.
+                properties:
+                  endTime:
+                    description: endTime is the time at which the rollout became idle.
+                    format: date-time
+                    type: string
+                  failed:
+                    description: failed is the number of Cinders that the change has
+                      made unready.
+                    format: int32
+                    type: integer
+                  firstFailure:
+                    description: firstFailure says which Cinder has failed first,
+                      and why.
+                    type: string
+                  result:
+                    description: result is Succeeded, HadFailures or Reverted.
+                    type: string
+                  skipped:
+                    description: skipped is the number of Cinders for which no wave
+                      waits, such as paused ones.
+                    format: int32
+                    type: integer
+                  startTime:
+                    description: startTime is the time at which the first change arrived.
+                    format: date-time
+                    type: string
+                  updated:
+                    description: updated is the number of Cinders that have their
+                      change.
+                    format: int32
+                    type: integer
+                  updating:
+                    description: updating is the number of Cinders that change or
+                      soak.
+                    format: int32
+                    type: integer
+                  waiting:
+                    description: waiting is the number of Cinders whose change has
+                      no go-ahead.
+                    format: int32
+                    type: integer
+                type: object
               skipped:
                 description: skipped is the number of Cinders for which no wave waits,
                   such as paused ones.
@@ -396,9 +486,15 @@ spec:
                 description: updating is the number of Cinders that change or soak.
                 format: int32
                 type: integer
+              values:
+                description: |-
+                  values has the values that the changes of this run set, and those that have
+                  failed, in a compact form that only the operator reads.
+                format: byte
+                type: string
               waiting:
-                description: waiting is the number of Cinders whose change is not
-                  released.
+                description: waiting is the number of Cinders whose change has no
+                  go-ahead.
                 format: int32
                 type: integer
               wave:
@@ -409,6 +505,11 @@ spec:
                 items:
                   description: RolloutWaveStatus is the progress of one wave.
                   properties:
+                    changed:
+                      description: |-
+                        changed is true if a Cinder of the wave has had a change in this run, also if
+                        that change was reverted or that Cinder is gone.
+                      type: boolean
                     cinders:
                       description: cinders is the number of Cinders in the wave, with
                         or without a change.
@@ -438,8 +539,8 @@ spec:
                       format: int32
                       type: integer
                     waiting:
-                      description: waiting is the number of Cinders whose change is
-                        not released.
+                      description: waiting is the number of Cinders whose change has
+                        no go-ahead.
                       format: int32
                       type: integer
                   type: object

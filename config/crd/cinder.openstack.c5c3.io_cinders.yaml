@@ -5674,6 +5674,11 @@ spec:
               observedGeneration: -1
             description: status is the observed state of the Cinder.
             properties:
+              appliedDigest:
+                description: |-
+                  appliedDigest is the whole digest that appliedRevision begins with. The operator
+                  serves the record of the applied specs only if the record has this digest.
+                type: string
               appliedRevision:
                 description: |-
                   appliedRevision is a digest of the specs with which the services run: those of
@@ -5730,6 +5735,25 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  rollout:
+                    description: |-
+                      rollout is the CinderRollout that the Cinder followed when the change began to
+                      wait.
+                    properties:
+                      name:
+                        description: name is the name of the CinderRollout.
+                        type: string
+                      state:
+                        description: |-
+                          state is Missing if the Cinder follows no rollout any more, and Replaced if it
+                          follows another one. In both cases the change waits for an administrator.
+                        type: string
+                      uid:
+                        description: uid is the UID of the CinderRollout.
+                        type: string
+                    required:
+                    - name
+                    type: object
                   since:
                     description: since is the time at which the operator saw the change
                       first.
@@ -5747,6 +5771,35 @@ spec:
                       opens, or at which the wait for running work ends.
                     format: date-time
                     type: string
+                  values:
+                    description: |-
+                      values are the single values that the change sets or removes. A CinderRollout
+                      compares them, to tell a fix or a revert from the change that failed. The list is
+                      empty if the values are unknown, or more than 64.
+                    items:
+                      description: ChangedValue is one value that a change sets or
+                        removes.
+                      properties:
+                        field:
+                          description: |-
+                            field is the path of the value, such as spec.image.tag or
+                            CinderBackend/nfs-a.nfs.path. A list is one value.
+                          type: string
+                        from:
+                          description: from is a digest of the earlier value.
+                          type: string
+                        to:
+                          description: |-
+                            to is a digest of the new value. It is the same for each Cinder that gets this
+                            value, whatever the names of its backends are.
+                          type: string
+                      required:
+                      - field
+                      - from
+                      - to
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               conditions:
                 description: |-
@@ -5910,6 +5963,25 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  rollout:
+                    description: |-
+                      rollout is the CinderRollout that the Cinder followed when the change began to
+                      wait.
+                    properties:
+                      name:
+                        description: name is the name of the CinderRollout.
+                        type: string
+                      state:
+                        description: |-
+                          state is Missing if the Cinder follows no rollout any more, and Replaced if it
+                          follows another one. In both cases the change waits for an administrator.
+                        type: string
+                      uid:
+                        description: uid is the UID of the CinderRollout.
+                        type: string
+                    required:
+                    - name
+                    type: object
                   since:
                     description: since is the time at which the operator saw the change
                       first.
@@ -5927,12 +5999,134 @@ spec:
                       opens, or at which the wait for running work ends.
                     format: date-time
                     type: string
+                  values:
+                    description: |-
+                      values are the single values that the change sets or removes. A CinderRollout
+                      compares them, to tell a fix or a revert from the change that failed. The list is
+                      empty if the values are unknown, or more than 64.
+                    items:
+                      description: ChangedValue is one value that a change sets or
+                        removes.
+                      properties:
+                        field:
+                          description: |-
+                            field is the path of the value, such as spec.image.tag or
+                            CinderBackend/nfs-a.nfs.path. A list is one value.
+                          type: string
+                        from:
+                          description: from is a digest of the earlier value.
+                          type: string
+                        to:
+                          description: |-
+                            to is a digest of the new value. It is the same for each Cinder that gets this
+                            value, whatever the names of its backends are.
+                          type: string
+                      required:
+                      - field
+                      - from
+                      - to
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               paused:
                 description: |-
                   paused is true while the operator changes nothing because of the annotation
                   cinder.openstack.c5c3.io/paused.
                 type: boolean
+              previousChange:
+                description: |-
+                  previousChange is a change that was in progress when the next one arrived. It is
+                  set while that next change waits for its CinderRollout.
+                properties:
+                  changed:
+                    description: |-
+                      changed names what differs from the specs that were applied before: fields of the
+                      Cinder, such as spec.image, and its backends, such as CinderBackend/nfs-a.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  id:
+                    description: |-
+                      id identifies the change. A change that is edited while it waits gets a new ID.
+                      To apply a waiting change at once, set the annotation
+                      cinder.openstack.c5c3.io/apply-now to this value.
+                    type: string
+                  restarts:
+                    description: |-
+                      restarts names the services that the change restarts: api, scheduler,
+                      volume-<backend> and backup.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  rollout:
+                    description: |-
+                      rollout is the CinderRollout that the Cinder followed when the change began to
+                      wait.
+                    properties:
+                      name:
+                        description: name is the name of the CinderRollout.
+                        type: string
+                      state:
+                        description: |-
+                          state is Missing if the Cinder follows no rollout any more, and Replaced if it
+                          follows another one. In both cases the change waits for an administrator.
+                        type: string
+                      uid:
+                        description: uid is the UID of the CinderRollout.
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  since:
+                    description: since is the time at which the operator saw the change
+                      first.
+                    format: date-time
+                    type: string
+                  state:
+                    description: |-
+                      state is InProgress or Applied, or says what the change waits for:
+                      WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
+                      Paused or TargetClusterUnavailable.
+                    type: string
+                  until:
+                    description: |-
+                      until is the end of the wait, if it is known: the time at which the next window
+                      opens, or at which the wait for running work ends.
+                    format: date-time
+                    type: string
+                  values:
+                    description: |-
+                      values are the single values that the change sets or removes. A CinderRollout
+                      compares them, to tell a fix or a revert from the change that failed. The list is
+                      empty if the values are unknown, or more than 64.
+                    items:
+                      description: ChangedValue is one value that a change sets or
+                        removes.
+                      properties:
+                        field:
+                          description: |-
+                            field is the path of the value, such as spec.image.tag or
+                            CinderBackend/nfs-a.nfs.path. A list is one value.
+                          type: string
+                        from:
+                          description: from is a digest of the earlier value.
+                          type: string
+                        to:
+                          description: |-
+                            to is a digest of the new value. It is the same for each Cinder that gets this
+                            value, whatever the names of its backends are.
+                          type: string
+                      required:
+                      - field
+                      - from
+                      - to
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               reason:
                 description: |-
                   reason explains why the Cinder is not ready. It is the reason of the first
