@@ -18,7 +18,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission/webhooks"
 	"c5c3.io/cinder-operator/internal/certificates"
-	"c5c3.io/cinder-operator/internal/render/restarts"
+	"c5c3.io/cinder-operator/internal/change"
 )
 
 // hooks holds the admission webhooks and the certificate that the webhook server and the metrics
@@ -107,6 +107,6 @@ func (h *hooks) setup(mgr manager.Manager, checkNamespace func(string) error, hu
 		return fmt.Errorf("set up /readyz: %w", err)
 	}
 	return webhooks.SetupWithManager(mgr, webhooks.Options{
-		Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, WithoutHubWorkloads: !hubWorkloads, Restarts: restarts.Between,
+		Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, WithoutHubWorkloads: !hubWorkloads, Restarts: change.Between,
 	})
 }

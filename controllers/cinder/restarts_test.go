@@ -28,7 +28,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/internal/render/restarts"
+	"c5c3.io/cinder-operator/internal/change"
 )
 
 // restart is a row of the table of restarts: a change and the processes that it restarts.
@@ -383,7 +383,7 @@ func (s *storage) wantPrediction(line restart, before admission.Specs, volumes .
 	for _, letter := range line.restarts {
 		want = append(want, map[rune][]string{'a': {"api"}, 's': {"scheduler"}, 'v': volumes, 'b': {"backup"}}[letter]...)
 	}
-	if got, err := restarts.Between(before, s.specs()); err != nil || !slices.Equal(got, want) {
+	if got, err := change.Between(before, s.specs()); err != nil || !slices.Equal(got, want) {
 		s.Errorf("a dry run of %s warns of %q (%v), want %q", line.field, got, err, want)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -96,7 +97,7 @@ func vhostDigests(p *pass.Pass, t urls.Transport) []string {
 		if err != nil {
 			host = hostPort
 		}
-		host, local := render.CanonicalHost(host, p.Cinder.Namespace)
+		host, local := address.CanonicalHost(host, p.Cinder.Namespace)
 		digests = append(digests, sharing.Vhost.Digest(p, local, host, t.VirtualHost))
 	}
 	slices.Sort(digests)

@@ -17,7 +17,7 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
-	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/address"
 )
 
 // causeAnotherCluster means that the name of the cluster leads to another cluster than the one that
@@ -110,7 +110,7 @@ func (r *Reconciler) acceptCluster(ctx context.Context, p *pass.Pass) bool {
 	p.QueueEvent(corev1.EventTypeWarning, v1alpha1.EventRemoteChildrenAbandoned, r.abandonedChildrenNote(ctx, p.Cinder, deletionDecision{abandonedOn: formerClusterName(left)}))
 	p.SetCluster()
 	probes.Reset(p)
-	if _, local := render.DatabaseID(p.Cinder); local {
+	if _, local := address.DatabaseID(p.Cinder); local {
 		// The same host name leads to another database there.
 		p.Cinder.Status.Schema = nil
 	}

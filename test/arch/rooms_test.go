@@ -34,7 +34,7 @@ var (
 )
 
 // api are the rooms that everything above them may read.
-var api = []string{"api/v1alpha1", "api/catalog", "api/admission"}
+var api = []string{"api/v1alpha1", "api/catalog", "api/admission", "internal/address"}
 
 // steps is the folder of the parts of the Cinder controller.
 const steps = "controllers/cinder/internal/"
@@ -53,6 +53,7 @@ var belowSteps = join(api, []string{
 var rooms = []room{
 	{folder: "api/v1alpha1", mayNot: multicluster},
 	{folder: "api/catalog", mayNot: join(clients, multicluster)},
+	{folder: "internal/address", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster)},
 	{folder: "api/admission", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: multicluster},
 
 	{folder: "clusters", may: []string{
@@ -74,9 +75,10 @@ var rooms = []room{
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/storage", may: api, mayNot: join(clients, multicluster), helper: true},
-	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/storage"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/address", "internal/storage"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},
+	{folder: "internal/change", may: join(api, []string{"internal/render", "internal/render/restarts", "internal/report"}), mayNot: multicluster, helper: true},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
@@ -95,7 +97,7 @@ var rooms = []room{
 	{folder: steps + "sharing", may: belowSteps},
 	{folder: steps + "probes", may: join(belowSteps, []string{"internal/report"})},
 	{folder: steps + "state", may: join(belowSteps, []string{"internal/report", steps + "jobs", steps + "probes"})},
-	{folder: steps + "changes", may: join(belowSteps, []string{"internal/report", "internal/render/restarts", "controllers/rollout", steps + "database"})},
+	{folder: steps + "changes", may: join(belowSteps, []string{"internal/report", "internal/change", "internal/render/restarts", "controllers/rollout", steps + "database"})},
 	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: "controllers/rollout", may: []string{"api/v1alpha1", "controllers/pipeline"}, helper: true},
@@ -107,7 +109,7 @@ var rooms = []room{
 	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/redact", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
-		"clusters", "projection", "internal/render", "internal/render/restarts", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
+		"clusters", "projection", "internal/render", "internal/change", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
 		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations", "controllers/rollout",
 	})},
 

@@ -35,7 +35,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/certificates"
-	"c5c3.io/cinder-operator/internal/render/restarts"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/test/testutil/apiservers"
 )
 
@@ -154,7 +154,7 @@ func start(ctx context.Context, environment *envtest.Environment) (ended chan er
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(certificate.SetupWithManager(mgr), SetupWithManager(mgr, Options{Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, Restarts: restarts.Between})); err != nil {
+	if err := errors.Join(certificate.SetupWithManager(mgr), SetupWithManager(mgr, Options{Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, Restarts: change.Between})); err != nil {
 		return nil, err
 	}
 	result := make(chan error, 1)

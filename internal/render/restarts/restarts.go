@@ -14,23 +14,12 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
 )
-
-// Between predicts what an edit of the objects on the hub restarts, as Of does. The status of the Cinder says
-// whether the edit is held, or reverts a waiting change.
-func Between(before, after admission.Specs) ([]string, error) {
-	status := before.Cinder.Status
-	if held(after.Cinder, status) || heldByBackend(after, status) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
-		return nil, nil
-	}
-	before.Cinder = served(before.Cinder)
-	after.Cinder = &v1alpha1.Cinder{ObjectMeta: after.Cinder.ObjectMeta, Spec: after.Cinder.Spec, Status: status}
-	return Of(before, after)
-}
 
 // Of returns the services that exist before and after a change, and restart: api, scheduler,
 // volume-<backend> and backup, in this order. A backup service that stops counts too, because it may
@@ -126,7 +115,7 @@ func processes(s admission.Specs) ([]process, error) {
 // credentials returns facts whose digests change with the fields that lead to each credential.
 func credentials(c *v1alpha1.Cinder) render.Facts {
 	db, bus := &c.Spec.Database, &c.Spec.Messaging
-	id, _ := render.DatabaseID(c)
+	id, _ := address.DatabaseID(c)
 	f := render.Facts{
 		DBConnectionHash: standIn(id, db.Managed(), db.SecretRef.Name, db.SecretRef.EffectiveKey("password"), db.EffectiveCredentialsMode()),
 	}
@@ -189,3 +178,17 @@ func mountedBy(b render.Backend, needs storage.Needs) render.Backend {
 
 // standIn returns a word that depends on the values.
 func standIn(values ...any) string { return render.Digest(fmt.Sprintf("%v", values)) }
+
+// withServedImages returns the backends with the images of their pods. A service does not change to
+// an image of another release than its Cinder runs.
+func withServedImages(s admission.Specs, before []v1alpha1.CinderBackend) []v1alpha1.CinderBackend {
+	backends := slices.Clone(s.Backends)
+	for i := range backends {
+		b := &backends[i]
+		j := slices.IndexFunc(before, func(old v1alpha1.CinderBackend) bool { return old.Name == b.Name })
+		if j >= 0 && b.ImageMismatch(s.Cinder.Spec.OpenStackRelease) != "" {
+			b.Spec.Image = before[j].Spec.Image
+		}
+	}
+	return backends
+}

@@ -18,6 +18,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 )
@@ -113,7 +114,7 @@ func FirstDBSync(c *v1alpha1.Cinder, f render.Facts, ownHosts []string, lastChec
 func FoundHeartbeats(j *batchv1.Job) bool { return FoundVolumes(j) }
 
 func syncIntent(c *v1alpha1.Cinder, f render.Facts) jobIntent {
-	database, _ := render.DatabaseID(c)
+	database, _ := address.DatabaseID(c)
 	command := manage("db", "sync")
 	if !c.Spec.Database.Managed() {
 		command = append([]string{"/bin/sh", "-c", syncScript, "db-sync"}, command...)

@@ -18,8 +18,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	pure "c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/restarts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -34,7 +34,7 @@ const (
 // options. Later releases must be able to read it.
 type record struct {
 	// Specs is nil if they are unknown, or too large to be stored.
-	Specs *restarts.Specs `json:"specs,omitempty"`
+	Specs *pure.Specs `json:"specs,omitempty"`
 	// Installing says that the services have never been available.
 	Installing bool    `json:"installing,omitempty"`
 	Change     *change `json:"change,omitempty"`

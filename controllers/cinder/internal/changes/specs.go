@@ -22,6 +22,8 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/rollout"
+	"c5c3.io/cinder-operator/internal/address"
+	pure "c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/restarts"
 )
@@ -32,7 +34,7 @@ const rolloutMemory = 24 * time.Hour
 // choice says how a pass goes on.
 type choice struct {
 	// specs are the specs for the steps. They are nil if a change waits and the earlier specs are unknown.
-	specs *restarts.Specs
+	specs *pure.Specs
 	// recordFirst says that the record must be stored before the steps run.
 	recordFirst bool
 	// incomplete says that a rebuilt hub lacks backends. The record must stay as it is then.
@@ -132,7 +134,7 @@ func (r *run) followRollout(ctx context.Context) rollout.Verdict {
 // appliedSpecs returns the specs with which the services run. Without a record, these are the wanted ones with the
 // installed release and image, and keepTemplate holds all other differences. known is false if even that would
 // be wrong. outdated says that the specs have changed in an unknown way, and that nothing asks them to wait.
-func (r *run) appliedSpecs(ctx context.Context, wanted restarts.Specs, canWait bool) (applied restarts.Specs, known, outdated bool) {
+func (r *run) appliedSpecs(ctx context.Context, wanted pure.Specs, canWait bool) (applied pure.Specs, known, outdated bool) {
 	p, cr := r.p, r.p.Cinder
 	applied = wanted
 	if r.Specs != nil {
@@ -155,7 +157,7 @@ func (r *run) appliedSpecs(ctx context.Context, wanted restarts.Specs, canWait b
 	if r.Specs != nil {
 		return applied, known, false
 	}
-	if id, _ := render.DatabaseID(cr); status.Schema != nil && status.Schema.Database != id {
+	if id, _ := address.DatabaseID(cr); status.Schema != nil && status.Schema.Database != id {
 		known = false
 	}
 	return applied, known, !canWait && status.ObservedGeneration > 0 && status.ObservedGeneration != cr.Generation
@@ -176,7 +178,7 @@ func (r *run) awaitsBackend(deployment string) bool {
 }
 
 // lacksBackends reports whether the steps of the backends will end the pass, because the hub is being rebuilt.
-func (r *run) lacksBackends(applied restarts.Specs) bool {
+func (r *run) lacksBackends(applied pure.Specs) bool {
 	p := r.p
 	for name := range applied.Backends {
 		if !slices.ContainsFunc(p.Backends, func(b v1alpha1.CinderBackend) bool { return b.Name == name }) {
@@ -203,12 +205,12 @@ func listBackends(ctx context.Context, p *pass.Pass) error {
 	return nil
 }
 
-func wantedSpecs(p *pass.Pass) restarts.Specs {
-	return restarts.SpecsOf(admission.Specs{Cinder: p.Cinder, Backends: p.Backends, BackupBackends: p.BackupBackends})
+func wantedSpecs(p *pass.Pass) pure.Specs {
+	return pure.SpecsOf(admission.Specs{Cinder: p.Cinder, Backends: p.Backends, BackupBackends: p.BackupBackends})
 }
 
 // serve gives the specs to the steps. A backend whose detach has begun is in no specs, and stays as it is.
-func serve(p *pass.Pass, specs restarts.Specs) {
+func serve(p *pass.Pass, specs pure.Specs) {
 	p.Cinder.Spec = specs.Cinder
 	var backends []v1alpha1.CinderBackend
 	for _, b := range p.Backends {

@@ -11,12 +11,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	pure "c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/restarts"
 )
 
 // noteUnattached records the backends that the steps do not get.
-func (r *run) noteUnattached(served restarts.Specs) {
+func (r *run) noteUnattached(served pure.Specs) {
 	r.Unattached = r.released
 	for _, b := range r.p.Backends {
 		if _, ok := served.Backends[b.Name]; !ok && b.DeletionTimestamp.IsZero() {

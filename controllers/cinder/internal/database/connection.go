@@ -14,6 +14,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -87,7 +88,7 @@ func SecretKeys(spec *v1alpha1.DatabaseSpec) []string {
 func databaseConnection(cr *v1alpha1.Cinder, secret map[string][]byte) urls.Database {
 	spec := &cr.Spec.Database
 	db := urls.Database{
-		Host: render.DatabaseHost(cr), Port: spec.EffectivePort(), Name: spec.Database,
+		Host: address.DatabaseHost(cr), Port: spec.EffectivePort(), Name: spec.Database,
 		Username: strings.TrimSpace(string(secret[pass.KeyUsername])), Password: string(secret[pass.KeyPassword]),
 	}
 	if operatorCreatesUser(spec) {
@@ -107,6 +108,6 @@ func databaseConnection(cr *v1alpha1.Cinder, secret map[string][]byte) urls.Data
 }
 
 func databaseDigest(p *pass.Pass) string {
-	id, local := render.DatabaseID(p.Cinder)
+	id, local := address.DatabaseID(p.Cinder)
 	return sharing.Database.Digest(p, local, id)
 }

@@ -14,6 +14,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -34,7 +35,7 @@ func reportHostConnections(ctx context.Context, p *pass.Pass, job *batchv1.Job) 
 	if option, allowed := exceededLimit(output, need); option != "" {
 		p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventTooFewDatabaseConnections,
 			"the database server %s allows %d connections, but this Cinder may open %d, so requests can fail under load; raise %s there",
-			render.DatabaseHost(p.Cinder), allowed, need, option)
+			address.DatabaseHost(p.Cinder), allowed, need, option)
 	}
 }
 

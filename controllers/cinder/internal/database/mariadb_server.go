@@ -12,7 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
@@ -59,16 +59,16 @@ func managedConnections(ctx context.Context, p *pass.Pass, db urls.Database, las
 
 // isMariaDBHost reports whether a host is a Service of the managed MariaDB of a Cinder.
 func isMariaDBHost(cr *v1alpha1.Cinder, host string) bool {
-	return host == render.DatabaseHost(cr) || host == render.PrimaryDatabaseHost(cr)
+	return host == address.DatabaseHost(cr) || host == address.PrimaryDatabaseHost(cr)
 }
 
 // mariaDBAddress returns where a MariaDB takes writes. With replication, its other pods are read-only.
 // With Galera, writes to several pods conflict, and row locks hold on one pod only.
 func mariaDBAddress(cr *v1alpha1.Cinder, server *unstructured.Unstructured) (host string, port int32) {
-	host, port = render.DatabaseHost(cr), cr.Spec.Database.EffectivePort()
+	host, port = address.DatabaseHost(cr), cr.Spec.Database.EffectivePort()
 	for _, topology := range []string{"replication", "galera"} {
 		if enabled, _, _ := unstructured.NestedBool(server.Object, "spec", topology, "enabled"); enabled {
-			host = render.PrimaryDatabaseHost(cr)
+			host = address.PrimaryDatabaseHost(cr)
 		}
 	}
 	if own, _, _ := unstructured.NestedInt64(server.Object, "spec", "port"); cr.Spec.Database.Port == nil && own > 0 && own <= 65535 {

@@ -19,6 +19,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -109,19 +110,19 @@ func databaseInUse(cr *v1alpha1.Cinder, connection string) string {
 	spec := &cr.Spec.Database
 	if db, ok := urls.ParseDatabase(connection); ok && spec.Managed() && isMariaDBHost(cr, db.Host) &&
 		db.Name == spec.Database && ptr.Deref(spec.Port, db.Port) == db.Port {
-		id, _ := render.DatabaseID(cr)
+		id, _ := address.DatabaseID(cr)
 		return id
 	}
 	return databaseOfURL(connection, cr.Namespace)
 }
 
-// databaseOfURL returns the database of a connection URL in the form of render.DatabaseID; empty if
+// databaseOfURL returns the database of a connection URL in the form of address.DatabaseID; empty if
 // the URL names none.
 func databaseOfURL(connection, namespace string) string {
 	u, err := url.Parse(connection)
 	if err != nil || u.Port() == "" {
 		return ""
 	}
-	host, _ := render.CanonicalHost(u.Hostname(), namespace)
+	host, _ := address.CanonicalHost(u.Hostname(), namespace)
 	return net.JoinHostPort(host, u.Port()) + u.Path
 }

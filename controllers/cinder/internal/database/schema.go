@@ -8,7 +8,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/address"
 )
 
 // schemaUpToDateMessage describes the schema if no migration is due; else it returns nothing. It
@@ -50,7 +50,7 @@ func isNewerRelease(a, b string) bool {
 
 // recordMigration records in the status that the image of the spec has migrated the schema.
 func recordMigration(cr *v1alpha1.Cinder) {
-	database, _ := render.DatabaseID(cr)
+	database, _ := address.DatabaseID(cr)
 	cr.Status.Schema = &v1alpha1.SchemaStatus{Database: database, Image: cr.Spec.Image.Reference(), Release: cr.Spec.OpenStackRelease}
 }
 
@@ -59,7 +59,7 @@ func recordSchemaRelease(cr *v1alpha1.Cinder, release string) {
 	if cr.Status.Schema == nil {
 		// The upgrade began with an earlier version of the operator, which did not record the
 		// schema.
-		database, _ := render.DatabaseID(cr)
+		database, _ := address.DatabaseID(cr)
 		cr.Status.Schema = &v1alpha1.SchemaStatus{Database: database}
 	}
 	cr.Status.Schema.Release = release

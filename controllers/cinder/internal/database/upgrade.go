@@ -15,6 +15,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -54,7 +55,7 @@ func upgradeStateOf(cr *v1alpha1.Cinder) upgradeState {
 		phase: cr.Status.UpgradePhase, target: cr.Status.TargetRelease,
 		mismatch: cr.Spec.Image.ReleaseMismatch(cr.Spec.OpenStackRelease),
 	}
-	if s.database, _ = render.DatabaseID(cr); cr.Status.Schema != nil {
+	if s.database, _ = address.DatabaseID(cr); cr.Status.Schema != nil {
 		s.migratedDatabase = cr.Status.Schema.Database
 	}
 	return s

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/address"
 )
 
 // ReportExports is Report for the exports that the volume services mount. Facts.Backends must be complete.
@@ -22,7 +22,7 @@ func exportDigests(p *pass.Pass) []string {
 	for i := range p.Facts.Backends {
 		for _, export := range p.Facts.Backends[i].Pod.Exports {
 			// The CSI driver resolves the name, so a short name does not depend on the Cinder's namespace.
-			host, local := render.CanonicalHost(export.Server, "")
+			host, local := address.CanonicalHost(export.Server, "")
 			digests = append(digests, Export.Digest(p, local, host, path.Clean(export.Path)))
 		}
 	}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package restarts
+package change
 
 import (
 	"encoding/json"
@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/restarts"
 )
 
 // Specs are the specs of a Cinder, and of its backends by name. The operator stores them as JSON. Copies
@@ -142,7 +143,7 @@ func (s Specs) WithHarmlessBackends(c *v1alpha1.Cinder, wanted Specs) Specs {
 		default:
 			continue
 		}
-		if names, err := Of(s.Objects(c), next.Objects(c)); err == nil && len(names) == 0 {
+		if names, err := restarts.Of(s.Objects(c), next.Objects(c)); err == nil && len(names) == 0 {
 			s = next
 		}
 	}

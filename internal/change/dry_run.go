@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package restarts
+package change
 
 import (
 	"slices"
@@ -11,7 +11,20 @@ import (
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/restarts"
 )
+
+// Between predicts what an edit of the objects on the hub restarts, as restarts.Of does. The status of the Cinder says
+// whether the edit is held, or reverts a waiting change.
+func Between(before, after admission.Specs) ([]string, error) {
+	status := before.Cinder.Status
+	if held(after.Cinder, status) || heldByBackend(after, status) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
+		return nil, nil
+	}
+	before.Cinder = served(before.Cinder)
+	after.Cinder = &v1alpha1.Cinder{ObjectMeta: after.Cinder.ObjectMeta, Spec: after.Cinder.Spec, Status: status}
+	return restarts.Of(before, after)
+}
 
 // held reports whether the operator rolls out no part of a spec because of its release or image.
 func held(c *v1alpha1.Cinder, status v1alpha1.CinderStatus) bool {
@@ -46,18 +59,4 @@ func heldByBackend(s admission.Specs, status v1alpha1.CinderStatus) bool {
 	wanted := s.Cinder.Spec.OpenStackRelease
 	return status.InstalledRelease != "" && status.InstalledRelease != wanted && status.UpgradePhase == "" &&
 		slices.ContainsFunc(s.Backends, func(b v1alpha1.CinderBackend) bool { return b.ImageMismatch(wanted) != "" })
-}
-
-// withServedImages returns the backends with the images of their pods. A service does not change to
-// an image of another release than its Cinder runs.
-func withServedImages(s admission.Specs, before []v1alpha1.CinderBackend) []v1alpha1.CinderBackend {
-	backends := slices.Clone(s.Backends)
-	for i := range backends {
-		b := &backends[i]
-		j := slices.IndexFunc(before, func(old v1alpha1.CinderBackend) bool { return old.Name == b.Name })
-		if j >= 0 && b.ImageMismatch(s.Cinder.Spec.OpenStackRelease) != "" {
-			b.Spec.Image = before[j].Spec.Image
-		}
-	}
-	return backends
 }
