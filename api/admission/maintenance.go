@@ -5,7 +5,9 @@ package admission
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	_ "time/tzdata" // the image of the operator has no time zone database
@@ -24,10 +26,11 @@ const (
 	maxTimeZone = 64
 )
 
-var patternDuration = newPattern(`^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$`, "must be a duration in hours, minutes and seconds, such as 4h, 90m or 1h30m")
+var patternDuration = newPattern(`^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$`, "must be a duration in days, hours, minutes and seconds, such as 1d, 4h, 90m or 1h30m")
 
 // NextWindow returns the time at which the current maintenance window has opened, or at which the next one
-// opens. So a window is open unless the result is after now. Without windows, it returns the zero time.
+// opens. So a window is open unless the result is after now. The time is in the zone of that window.
+// Without windows, it returns the zero time.
 func NextWindow(m *v1alpha1.MaintenanceSpec, now time.Time) (opens time.Time, errs field.ErrorList) {
 	if m == nil {
 		return opens, nil
@@ -42,6 +45,16 @@ func NextWindow(m *v1alpha1.MaintenanceSpec, now time.Time) (opens time.Time, er
 		}
 	}
 	return opens, c.errs
+}
+
+// FormatTime formats a time for a message, in the time's own zone: "Sun 2026-07-05 02:00 Europe/Berlin".
+func FormatTime(t time.Time) string {
+	zone := t.Location().String()
+	if zone == "Local" || zone == "" {
+		// The zone of this process means nothing to the reader.
+		t, zone = t.UTC(), "UTC"
+	}
+	return t.Format("Mon 2006-01-02 15:04 ") + zone
 }
 
 // window returns the first start of the window whose end is after now.
@@ -70,14 +83,26 @@ func (c *check) window(path *field.Path, w v1alpha1.MaintenanceWindow, now time.
 	if opens.IsZero() {
 		c.invalid(path.Child("schedule"), w.Schedule, "this day does not exist, so the window would never open")
 	}
-	return opens
+	return opens.In(zone)
 }
 
 func parseSchedule(text string) (*cron.SpecSchedule, error) {
 	if strings.Contains(text, "TZ") {
 		return nil, errors.New("the time zone belongs in the field timeZone")
 	}
-	parsed, err := cron.ParseStandard(strings.TrimSpace(text))
+	text = strings.TrimSpace(text)
+	if fields := strings.Fields(text); len(fields) == 5 && !strings.HasPrefix(text, "@") {
+		days := strings.Split(fields[4], ",")
+		for i := range days {
+			var err error
+			if days[i], err = sundayAsZero(days[i]); err != nil {
+				return nil, err
+			}
+		}
+		fields[4] = strings.Join(days, ",")
+		text = strings.Join(fields, " ")
+	}
+	parsed, err := cron.ParseStandard(text)
 	if err != nil {
 		return nil, err
 	}
@@ -86,6 +111,49 @@ func parseSchedule(text string) (*cron.SpecSchedule, error) {
 		return nil, errors.New("@every names no time of day")
 	}
 	return schedule, nil
+}
+
+// sundayAsZero rewrites one item of the days of the week for the parser, which knows Sunday only as 0:
+// 5-7 and FRI-SUN become 5,6,0. It leaves all other items to the parser, also malformed ones.
+func sundayAsZero(item string) (string, error) {
+	const sunday = 7
+	span, stepText, hasStep := strings.Cut(item, "/")
+	from, to, isRange := strings.Cut(span, "-")
+	if !isRange {
+		to = from
+	}
+	first, last := weekday(from), weekday(to)
+	if first > 0 && strings.EqualFold(to, "sun") {
+		last = sunday
+	}
+	if max(first, last) > sunday {
+		return "", fmt.Errorf("a day of the week is 0 to 7, and both 0 and 7 are Sunday: %s", item)
+	}
+	if first < 0 || last != sunday {
+		return item, nil
+	}
+	step := 1
+	if hasStep {
+		var err error
+		if step, err = strconv.Atoi(stepText); err != nil || step < 1 {
+			return "", fmt.Errorf("step of range should be a positive number: %s", item)
+		}
+	}
+	var days []string
+	for day := first; day <= sunday; day++ {
+		if (day-first)%step == 0 {
+			days = append(days, strconv.Itoa(day%sunday))
+		}
+	}
+	return strings.Join(days, ","), nil
+}
+
+// weekday returns the number of a day that is given as a number or a name, or -1.
+func weekday(text string) int {
+	if day, err := strconv.Atoi(text); err == nil {
+		return day
+	}
+	return slices.Index([]string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}, strings.ToLower(text))
 }
 
 func (c *check) maintenance(spec *v1alpha1.CinderSpec) {

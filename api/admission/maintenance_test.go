@@ -35,6 +35,12 @@ func TestNextWindow(t *testing.T) {
 		"zone in the schedule":  {windows{window("TZ=UTC", "1h", "")}, "windows[0].schedule"},
 		"unknown zone":          {windows{window("@daily", "1h", "Berlin")}, "windows[0].timeZone"},
 		"zone of the pod":       {windows{window("@daily", "1h", "Local")}, "windows[0].timeZone"},
+		"7 is Sunday":           {windows{window("0 2 * * 7", "1h", "")}, "07-05 02:00"},
+		"no eighth day":         {windows{window("0 2 * * 5-8", "1h", "")}, "windows[0].schedule"},
+		"a step of zero":        {windows{window("0 2 * * 5-7/0", "1h", "")}, "windows[0].schedule"},
+		"a day has ended":       {windows{window("0 2 * * 5", "1d", "")}, "07-10 02:00"},
+		"a day and a half":      {windows{window("0 2 * * 5", "1d12h", "")}, "07-03 02:00"},
+		"hours before days":     {windows{window("0 2 * * 5", "12h1d", "")}, "windows[0].duration"},
 		"too short":             {windows{window("@daily", "0s", "")}, "windows[0].duration"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -47,6 +53,37 @@ func TestNextWindow(t *testing.T) {
 				t.Errorf("got %s (%v), want %s", got, errs, c.want)
 			}
 		})
+	}
+}
+
+func TestNextWindow_DaysOfTheWeek(t *testing.T) {
+	for days, want := range map[string]string{
+		"0": "Sun", "7": "Sun", "7-7": "Sun", "7/2": "Sun", "sun-sun": "Sun", "3,7": "Wed Sun",
+		"5-7": "Fri Sat Sun", "fri-7": "Fri Sat Sun", "FRI-SUN": "Fri Sat Sun",
+		"1-7": "Mon Tue Wed Thu Fri Sat Sun", "0-7": "Mon Tue Wed Thu Fri Sat Sun",
+		"1-7/2": "Mon Wed Fri Sun", "2-7/2": "Tue Thu Sat", "1/2": "Mon Wed Fri", "*/7": "Sun",
+	} {
+		m := &v1alpha1.MaintenanceSpec{Windows: []v1alpha1.MaintenanceWindow{{Schedule: "0 2 * * " + days, Duration: "1h"}}}
+		var open []string
+		for day := range 7 {
+			now := time.Date(2026, 7, 6+day, 2, 30, 0, 0, time.UTC)
+			if opens, errs := admission.NextWindow(m, now); len(errs) == 0 && !opens.After(now) {
+				open = append(open, now.Format("Mon"))
+			}
+		}
+		if got := strings.Join(open, " "); got != want {
+			t.Errorf("%s opens on %q, want %q", days, got, want)
+		}
+	}
+}
+
+func TestFormatTime_UsesTheZoneOfTheWindow(t *testing.T) {
+	for zone, want := range map[string]string{"": "Sun 2026-07-05 02:00 UTC", "Asia/Tokyo": "Sun 2026-07-05 02:00 Asia/Tokyo"} {
+		m := &v1alpha1.MaintenanceSpec{Windows: []v1alpha1.MaintenanceWindow{{Schedule: "0 2 * * 7", Duration: "1h", TimeZone: zone}}}
+		opens, _ := admission.NextWindow(m, time.Date(2026, 7, 4, 3, 0, 0, 0, time.UTC))
+		if got := admission.FormatTime(opens); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }
 

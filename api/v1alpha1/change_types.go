@@ -4,26 +4,39 @@
 package v1alpha1
 
 import (
+	"cmp"
+	"strconv"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Duration is a length of time in hours, minutes and seconds, such as 4h, 90m or
-// 1h30m.
+// Duration is a length of time in days, hours, minutes and seconds, such as 1d, 4h,
+// 90m or 1h30m. A day has 24 hours.
 //
 // +kubebuilder:validation:MaxLength=20
-// +kubebuilder:validation:XValidation:rule=`size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')`,message="must be a duration in hours, minutes and seconds, such as 4h, 90m or 1h30m"
+// +kubebuilder:validation:XValidation:rule=`size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')`,message="must be a duration in days, hours, minutes and seconds, such as 1d, 4h, 90m or 1h30m"
 type Duration string
 
 // Or returns the duration, or the default if it is not set.
 func (d Duration) Or(def time.Duration) time.Duration {
-	value, err := time.ParseDuration(string(d))
+	days, rest, found := strings.Cut(string(d), "d")
+	if found {
+		rest = cmp.Or(rest, "0s")
+	} else {
+		days, rest = "0", string(d)
+	}
+	count, err := strconv.ParseUint(days, 10, 16)
 	if err != nil {
 		return def
 	}
-	return value
+	value, err := time.ParseDuration(rest)
+	if err != nil {
+		return def
+	}
+	return time.Duration(count)*24*time.Hour + value
 }
 
 // MaintenanceSpec says when a change may restart pods or migrate the schema.
@@ -46,12 +59,12 @@ type MaintenanceSpec struct {
 // MaintenanceWindow is a time that repeats.
 type MaintenanceWindow struct {
 	// schedule says when the window opens, as a cron expression with five fields, such
-	// as "0 2 * * 6" for 02:00 on Saturdays.
+	// as "0 2 * * 6" for 02:00 on Saturdays. Sunday is 0 or 7.
 	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Schedule string `json:"schedule"`
 
-	// duration is how long the window stays open, such as 4h. At least 1m.
+	// duration is how long the window stays open, such as 4h or 1d. At least 1m.
 	// +required
 	Duration Duration `json:"duration"`
 

@@ -93,9 +93,9 @@ spec:
                 maxLength: 20
                 type: string
                 x-kubernetes-validations:
-                - message: must be a duration in hours, minutes and seconds, such
-                    as 4h, 90m or 1h30m
-                  rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                - message: must be a duration in days, hours, minutes and seconds,
+                    such as 1d, 4h, 90m or 1h30m
+                  rule: size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
               settleTime:
                 description: |-
                   settleTime is how long no new change must arrive before a wave begins, because
@@ -103,9 +103,9 @@ spec:
                 maxLength: 20
                 type: string
                 x-kubernetes-validations:
-                - message: must be a duration in hours, minutes and seconds, such
-                    as 4h, 90m or 1h30m
-                  rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                - message: must be a duration in days, hours, minutes and seconds,
+                    such as 1d, 4h, 90m or 1h30m
+                  rule: size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
               waves:
                 description: |-
                   waves run one after the other. A Cinder belongs to the first wave that selects it.
@@ -216,9 +216,9 @@ spec:
                       maxLength: 20
                       type: string
                       x-kubernetes-validations:
-                      - message: must be a duration in hours, minutes and seconds,
-                          such as 4h, 90m or 1h30m
-                        rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                      - message: must be a duration in days, hours, minutes and seconds,
+                          such as 1d, 4h, 90m or 1h30m
+                        rule: size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
                   required:
                   - name
                   type: object

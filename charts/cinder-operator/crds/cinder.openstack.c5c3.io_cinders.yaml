@@ -3155,9 +3155,9 @@ spec:
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
-                    - message: must be a duration in hours, minutes and seconds, such
-                        as 4h, 90m or 1h30m
-                      rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                    - message: must be a duration in days, hours, minutes and seconds,
+                        such as 1d, 4h, 90m or 1h30m
+                      rule: size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
                   windows:
                     description: |-
                       windows are the times at which such a change may begin. A change that has begun
@@ -3167,17 +3167,17 @@ spec:
                       properties:
                         duration:
                           description: duration is how long the window stays open,
-                            such as 4h. At least 1m.
+                            such as 4h or 1d. At least 1m.
                           maxLength: 20
                           type: string
                           x-kubernetes-validations:
-                          - message: must be a duration in hours, minutes and seconds,
-                              such as 4h, 90m or 1h30m
-                            rule: size(self) > 0 && self.matches(r'^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                          - message: must be a duration in days, hours, minutes and
+                              seconds, such as 1d, 4h, 90m or 1h30m
+                            rule: size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
                         schedule:
                           description: |-
                             schedule says when the window opens, as a cron expression with five fields, such
-                            as "0 2 * * 6" for 02:00 on Saturdays.
+                            as "0 2 * * 6" for 02:00 on Saturdays. Sunday is 0 or 7.
                           maxLength: 128
                           type: string
                         timeZone:

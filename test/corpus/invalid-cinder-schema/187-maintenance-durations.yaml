@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.maintenance.windows[0].duration: must be a duration in hours, minutes and seconds
-# expect: spec.maintenance.waitForIdle: must be a duration in hours, minutes and seconds
+# expect: spec.maintenance.windows[0].duration: must be a duration in days, hours, minutes and seconds
+# expect: spec.maintenance.waitForIdle: must be a duration in days, hours, minutes and seconds
 # valid: {spec: {maintenance: {waitForIdle: 1h30m0s, windows: [{schedule: "@daily", duration: 4h}]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
@@ -27,4 +27,4 @@ spec:
   maintenance:
     waitForIdle: 2 hours
     windows:
-    - {schedule: "@daily", duration: 1d}
+    - {schedule: "@daily", duration: 1w}
