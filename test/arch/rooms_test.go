@@ -34,7 +34,7 @@ var (
 )
 
 // api are the rooms that everything above them may read.
-var api = []string{"api/v1alpha1", "api/catalog", "api/admission", "internal/address"}
+var api = []string{"api/v1alpha1", "api/catalog", "api/admission", "internal/address", "internal/decode"}
 
 // steps is the folder of the parts of the Cinder controller.
 const steps = "controllers/cinder/internal/"
@@ -51,7 +51,8 @@ var belowSteps = join(api, []string{
 // A new top-level folder is added here before it is added to the tree: a
 // package in no room fails the test.
 var rooms = []room{
-	{folder: "api/v1alpha1", mayNot: multicluster},
+	{folder: "internal/decode", mayNot: join(clients, multicluster)},
+	{folder: "api/v1alpha1", may: []string{"internal/decode"}, mayNot: multicluster},
 	{folder: "api/catalog", mayNot: join(clients, multicluster)},
 	{folder: "internal/address", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster)},
 	{folder: "api/admission", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: multicluster},
