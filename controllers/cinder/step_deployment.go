@@ -88,6 +88,7 @@ func applyAPIDeployment(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, 
 			facts.LiveReplicas = live.Spec.Replicas
 		}
 		intent := workload.API(p.Cinder, facts)
+		workload.RecordImage(intent, live)
 		if boundsErr != nil && live != nil {
 			// The HPA step reports the error. Until it is solved, keep the number of pods and
 			// update everything else.

@@ -41,6 +41,10 @@ const (
 	// AnnotationCodeHash is the digest of the reporter's code. It restarts the reporter when the code changes.
 	AnnotationCodeHash = "cinder.c5c3.io/code-hash"
 
+	// AnnotationAppliedImage is the image that the operator has applied to the Deployment of a service. It is
+	// never in a pod template.
+	AnnotationAppliedImage = "cinder.c5c3.io/applied-image"
+
 	// AnnotationJobHash is the digest of the pod template and the other annotations of a Job.
 	AnnotationJobHash = "cinder.c5c3.io/job-spec-hash"
 	// AnnotationRerunKey is the reason for which a Job runs. A Job that succeeded runs again when

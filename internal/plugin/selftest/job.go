@@ -20,6 +20,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 //go:embed volumes.py
@@ -52,7 +53,7 @@ func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []
 	for key, value := range labels {
 		metav1.SetMetaDataLabel(&template.ObjectMeta, key, value)
 	}
-	template.Spec.Containers[0].Command = []string{
+	workload.OwnContainer(&template.Spec).Command = []string{
 		"python3", "-c", script,
 		fmt.Sprintf("http://%s.%s.svc:%d", c.Name, c.Namespace, render.APIPort),
 		strconv.FormatFloat(step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),

@@ -19,9 +19,7 @@ const envKeystonePassword = "OS_KEYSTONE_AUTHTOKEN__PASSWORD" //nolint:gosec // 
 // AsksKeystone reports whether the pods of a rendered Deployment have the password to check the
 // tokens of clients.
 func AsksKeystone(template corev1.PodTemplateSpec) bool {
-	return slices.ContainsFunc(template.Spec.Containers, func(c corev1.Container) bool {
-		return slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == envKeystonePassword })
-	})
+	return slices.ContainsFunc(OwnContainer(&template.Spec).Env, func(e corev1.EnvVar) bool { return e.Name == envKeystonePassword })
 }
 
 // credentials returns the environment variables with the credentials, which every process and Job

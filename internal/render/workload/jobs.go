@@ -369,6 +369,7 @@ func Done(live, intent *batchv1.Job) bool {
 		return was == want
 	}
 	// Earlier versions of the operator did not set this annotation on the db-sync Job. They ran the
-	// Job again only for another image.
-	return live.Spec.Template.Spec.Containers[0].Image == intent.Spec.Template.Spec.Containers[0].Image
+	// Job again only for another image. An admission policy may have pinned the image to a digest.
+	was, is := OwnContainer(&live.Spec.Template.Spec).Image, OwnContainer(&intent.Spec.Template.Spec).Image
+	return was == is || strings.HasPrefix(was, is+"@")
 }

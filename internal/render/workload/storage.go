@@ -6,6 +6,7 @@ package workload
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -139,13 +140,16 @@ func MountedFiles(template corev1.PodTemplateSpec) map[string][]storage.File {
 }
 
 func mountPath(template corev1.PodTemplateSpec, volume string) string {
-	for _, mount := range template.Spec.Containers[0].VolumeMounts {
+	for _, mount := range OwnContainer(&template.Spec).VolumeMounts {
 		if mount.Name == volume {
 			return mount.MountPath
 		}
 	}
 	return ""
 }
+
+// exportMountPath matches the paths at which Cinder looks for an export. Others may have added NFS volumes to a pod.
+var exportMountPath = regexp.MustCompile(`/[0-9a-f]{32}$`)
 
 // KeptBackend returns b with the mounts of its live Deployment, for a backend that keeps its last
 // configuration. The mounts that the spec asks for may not fit that configuration. data is the
@@ -170,10 +174,11 @@ func KeptBackend(b render.Backend, template corev1.PodTemplateSpec, data map[str
 		}
 	}
 	for _, v := range template.Spec.Volumes {
-		if v.CSI != nil && v.CSI.Driver == NFSDriver && !strings.HasPrefix(v.Name, destinationPrefix) {
+		at := mountPath(template, v.Name)
+		if v.CSI != nil && v.CSI.Driver == NFSDriver && !strings.HasPrefix(v.Name, destinationPrefix) && exportMountPath.MatchString(at) {
 			of := v.CSI.VolumeAttributes
 			export := v1alpha1.NFSExportSpec{Server: of["server"], Path: of["share"], MountOptions: of["mountOptions"]}
-			b.Pod.Exports = append(b.Pod.Exports, storage.Export{NFSExportSpec: export, Volume: v.Name, MountPath: mountPath(template, v.Name)})
+			b.Pod.Exports = append(b.Pod.Exports, storage.Export{NFSExportSpec: export, Volume: v.Name, MountPath: at})
 		}
 	}
 	b.DataPath.Exports = b.Pod.Exports

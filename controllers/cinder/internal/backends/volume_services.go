@@ -124,10 +124,10 @@ func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config 
 		} else if err != nil {
 			return podstatus.Cause{}, err
 		}
-		container := &live.Spec.Template.Spec.Containers[0]
-		config.Image = ptr.To(render.ParseImage(container.Image))
-		config.Image.PullPolicy = container.ImagePullPolicy
-		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+container.Image)
+		image := workload.AppliedImage(live)
+		config.Image = ptr.To(render.ParseImage(image))
+		config.Image.PullPolicy = workload.OwnContainer(&live.Spec.Template.Spec).ImagePullPolicy
+		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+image)
 	}
 	live, err := applyVolumeDeployment(ctx, p, b.Action, config)
 	return p.AppliedRollout(ctx, live, err)

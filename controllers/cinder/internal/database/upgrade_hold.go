@@ -98,9 +98,12 @@ func whyHeld(cr *v1alpha1.Cinder) (why string, pending bool) {
 func InstalledImage(ctx context.Context, p *pass.Pass) (v1alpha1.ImageSpec, bool) {
 	image, known := render.InstalledImage(p.Cinder)
 	scheduler := &appsv1.Deployment{}
-	err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler)
-	runs := slices.ContainsFunc(scheduler.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image == image.Reference() })
-	return image, known && (runs || apierrors.IsNotFound(err))
+	if err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler); err != nil || !known {
+		return image, known && apierrors.IsNotFound(err)
+	}
+	runs, err := p.HasImage(ctx, scheduler, image.Reference())
+	pass.LogUnread(ctx, err)
+	return image, runs
 }
 
 // startUnlessHeld starts an upgrade. A held one gets here only if the installed image is unknown.

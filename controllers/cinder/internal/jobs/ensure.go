@@ -10,6 +10,7 @@ import (
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -37,7 +38,7 @@ func Ensure(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Jo
 	case workload.Done(&live, intent):
 		return &live, nil
 	case workload.SameJob(&live, intent):
-		return applyJob(ctx, p, intent)
+		return reapply(ctx, p, intent, &live)
 	}
 	return replace(ctx, p, intent)
 }
@@ -52,8 +53,10 @@ func replace(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.J
 		return nil, err
 	case found && workload.Done(live, intent):
 		return live, nil
-	case !found || workload.SameJob(live, intent):
+	case !found:
 		return applyJob(ctx, p, intent)
+	case workload.SameJob(live, intent):
+		return reapply(ctx, p, intent, live)
 	case !live.DeletionTimestamp.IsZero():
 		return nil, nil
 	}
@@ -64,6 +67,20 @@ func replace(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.J
 		return nil, err
 	}
 	return applyJob(ctx, p, intent)
+}
+
+// reapply applies a Job that exists with the same rendering. If an admission policy has changed the pod template
+// at the creation, the Job stays as it is: the template is immutable, so the API server would refuse each apply.
+func reapply(ctx context.Context, p *pass.Pass, intent, live *batchv1.Job) (*batchv1.Job, error) {
+	if live.DeletionTimestamp.IsZero() && !equality.Semantic.DeepDerivative(intent.Spec.Template, live.Spec.Template) {
+		return live, nil
+	}
+	job, err := applyJob(ctx, p, intent)
+	if cause, ok := apierrors.StatusCause(err, metav1.CauseTypeFieldValueInvalid); ok && cause.Field == "spec.template" {
+		// The policy has added to a list that an apply replaces as a whole, such as the tolerations.
+		return live, nil
+	}
+	return job, err
 }
 
 // applyJob applies a Job. It returns nil if an earlier Job of the same name is being deleted and

@@ -20,6 +20,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -51,6 +52,11 @@ func (p *Pass) ApplyService(ctx context.Context, intent *appsv1.Deployment) (*ap
 	case kept != nil:
 		return p.ApplyKept(ctx, intent, kept)
 	}
+	live := &appsv1.Deployment{}
+	if err := p.Scope.Get(ctx, intent.Name, live); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	workload.RecordImage(intent, live)
 	return Apply(ctx, p, intent)
 }
 
@@ -60,6 +66,9 @@ func (p *Pass) ApplyKept(ctx context.Context, intent, kept *appsv1.Deployment) (
 	intent.Spec.Template = kept.Spec.Template
 	if equality.Semantic.DeepDerivative(intent.Spec, kept.Spec) && equality.Semantic.DeepDerivative(intent.Labels, kept.Labels) {
 		return kept, nil
+	}
+	if image, ok := kept.Annotations[render.AnnotationAppliedImage]; ok {
+		metav1.SetMetaDataAnnotation(&intent.ObjectMeta, render.AnnotationAppliedImage, image)
 	}
 	return Apply(ctx, p, intent)
 }

@@ -8,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -79,7 +78,10 @@ func (p *Pass) Rollout(ctx context.Context, live *appsv1.Deployment) podstatus.C
 		}
 		image = b.Spec.Image.Reference()
 	}
-	if slices.ContainsFunc(live.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image != image }) {
+	switch has, err := p.HasImage(ctx, live, image); {
+	case err != nil:
+		return podstatus.Cause{Message: fmt.Sprintf("the image of Deployment %s is unknown: %v", live.Name, err)}
+	case !has:
 		return podstatus.Cause{Message: fmt.Sprintf("Deployment %s still uses an earlier image", live.Name)}
 	}
 	if state := podstatus.RolloutOf(live, p.Now()); state.Available && !state.Complete {

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -62,6 +63,7 @@ func TestUpgrade_RolloutWaitsUntilOnlyNewPodsRun(t *testing.T) {
 		"rolling, pods are not counted":  {v1alpha1.UpgradePhaseRollingUpdate, "r:2026.2", uncounted, "does not report", polling},
 		"rolling, an old pod is left":    {v1alpha1.UpgradePhaseRollingUpdate, "r:2026.2", surge, "earlier template", polling},
 		"rolling, none is available":     {v1alpha1.UpgradePhaseRollingUpdate, "r:2026.2", appsv1.DeploymentStatus{ObservedGeneration: 2}, "available yet", polling},
+		"rolling, the image is pinned":   {v1alpha1.UpgradePhaseRollingUpdate, "r:2026.2@sha256:01", full, "", polling},
 		"rolling, held on the old image": {v1alpha1.UpgradePhaseRollingUpdate, "r:2026.1", full, "earlier image", polling},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -71,7 +73,7 @@ func TestUpgrade_RolloutWaitsUntilOnlyNewPodsRun(t *testing.T) {
 				Status: v1alpha1.CinderStatus{UpgradePhase: c.phase},
 			}}
 			d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "d", Generation: 2}, Status: c.status}
-			d.Spec.Template.Spec.Containers = []corev1.Container{{Image: c.image}}
+			d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "proxy:1"}, {Name: workload.ContainerAPI, Image: c.image}}
 			got := p.Rollout(t.Context(), d).Message
 			if (got == "") != (c.says == "") || !strings.Contains(got, c.says) {
 				t.Errorf("awaited is %q, want %q", got, c.says)
