@@ -94,7 +94,7 @@ func scriptConfigMaps(ctx context.Context, p *pass.Pass) (current *corev1.Config
 		switch item := &list.Items[i]; {
 		case item.Name == name:
 			current = item
-		case item.DeletionTimestamp.IsZero() && (item.Name == base || pass.IsRevision(item.Name, base)):
+		case item.DeletionTimestamp.IsZero() && (item.Name == base || render.IsRevision(item.Name, base)):
 			revisions = append(revisions, item)
 		}
 	}

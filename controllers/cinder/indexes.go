@@ -6,15 +6,13 @@ package cinder
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
-	"c5c3.io/cinder-operator/internal/render/conf"
-	"c5c3.io/cinder-operator/internal/storage"
+	"c5c3.io/cinder-operator/internal/render/references"
 )
 
 // Field indexes of the cache of the hub. The controllers of CinderBackend and CinderBackupBackend
@@ -57,32 +55,11 @@ func addIndexes(indexer client.FieldIndexer) error {
 
 // secretsOfCinder lists the Secrets of the spec that the operator reads.
 func secretsOfCinder(o *v1alpha1.Cinder) []string {
-	spec := &o.Spec
-	names := []string{spec.Database.SecretRef.Name}
-	if spec.ServiceUser != nil {
-		names = append(names, spec.ServiceUser.SecretRef.Name)
-	}
-	if spec.Messaging.SecretRef != nil {
-		names = append(names, spec.Messaging.SecretRef.Name)
-	}
-	if spec.CABundle != nil && spec.CABundle.SecretRef != nil {
-		names = append(names, spec.CABundle.SecretRef.Name)
-	}
-	for _, option := range conf.SecretOptions(spec) {
-		names = append(names, option.Ref.Name)
-	}
-	return uniqueNames(names)
+	return references.Names(references.Read(references.OfCinder(&o.Spec)), references.Secret)
 }
 
 func configMapsOfCinder(o *v1alpha1.Cinder) []string {
-	var names []string
-	if policy := o.Spec.PolicyOverrides; policy != nil && policy.ConfigMapRef != nil {
-		names = append(names, policy.ConfigMapRef.Name)
-	}
-	if bundle := o.Spec.CABundle; bundle != nil && bundle.ConfigMapRef != nil {
-		names = append(names, bundle.ConfigMapRef.Name)
-	}
-	return uniqueNames(names)
+	return references.Names(references.Read(references.OfCinder(&o.Spec)), references.ConfigMap)
 }
 
 func clusterOfCinder(o *v1alpha1.Cinder) []string {
@@ -94,11 +71,11 @@ func clusterOfCinder(o *v1alpha1.Cinder) []string {
 }
 
 func secretsOfBackend(o *v1alpha1.CinderBackend) []string {
-	return storage.SecretNames(storage.ForBackend(o))
+	return references.Names(references.OfBackend(&o.Spec), references.Secret)
 }
 
 func secretsOfBackupBackend(o *v1alpha1.CinderBackupBackend) []string {
-	return storage.SecretNames(storage.ForBackup(o))
+	return references.Names(references.OfBackupBackend(&o.Spec), references.Secret)
 }
 
 func parentOfBackend(o *v1alpha1.CinderBackend) string { return o.Spec.CinderRef.Name }
@@ -118,9 +95,4 @@ func indexerFunc[T client.Object](fn func(T) []string) client.IndexerFunc {
 
 func singleValue[T client.Object](fn func(T) string) func(T) []string {
 	return func(o T) []string { return []string{fn(o)} }
-}
-
-func uniqueNames(names []string) []string {
-	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return name == "" })
 }

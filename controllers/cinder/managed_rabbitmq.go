@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
@@ -43,7 +44,7 @@ func (r *Reconciler) managedTransportURL(ctx context.Context, p *pass.Pass) (raw
 	// Register the Secret before it is read. Otherwise a change right after the read would start no
 	// pass.
 	r.brokerSecrets.set(client.ObjectKeyFromObject(p.Cinder), name)
-	secret, message, err := p.ReadCredentials(ctx, name, pass.KeyUsername, pass.KeyPassword, keyHost, keyPort)
+	secret, message, err := p.ReadCredentials(ctx, name, render.KeyUsername, render.KeyPassword, keyHost, keyPort)
 	if err != nil || message != "" {
 		return "", message, err
 	}
@@ -53,13 +54,13 @@ func (r *Reconciler) managedTransportURL(ctx context.Context, p *pass.Pass) (raw
 	if port == 0 {
 		return "", fmt.Sprintf("%s has no port from 1 to 65535 under the key %q", at, keyPort), nil
 	}
-	login := urls.Broker{Host: trimmed(keyHost), Username: trimmed(pass.KeyUsername), Password: string(secret.Data[pass.KeyPassword])}
+	login := urls.Broker{Host: trimmed(keyHost), Username: trimmed(render.KeyUsername), Password: string(secret.Data[render.KeyPassword])}
 	var mismatch string
 	login.Port, mismatch = listenersOf(broker).choosePort(port, usesBrokerTLS(&p.Cinder.Spec))
 	if raw, err = login.URL(); err != nil {
 		return "", fmt.Sprintf("%s: %s", at, err), nil
 	}
-	p.WarnOfLineBreak(pass.UserPassword{Of: messageBus, Secret: name, Key: pass.KeyPassword, Value: login.Password})
+	p.WarnOfLineBreak(pass.UserPassword{Of: messageBus, Secret: name, Key: render.KeyPassword, Value: login.Password})
 	if mismatch == "" {
 		return raw, "", nil
 	}

@@ -18,7 +18,8 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render/assembly"
+	"c5c3.io/cinder-operator/internal/render/references"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -41,14 +42,16 @@ func (r *Reconciler) reconcileConfig(ctx context.Context, p *pass.Pass) (ctrl.Re
 // an immutable Secret. If the spec cannot be rendered, the pods keep their last configuration and the
 // pass goes on.
 func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
-	data, secretConf, err := configFiles(ctx, p)
-	if invalid, ok := errors.AsType[*configError](err); ok {
+	config, err := sharedConfig(ctx, p)
+	if invalid, ok := errors.AsType[*assembly.InvalidError](err); ok {
 		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", pass.WithNote("the configuration is invalid: "+invalid.Error(), p.Facts.SharedVhostNote))
 		return r.keepMountedConfig(ctx, p)
 	}
 	if err != nil {
 		return err
 	}
+	reportExtraConfig(p, config.Extra)
+	data, secretConf := config.Files, config.SecretConf
 	base, secretBase, secretName := render.ConfigBase(p.Cinder.Name), render.SecretConfigBase(p.Cinder.Name), ""
 	if secretConf != "" {
 		secret := pass.DerivedSecret(p.Cinder, secretBase, map[string][]byte{render.KeySecretConf: []byte(secretConf)})
@@ -77,31 +80,14 @@ func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
 	return nil
 }
 
-// configFiles returns the data of the ConfigMap, and the text of secret.conf.
-func configFiles(ctx context.Context, p *pass.Pass) (data map[string]string, secretConf string, err error) {
+// sharedConfig reads the inputs of the shared configuration, and renders it.
+func sharedConfig(ctx context.Context, p *pass.Pass) (_ assembly.Config, err error) {
 	if p.Facts.CacheServers, err = memcachedServers(ctx, p); err != nil {
-		return nil, "", err
+		return assembly.Config{}, err
 	}
-	policy, err := readPolicyFile(ctx, p)
-	if err != nil {
-		return nil, "", err
-	}
-	if p.Facts.CABundle, err = readCABundle(ctx, p); err != nil {
-		return nil, "", err
-	}
-	values, err := readSecretOptions(ctx, p)
-	if err != nil {
-		return nil, "", err
-	}
-	data, extra, err := conf.Shared(p.Cinder, p.Facts.Facts, policy)
-	if err == nil {
-		secretConf, err = conf.Secret(&p.Cinder.Spec, values)
-	}
-	if err != nil {
-		return nil, "", &configError{err.Error()}
-	}
-	reportExtraConfig(p, extra)
-	return data, secretConf, nil
+	return assembly.SharedConfig(p.Cinder, p.Facts.Facts, func(ref references.Reference) (string, error) {
+		return readConfigInput(ctx, p, ref)
+	})
 }
 
 // keepMountedConfig uses the configuration that the live API pods mount. There is none before the

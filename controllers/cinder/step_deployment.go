@@ -15,6 +15,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/network"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -68,26 +69,26 @@ func applyAPIDeployment(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, 
 	if pass.EndsPass(boundsErr) {
 		return nil, boundsErr
 	}
-	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentAPI, p.Cinder.Name)
+	api, err := p.Assemble(ctx, assembly.API(p.Cinder, p.Facts.Facts))
 	if err != nil {
 		return nil, err
 	}
 	if p.Cinder.Spec.Autoscaling == nil && boundsErr == nil {
-		return p.ApplyService(ctx, workload.API(p.Cinder, facts))
+		return p.ApplyService(ctx, api.Render())
 	}
-	switch kept, err := p.Keep(ctx, workload.API(p.Cinder, facts)); {
+	switch kept, err := p.Keep(ctx, api.Render()); {
 	case err != nil:
 		return nil, err
 	case kept != nil:
-		facts.LiveReplicas = kept.Spec.Replicas
-		return p.ApplyKept(ctx, workload.API(p.Cinder, facts), kept)
+		api.Facts.LiveReplicas = kept.Spec.Replicas
+		return p.ApplyKept(ctx, api.Render(), kept)
 	}
 	return pass.ApplyFrom(ctx, p, func(live *appsv1.Deployment) *appsv1.Deployment {
-		facts := facts
+		api := api
 		if live != nil {
-			facts.LiveReplicas = live.Spec.Replicas
+			api.Facts.LiveReplicas = live.Spec.Replicas
 		}
-		intent := workload.API(p.Cinder, facts)
+		intent := api.Render()
 		workload.RecordImage(intent, live)
 		if boundsErr != nil && live != nil {
 			// The HPA step reports the error. Until it is solved, keep the number of pods and

@@ -10,8 +10,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 )
 
 var schedulerService = pass.Service{
@@ -22,11 +21,11 @@ var schedulerService = pass.Service{
 // reconcileScheduler applies the scheduler Deployment. Except during an upgrade, the pass goes on
 // while the scheduler is not available.
 func (r *Reconciler) reconcileScheduler(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentScheduler, render.SchedulerName(p.Cinder.Name))
+	scheduler, err := p.Assemble(ctx, assembly.Scheduler(p.Cinder, p.Facts.Facts))
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	live, err := p.ApplyService(ctx, workload.Scheduler(p.Cinder, facts))
+	live, err := p.ApplyService(ctx, scheduler.Render())
 	missing, err := p.AppliedRollout(ctx, live, err)
 	if err != nil {
 		return ctrl.Result{}, err

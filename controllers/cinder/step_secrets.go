@@ -15,7 +15,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
@@ -34,7 +33,7 @@ func (r *Reconciler) reconcileSecrets(ctx context.Context, p *pass.Pass) (ctrl.R
 		return p.WaitForSecrets(reason, message)
 	}
 	spec := &p.Cinder.Spec.Database
-	keys := database.SecretKeys(spec)
+	keys := render.DatabaseKeys(spec)
 	secret, message, err := p.ReadCredentials(ctx, spec.SecretRef.Name, keys...)
 	if err != nil {
 		return ctrl.Result{}, err

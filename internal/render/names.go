@@ -122,3 +122,10 @@ func BackupHost(cinder string) string { return cinder + "-backup" }
 
 // SchedulerHost returns the host name of the scheduler in the service registry of Cinder.
 func SchedulerHost(cinder string) string { return cinder + "-scheduler" }
+
+// IsRevision reports whether name is a revision of base, that is the base and a hash. The name of
+// another backend that begins with base is not one.
+func IsRevision(name, base string) bool {
+	digest, ok := strings.CutPrefix(name, base+"-")
+	return ok && digest != "" && !strings.Contains(digest, "-")
+}

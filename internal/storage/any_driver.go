@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -47,13 +48,17 @@ func (d anyDriver) sections() []v1alpha1.DriverSection {
 
 // Secrets returns the values of the options and the contents of the files.
 func (d anyDriver) Secrets() (refs []SecretRef) {
-	for _, section := range d.sections() {
-		for _, option := range section.SecretOptions {
-			refs = append(refs, driverSecret(option.Name, option.SecretRef, true))
+	for i, option := range d.spec.SecretOptions {
+		refs = append(refs, driverSecret(option.Name, option.SecretRef, true).at("driver", "secretOptions", strconv.Itoa(i), "secretRef"))
+	}
+	for i, section := range d.spec.ExtraSections {
+		for j, option := range section.SecretOptions {
+			ref := driverSecret(option.Name, option.SecretRef, true)
+			refs = append(refs, ref.at("driver", "extraSections", strconv.Itoa(i), "secretOptions", strconv.Itoa(j), "secretRef"))
 		}
 	}
-	for _, file := range d.spec.Files {
-		refs = append(refs, driverSecret(file.Name, file.SecretRef, false))
+	for i, file := range d.spec.Files {
+		refs = append(refs, driverSecret(file.Name, file.SecretRef, false).at("driver", "files", strconv.Itoa(i), "secretRef"))
 	}
 	return refs
 }

@@ -25,13 +25,16 @@ func (o objectStore) caKey() v1alpha1.KeyRefSpec {
 	return v1alpha1.KeyRefSpec{Name: o.ca.Name, Key: cmp.Or(o.ca.Key, v1alpha1.DefaultCABundleKey)}
 }
 
-// secrets returns the credentials, and the CA bundle if there is one.
-func (o objectStore) secrets(credentials ...SecretRef) []SecretRef {
+// secrets returns the credentials, and the CA bundle if there is one. block is the field of the driver.
+func (o objectStore) secrets(block string, credentials ...SecretRef) []SecretRef {
+	for i := range credentials {
+		credentials[i].Path = []string{block, "credentialsSecretRef"}
+	}
 	if o.ca == nil {
 		return credentials
 	}
 	ref := o.caKey()
-	return append(credentials, SecretRef{KeyRefSpec: ref, Noun: "CA bundle", Parse: func(raw []byte) (string, error) {
+	return append(credentials, SecretRef{KeyRefSpec: ref, Path: []string{block, "caBundleSecretRef"}, Noun: "CA bundle", Parse: func(raw []byte) (string, error) {
 		bundle, err := Certificates(string(raw))
 		if err != nil {
 			return "", fmt.Errorf("the key %s of Secret %q is not a CA bundle: %w", ref.Key, ref.Name, err)

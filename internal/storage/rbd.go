@@ -32,7 +32,7 @@ func (r rbd) key() v1alpha1.KeyRefSpec {
 
 // Secrets returns the cephx key.
 func (r rbd) Secrets() []SecretRef {
-	return []SecretRef{{KeyRefSpec: r.key(), Noun: "RBD key", Parse: r.parseKey}}
+	return []SecretRef{{KeyRefSpec: r.key(), Path: []string{"rbd", "keySecretRef"}, Noun: "RBD key", Parse: r.parseKey}}
 }
 
 func (r rbd) parseKey(raw []byte) (string, error) {

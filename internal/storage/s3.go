@@ -28,7 +28,7 @@ func (s s3Backups) key(name string) v1alpha1.KeyRefSpec {
 
 // Secrets implements Driver.
 func (s s3Backups) Secrets() []SecretRef {
-	return s.secrets(oneLine(s.key("accessKey"), "S3 access key"), oneLine(s.key("secretKey"), "S3 secret key"))
+	return s.secrets("s3", oneLine(s.key("accessKey"), "S3 access key"), oneLine(s.key("secretKey"), "S3 secret key"))
 }
 
 // Validate implements Driver.

@@ -14,10 +14,18 @@ import (
 type SecretRef struct {
 	v1alpha1.KeyRefSpec
 
+	// Path leads from the spec to the reference. It has JSON names and indexes of lists.
+	Path []string
 	// Noun names the credential in messages, for example "RBD key".
 	Noun string
 	// Parse checks the value of the key and returns the credential. The error never contains it.
 	Parse func(raw []byte) (string, error)
+}
+
+// at returns the reference with its path.
+func (r SecretRef) at(path ...string) SecretRef {
+	r.Path = path
+	return r
 }
 
 // Values are the parsed credentials of a driver.

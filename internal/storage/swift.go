@@ -26,7 +26,7 @@ func (s swiftBackups) password() v1alpha1.KeyRefSpec {
 
 // Secrets implements Driver.
 func (s swiftBackups) Secrets() []SecretRef {
-	return s.secrets(oneLine(s.password(), "Swift password"))
+	return s.secrets("swift", oneLine(s.password(), "Swift password"))
 }
 
 // Validate implements Driver.

@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
@@ -26,6 +25,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/status"
 	"c5c3.io/cinder-operator/internal/redact"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/references"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -249,47 +249,14 @@ func (c *collector) children(ctx context.Context) {
 	})
 }
 
-// namedSecrets returns the names of all Secrets that the specs refer to. It searches for fields
-// whose name ends with "secretRef", and adds those of imagePullSecrets and secretConfig.
+// namedSecrets returns the names of all Secrets that the specs refer to.
 func namedSecrets(s *inspect.Subject) []string {
-	var names []string
-	for _, ref := range s.Cinder.Spec.ImagePullSecrets {
-		names = append(names, ref.Name)
-	}
-	for _, options := range s.Cinder.Spec.SecretConfig {
-		for _, ref := range options {
-			names = append(names, ref.Name)
-		}
-	}
-	var walk func(any)
-	walk = func(value any) {
-		switch v := value.(type) {
-		case []any:
-			for _, item := range v {
-				walk(item)
-			}
-		case map[string]any:
-			for field, item := range v {
-				if ref, ok := item.(map[string]any); ok && strings.HasSuffix(strings.ToLower(field), "secretref") {
-					if name, ok := ref["name"].(string); ok {
-						names = append(names, name)
-					}
-				}
-				walk(item)
-			}
-		}
-	}
-	objects := []any{&s.Cinder.Spec}
+	refs := references.OfCinder(&s.Cinder.Spec)
 	for i := range s.Backends {
-		objects = append(objects, &s.Backends[i].Spec)
+		refs = append(refs, references.OfBackend(&s.Backends[i].Spec)...)
 	}
 	for i := range s.BackupBackends {
-		objects = append(objects, &s.BackupBackends[i].Spec)
+		refs = append(refs, references.OfBackupBackend(&s.BackupBackends[i].Spec)...)
 	}
-	for _, object := range objects {
-		if u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object); err == nil {
-			walk(u)
-		}
-	}
-	return names
+	return references.Names(refs, references.Secret)
 }

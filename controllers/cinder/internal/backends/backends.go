@@ -23,6 +23,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
@@ -80,8 +81,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 			errs = append(errs, p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, b.config.SecretName))
 			fallthrough
 		case pass.Freeze:
-			b.config.Image, b.config.Deployment = b.Spec.Image, b.Spec.Deployment
-			p.Facts.Backends = append(p.Facts.Backends, b.config)
+			p.Facts.Backends = append(p.Facts.Backends, assembly.WithOverrides(b.config, &b.Spec))
 		}
 		errs = append(errs, b.err)
 		keepSecrets[base] = action != pass.Stop || b.state.deleted || b.state.config == configUnknown
@@ -168,10 +168,7 @@ func (b *backend) skip(p *pass.Pass, problem string) {
 
 // applySecret renders the configuration and applies its Secret, or sets the problem.
 func (b *backend) applySecret(ctx context.Context, p *pass.Pass) (err error) {
-	b.config, b.problem, err = applySecret(ctx, p, b.Name, render.BackendBase(p.Cinder.Name, b.Name), storage.ForBackend(b.CinderBackend),
-		func(values storage.Values) (map[string]string, error) {
-			return conf.Backend(p.Cinder, b.CinderBackend, values)
-		})
+	b.config, b.problem, err = applySecret(ctx, p, assembly.VolumeStorage(p.Cinder, b.CinderBackend))
 	return err
 }
 
@@ -180,7 +177,7 @@ func (b *backend) readMounted(ctx context.Context, p *pass.Pass) error {
 	var live appsv1.Deployment
 	err := p.Scope.Get(ctx, render.VolumeName(p.Cinder.Name, b.Name), &live)
 	name := workload.MountedBackend(live.Spec.Template)
-	if err != nil || !pass.IsRevision(name, render.BackendBase(p.Cinder.Name, b.Name)) {
+	if err != nil || !render.IsRevision(name, render.BackendBase(p.Cinder.Name, b.Name)) {
 		return client.IgnoreNotFound(err)
 	}
 	var secret corev1.Secret

@@ -18,7 +18,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
 )
@@ -130,7 +130,7 @@ func freezeBackup(ctx context.Context, p *pass.Pass, unknown []*v1alpha1.CinderB
 	}
 	secret := workload.MountedBackup(live.Spec.Template)
 	for _, t := range unknown {
-		if pass.IsRevision(secret, render.BackupBase(p.Cinder.Name, t.Name)) {
+		if render.IsRevision(secret, render.BackupBase(p.Cinder.Name, t.Name)) {
 			// The Deployment is not rendered in this pass, so the key is not needed.
 			p.Facts.Backup = &render.Backend{Name: t.Name, SecretName: secret, Plan: storage.ForBackup(t).Plan(nil)}
 			p.Facts.FrozenBackup = true
@@ -161,8 +161,7 @@ func setBackupBackendReady(p *pass.Pass, c backupSelection, fault string) {
 // applyBackupSecret renders the configuration of the target and applies its Secret. It returns a
 // problem of the target as text.
 func applyBackupSecret(ctx context.Context, p *pass.Pass, t *v1alpha1.CinderBackupBackend) (string, error) {
-	target, problem, err := applySecret(ctx, p, t.Name, render.BackupBase(p.Cinder.Name, t.Name), storage.ForBackup(t),
-		func(values storage.Values) (map[string]string, error) { return conf.Backup(p.Cinder, t, values) })
+	target, problem, err := applySecret(ctx, p, assembly.BackupStorage(p.Cinder, t))
 	if problem != "" {
 		return warnSkipped(p, v1alpha1.EventCinderBackupBackendSkipped, v1alpha1.KindCinderBackupBackend, t.Name, problem), nil
 	}

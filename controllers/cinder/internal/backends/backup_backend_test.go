@@ -11,6 +11,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 func credentials(status metav1.ConditionStatus, reason string) []metav1.Condition {
@@ -86,7 +87,7 @@ func TestRevision_IsNotMatchedByALongerBase(t *testing.T) {
 	for name, want := range map[string]bool{
 		"c-backend-a-0123abcdef": true, "c-backend-a-b-0123abcdef": false, "c-backend-a": false, "c-backend-a-": false, "": false,
 	} {
-		if got := pass.IsRevision(name, "c-backend-a"); got != want {
+		if got := render.IsRevision(name, "c-backend-a"); got != want {
 			t.Errorf("isRevision(%q) is %v", name, got)
 		}
 	}

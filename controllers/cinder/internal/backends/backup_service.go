@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -60,11 +61,11 @@ func applyBackupDeployment(ctx context.Context, p *pass.Pass, name string) (*app
 		live := &appsv1.Deployment{}
 		return live, nil, p.Scope.Get(ctx, name, live)
 	}
-	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentBackup, name)
+	backup, err := p.Assemble(ctx, assembly.Backup(p.Cinder, p.Facts.Facts))
 	if err != nil {
 		return nil, nil, err
 	}
-	intent, conflicts := workload.Backup(p.Cinder, facts)
+	intent, conflicts := backup.RenderWithConflicts()
 	live, err := p.ApplyService(ctx, intent)
 	return live, conflicts, err
 }

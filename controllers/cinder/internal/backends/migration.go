@@ -11,8 +11,8 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
-	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // addDestinations completes the configurations of all backends, and warns about spec.migrateTo.
@@ -41,32 +41,22 @@ func withDestinations(f *pass.Facts, source render.Backend, migrateTo []string) 
 	problem := func(name, format string, args ...any) {
 		problems = append(problems, fmt.Sprintf("spec.migrateTo names %q, but ", name)+fmt.Sprintf(format, args...))
 	}
+	source.Destinations = assembly.Destinations(source, migrateTo, f.Backends)
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(migrateTo))) {
 		attached := slices.IndexFunc(f.VolumeBackends, func(b pass.Backend) bool { return b.Name == name })
-		rendered := slices.IndexFunc(f.Backends, func(b render.Backend) bool { return b.Name == name })
-		var destination render.Backend
-		if rendered >= 0 {
-			destination = f.Backends[rendered]
-			destination.DataPath = source.NeedsFor(destination.Plan)
-		}
-		// The files of a backend are empty if its last Secret is gone. A pod with that Secret would not start.
-		usable := rendered >= 0 && !slices.ContainsFunc(destination.DataPath.Files, func(f storage.File) bool { return f.Content == "" })
+		mounted := slices.IndexFunc(source.Destinations, func(b render.Backend) bool { return b.Name == name })
 		switch {
 		case name == source.Name:
 			problem(name, "that is this backend itself: remove the entry")
-			continue
 		case attached < 0:
 			problem(name, "this Cinder has no such CinderBackend: correct or remove the entry, or create the CinderBackend with the same spec.cinderRef")
 		case !f.VolumeBackends[attached].DeletionTimestamp.IsZero():
 			// It stays mounted until it is detached, so a running copy to a temporary volume can finish.
 			problem(name, "that CinderBackend is being deleted: name another one")
-		case !usable:
+		case mounted < 0:
 			problem(name, "that CinderBackend has no usable configuration: read its conditions")
-		case destination.DataPath.Host != nil && source.Pod.Host == nil:
+		case source.Destinations[mounted].DataPath.Host != nil && source.Pod.Host == nil:
 			problem(name, "only a pod with host access can copy data there: use a backend with spec.driver.hostAccess as the source, or remove the entry")
-		}
-		if usable {
-			source.Destinations = append(source.Destinations, destination)
 		}
 	}
 	for _, c := range workload.DestinationConflicts(source) {

@@ -18,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
@@ -72,24 +73,19 @@ func sweepSecretRevisions(ctx context.Context, p *pass.Pass, prefix string, keep
 	return errors.Join(errs...)
 }
 
-// applySecret renders the files of a backend and applies them as a revision of base. A problem of the
-// backend is returned as text, because it must not stop the other backends.
-func applySecret(ctx context.Context, p *pass.Pass, name, base string, driver storage.Driver, files func(storage.Values) (map[string]string, error)) (b render.Backend, problem string, err error) {
-	values, problem, err := readCredentials(ctx, p, driver)
+// applySecret renders the files of a backend and applies them as a revision. A problem of the backend is
+// returned as text, because it must not stop the other backends.
+func applySecret(ctx context.Context, p *pass.Pass, s assembly.Storage) (b render.Backend, problem string, err error) {
+	values, problem, err := readCredentials(ctx, p, s.Driver)
 	if problem != "" || err != nil {
 		return b, problem, err
 	}
-	texts, err := files(values)
+	b, data, err := s.Render(values)
 	if err != nil {
 		return b, err.Error(), nil //nolint:nilerr // a problem of the backend
 	}
-	// With stringData, server-side apply would not own the stored keys.
-	data := map[string][]byte{}
-	for file, text := range texts {
-		data[file] = []byte(text)
-	}
-	secret, err := p.ApplyRevision(ctx, base, pass.DerivedSecret(p.Cinder, base, data))
-	return render.Backend{Name: name, SecretName: secret, Plan: driver.Plan(values)}, "", err
+	b.SecretName, err = p.ApplyRevision(ctx, s.Base, pass.DerivedSecret(p.Cinder, s.Base, data))
+	return b, "", err
 }
 
 // readCredentials reads the Secrets of a driver. They may have changed since the satellite controller

@@ -12,13 +12,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -114,8 +114,7 @@ func (v *volumeReport) setCondition(p *pass.Pass) {
 }
 
 // runVolumeService applies the Deployment of a backend, and says what it waits for. An image of another
-// release never starts: a newer service would not work with the schema, and an older one would pin the
-// RPC version of all others.
+// release never starts: the assembly keeps the image of a Deployment that exists.
 func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config render.Backend, report *volumeReport) (podstatus.Cause, error) {
 	if mismatch := b.ImageMismatch(p.Cinder.Spec.OpenStackRelease); mismatch != "" {
 		live := &appsv1.Deployment{}
@@ -124,10 +123,7 @@ func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config 
 		} else if err != nil {
 			return podstatus.Cause{}, err
 		}
-		image := workload.AppliedImage(live)
-		config.Image = ptr.To(render.ParseImage(image))
-		config.Image.PullPolicy = workload.OwnContainer(&live.Spec.Template.Spec).ImagePullPolicy
-		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+image)
+		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+workload.AppliedImage(live))
 	}
 	live, err := applyVolumeDeployment(ctx, p, b.Action, config)
 	return p.AppliedRollout(ctx, live, err)
@@ -139,14 +135,11 @@ func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action
 		live := &appsv1.Deployment{}
 		return live, p.Scope.Get(ctx, name, live)
 	}
-	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentVolume, name)
-	if err == nil {
-		b.Destinations, err = p.KeepRevisions(ctx, b.Destinations, name)
-	}
+	volume, err := p.Assemble(ctx, assembly.Volume(p.Cinder, p.Facts.Facts, b))
 	if err != nil {
 		return nil, err
 	}
-	return p.ApplyService(ctx, workload.Volume(p.Cinder, facts, b))
+	return p.ApplyService(ctx, volume.Render())
 }
 
 // deleteStoppedServices deletes the volume Deployments of stopped backends, and of those that no

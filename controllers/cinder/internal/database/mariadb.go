@@ -130,7 +130,7 @@ func applyMariaDBObjects(ctx context.Context, p *pass.Pass) (waiting []string, e
 // Otherwise it returns nil.
 func userWithUnwantedTLS(ctx context.Context, p *pass.Pass) (*unstructured.Unstructured, error) {
 	spec := &p.Cinder.Spec.Database
-	if served, _ := p.Target.Serves(projection.MariaDBUser); !served || !operatorCreatesUser(spec) || spec.TLS.Enabled() {
+	if served, _ := p.Target.Serves(projection.MariaDBUser); !served || !render.CreatesDatabaseUser(spec) || spec.TLS.Enabled() {
 		return nil, nil
 	}
 	requiresTLS := func(user *unstructured.Unstructured) bool {

@@ -75,7 +75,7 @@ func tooFewConnectionsNote(ctx context.Context, p *pass.Pass) (string, error) {
 // connectionNeed returns how many connections a Cinder may open. The operator does not know the limit
 // of an account that another system creates.
 func connectionNeed(cr *v1alpha1.Cinder, volumeServices int) int64 {
-	if operatorCreatesUser(&cr.Spec.Database) {
+	if render.CreatesDatabaseUser(&cr.Spec.Database) {
 		return int64(render.MaxUserConnections(cr, volumeServices))
 	}
 	return int64(render.PeakConnections(cr, volumeServices))

@@ -13,6 +13,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
@@ -51,7 +52,7 @@ func managedConnections(ctx context.Context, p *pass.Pass, db urls.Database, las
 		}
 	}
 	usable = db
-	if known && (server == nil || notReady != "") && operatorCreatesUser(&cr.Spec.Database) && cr.Status.InstalledRelease != "" {
+	if known && (server == nil || notReady != "") && render.CreatesDatabaseUser(&cr.Spec.Database) && cr.Status.InstalledRelease != "" {
 		usable.Username, usable.Password = former.Username, former.Password
 	}
 	return db, usable

@@ -86,12 +86,6 @@ func ReadyCondition(obj *unstructured.Unstructured) (ready bool, text string) {
 	return false, "it reports no condition Ready yet"
 }
 
-// Keys of the credential Secrets that users create.
-const (
-	KeyUsername = "username"
-	KeyPassword = "password"
-)
-
 // WaitForSecrets sets SecretsReady to False and ends the pass, because all later steps need the
 // credentials.
 func (p *Pass) WaitForSecrets(reason, message string) (ctrl.Result, error) {

@@ -21,6 +21,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
@@ -64,7 +65,10 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 	if err != nil {
 		return err
 	}
-	facts, err := p.FactsForDeployment(ctx, v1alpha1.ComponentScheduler, render.ReporterName(p.Cinder.Name))
+	// The reporter reads the same configuration as the scheduler.
+	reporter := assembly.Scheduler(p.Cinder, p.Facts.Facts)
+	reporter.Name = render.ReporterName(p.Cinder.Name)
+	reporter, err = p.Assemble(ctx, reporter)
 	if err != nil {
 		return err
 	}
@@ -76,7 +80,7 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 	if _, err := pass.Apply(ctx, p, workload.ReporterService(p.Cinder)); err != nil {
 		return err
 	}
-	_, err = pass.Apply(ctx, p, workload.Reporter(p.Cinder, facts, token, codeHash))
+	_, err = pass.Apply(ctx, p, workload.Reporter(p.Cinder, reporter.Facts, token, codeHash))
 	return err
 }
 

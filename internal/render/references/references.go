@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package references
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
+)
+
+// Kind is the kind of the object that a reference names.
+type Kind string
+
+// The kinds.
+const (
+	Secret    Kind = "Secret"
+	ConfigMap Kind = "ConfigMap"
+)
+
+// Use says what becomes of the content of the object.
+type Use int
+
+// The uses.
+const (
+	// Unread means that the operator does not read the object. At most, a pod template names it.
+	Unread Use = iota
+	// Database is the login of the database.
+	Database
+	// Messaging is the URL of the message bus.
+	Messaging
+	// ServiceUser is the password for Keystone.
+	ServiceUser
+	// Policy is the base of policy.yaml.
+	Policy
+	// CABundle has the certificates that the services trust.
+	CABundle
+	// Option is the value of an option in secret.conf.
+	Option
+	// Storage is an input of a storage driver.
+	Storage
+)
+
+// Reference is a field of a spec that names a Secret or a ConfigMap.
+type Reference struct {
+	// Path leads from the spec to the field. It has JSON names, keys of maps and indexes of lists.
+	Path []string
+	Use  Use
+	Kind Kind
+	Name string
+	// Key is the key that the operator reads, with its default. It is empty for the use Unread. A field
+	// has one Reference for each key.
+	Key string
+}
+
+// Field returns the path as text, for example spec.database.secretRef.
+func (r Reference) Field() string { return "spec." + strings.Join(r.Path, ".") }
+
+// OfCinder returns the references of a Cinder, always in the same order.
+func OfCinder(spec *v1alpha1.CinderSpec) []Reference {
+	var all []Reference
+	add := func(use Use, kind Kind, name, key string, path ...string) {
+		all = append(all, Reference{Path: path, Use: use, Kind: kind, Name: name, Key: key})
+	}
+	for _, key := range render.DatabaseKeys(&spec.Database) {
+		add(Database, Secret, spec.Database.SecretRef.Name, key, "database", "secretRef")
+	}
+	if tls := spec.Database.TLS; tls != nil && tls.CABundleSecretRef != nil {
+		add(Unread, Secret, tls.CABundleSecretRef.Name, "", "database", "tls", "caBundleSecretRef")
+	}
+	if tls := spec.Database.TLS; tls != nil && tls.ClientCertSecretRef != nil {
+		add(Unread, Secret, tls.ClientCertSecretRef.Name, "", "database", "tls", "clientCertSecretRef")
+	}
+	if ref := spec.Messaging.SecretRef; ref != nil {
+		add(Messaging, Secret, ref.Name, ref.EffectiveKey(render.KeyTransportURL), "messaging", "secretRef")
+	}
+	if tls := spec.Messaging.TLS; tls != nil {
+		add(Unread, Secret, tls.CABundleSecretRef.Name, "", "messaging", "tls", "caBundleSecretRef")
+	}
+	if user := spec.ServiceUser; user != nil {
+		add(ServiceUser, Secret, user.SecretRef.Name, user.SecretRef.EffectiveKey(v1alpha1.DefaultPasswordKey), "serviceUser", "secretRef")
+	}
+	if policy := spec.PolicyOverrides; policy != nil && policy.ConfigMapRef != nil {
+		add(Policy, ConfigMap, policy.ConfigMapRef.Name, render.KeyPolicy, "policyOverrides", "configMapRef")
+	}
+	if ca := spec.CABundle; ca != nil && ca.SecretRef != nil {
+		add(CABundle, Secret, ca.SecretRef.Name, cmp.Or(ca.SecretRef.Key, v1alpha1.DefaultCABundleKey), "caBundle", "secretRef")
+	} else if ca != nil && ca.ConfigMapRef != nil {
+		add(CABundle, ConfigMap, ca.ConfigMapRef.Name, cmp.Or(ca.ConfigMapRef.Key, v1alpha1.DefaultCABundleKey), "caBundle", "configMapRef")
+	}
+	for _, section := range slices.Sorted(maps.Keys(spec.SecretConfig)) {
+		for _, option := range slices.Sorted(maps.Keys(spec.SecretConfig[section])) {
+			ref := spec.SecretConfig[section][option]
+			if v1alpha1.RejectsExtraConfig(section, option) {
+				add(Unread, Secret, ref.Name, "", "secretConfig", section, option)
+			} else {
+				add(Option, Secret, ref.Name, cmp.Or(ref.Key, option), "secretConfig", section, option)
+			}
+		}
+	}
+	for i, ref := range spec.ImagePullSecrets {
+		add(Unread, Secret, ref.Name, "", "imagePullSecrets", strconv.Itoa(i))
+	}
+	return all
+}
+
+// OfBackend returns the references of a CinderBackend.
+func OfBackend(spec *v1alpha1.CinderBackendSpec) []Reference {
+	return ofDriver(storage.ForBackend(&v1alpha1.CinderBackend{Spec: *spec}))
+}
+
+// OfBackupBackend returns the references of a CinderBackupBackend.
+func OfBackupBackend(spec *v1alpha1.CinderBackupBackendSpec) []Reference {
+	return ofDriver(storage.ForBackup(&v1alpha1.CinderBackupBackend{Spec: *spec}))
+}
+
+func ofDriver(driver storage.Driver) []Reference {
+	var all []Reference
+	for _, ref := range driver.Secrets() {
+		all = append(all, Reference{Path: ref.Path, Use: Storage, Kind: Secret, Name: ref.Name, Key: ref.Key})
+	}
+	return all
+}
+
+// Names returns the names of the objects of one kind, sorted and each once.
+func Names(refs []Reference, kind Kind) []string {
+	var names []string
+	for _, ref := range refs {
+		if ref.Kind == kind && ref.Name != "" {
+			names = append(names, ref.Name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// Read returns the references whose objects the operator reads.
+func Read(refs []Reference) []Reference {
+	return slices.DeleteFunc(slices.Clone(refs), func(ref Reference) bool { return ref.Use == Unread })
+}
