@@ -59,6 +59,7 @@ var changing = []struct {
 	{regexp.MustCompile(`127\.0\.0\.1:\d+`), "edge.example.org:6443"},
 	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "00000000-0000-0000-0000-000000000000"},
 	{regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`), "2026-01-02T03:04:05Z"},
+	{regexp.MustCompile(`\w{3} \d{4}-\d\d-\d\d \d\d:\d\d UTC`), "Fri 2026-01-02 03:04 UTC"},
 	{regexp.MustCompile(` --kubeconfig \S+`), ""},
 	{regexp.MustCompile(`(Get "https://fake-|no answer: proxy error).*`), "no kubelet"},
 }

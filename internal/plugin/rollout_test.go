@@ -58,6 +58,10 @@ func inPhase(phase v1alpha1.RolloutPhase, message string) v1alpha1.CinderRollout
 func stoppedIn(namespace string) v1alpha1.CinderRolloutStatus {
 	status := inPhase(v1alpha1.RolloutStopped, "1 Cinder of wave europe has failed")
 	status.RolloutCounts = v1alpha1.RolloutCounts{Waiting: 2, Updated: 2, Failed: 1, Skipped: 1}
+	status.LastRun = &v1alpha1.RolloutRun{
+		StartTime: metav1.Now(), EndTime: new(metav1.Now()), Result: v1alpha1.RolloutHadFailures,
+		FirstFailure: "Cinder " + namespace + "/paris is not ready", RolloutCounts: v1alpha1.RolloutCounts{Updated: 7, Skipped: 1},
+	}
 	status.Waves = []v1alpha1.RolloutWaveStatus{
 		{Name: "canary", Cinders: 1, RolloutCounts: v1alpha1.RolloutCounts{Updated: 1}},
 		{Name: "europe", Cinders: 4, RolloutCounts: v1alpha1.RolloutCounts{Waiting: 1, Updated: 1, Failed: 1, Skipped: 1}},

@@ -5,6 +5,7 @@ package applynow
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,7 +21,7 @@ import (
 
 type options struct {
 	cli.Waiting
-	change, operatorUpdate, dryRun bool
+	change, operatorUpdate, withoutUpgrade, dryRun bool
 
 	env *cli.Env
 	hub *cli.Cluster
@@ -37,6 +38,10 @@ func NewCommand(env *cli.Env) *cobra.Command {
 or the end of running work. It says which services restart, and ends when the change has
 begun. Later changes wait again.
 
+The change has all edits that wait. If it would begin an upgrade to another OpenStack
+release, the command warns. With --without-upgrade, the OpenStack release and all images
+go on waiting, and the other edits begin.
+
 An update of the operator may wait too, and may restart more services. It begins only
 with --operator-update. But a service that restarts for your change also gets the update.
 
@@ -44,6 +49,9 @@ The command cannot start a held upgrade, or the change of a Cinder that is pause
 whose cluster is unavailable.`,
 		Example: `  # What would restart?
   kubectl cinder apply-now cinder -n openstack --dry-run
+
+  # An urgent fix, while an upgrade waits for a stopped rollout
+  kubectl cinder apply-now cinder -n openstack --without-upgrade
 
   # The change and the update of the operator, with one restart for both
   kubectl cinder apply-now cinder -n openstack --change --operator-update`,
@@ -60,12 +68,16 @@ whose cluster is unavailable.`,
 			if !cmd.Flags().Changed("change") {
 				o.change = !o.operatorUpdate
 			}
+			if o.withoutUpgrade && !o.change {
+				return errors.New("--without-upgrade is for the change of the specs; add --change")
+			}
 			return o.run(cmd.Context())
 		},
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.change, "change", false, "Apply the change of the specs. This is the default without --operator-update")
 	flags.BoolVar(&o.operatorUpdate, "operator-update", false, "Apply the update of the operator")
+	flags.BoolVar(&o.withoutUpgrade, "without-upgrade", false, "Leave the OpenStack release and the images out of the change; they go on waiting")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "Say what would restart, but change nothing")
 	o.AddFlags(flags, "has begun the change")
 	return cmd
@@ -81,11 +93,13 @@ func (o *options) run(ctx context.Context) error {
 		return err
 	}
 	var ids []string
+	annotations := map[string]string{}
 	for _, change := range chosen {
-		ids = append(ids, change.ID)
-		fmt.Fprintf(o.env.Out, "The %s %s of Cinder %s restarts: %s\n", change.Kind, change.ID, o.key, listOr(change.Restarts, "no service"))
-		if len(change.Changed) > 0 {
-			fmt.Fprintf(o.env.Out, "Changed: %s\n", strings.Join(change.Changed, ", "))
+		o.describe(cinder, change)
+		if o.partly(change) {
+			annotations[v1alpha1.AnnotationApplyNowWithoutUpgrade] = change.ID
+		} else {
+			ids = append(ids, change.ID)
 		}
 	}
 	for _, other := range others {
@@ -99,7 +113,10 @@ func (o *options) run(ctx context.Context) error {
 		fmt.Fprintln(o.env.Out, "Nothing is applied (dry run).")
 		return nil
 	}
-	if err := o.hub.Annotate(ctx, cinder, map[string]string{v1alpha1.AnnotationApplyNow: strings.Join(ids, ",")}); err != nil {
+	annotations[v1alpha1.AnnotationApplyNow] = strings.Join(ids, ",")
+	revision := cinder.Status.AppliedRevision
+	// Annotate overwrites its object, and chosen points into cinder.
+	if err := o.hub.Annotate(ctx, cinder.DeepCopy(), annotations); err != nil {
 		return err
 	}
 	result := "It is requested"
@@ -110,7 +127,7 @@ func (o *options) run(ctx context.Context) error {
 			if err != nil {
 				return "", err
 			}
-			return notBegun(now, chosen)
+			return o.notBegun(now, chosen, revision)
 		})
 		if err != nil {
 			return err
@@ -118,6 +135,38 @@ func (o *options) run(ctx context.Context) error {
 	}
 	fmt.Fprintf(o.env.Out, "%s. To follow it: %s\n", result, o.env.Command(fmt.Sprintf("kubectl cinder status %s -n %s --wait", o.key.Name, o.key.Namespace), ""))
 	return nil
+}
+
+// partly reports whether the OpenStack release and the images of a chosen change go on waiting.
+func (o *options) partly(change inspect.Change) bool {
+	return o.withoutUpgrade && change.Kind == inspect.SpecChange
+}
+
+// describe says what a chosen change does, and warns if it begins an upgrade.
+func (o *options) describe(cinder *v1alpha1.Cinder, change inspect.Change) {
+	restarts := "restarts"
+	if o.partly(change) {
+		restarts = "restarts at most"
+	}
+	fmt.Fprintf(o.env.Out, "The %s %s of Cinder %s %s: %s\n", change.Kind, change.ID, o.key, restarts, listOr(change.Restarts, "no service"))
+	if len(change.Changed) > 0 {
+		fmt.Fprintf(o.env.Out, "Changed: %s\n", strings.Join(change.Changed, ", "))
+	}
+	if o.partly(change) {
+		fmt.Fprintln(o.env.Out, "The OpenStack release and the images stay as they are.")
+		return
+	}
+	upgrade := change.Upgrade(cinder)
+	if upgrade == "" {
+		return
+	}
+	fmt.Fprintf(o.env.ErrOut, "Warning: this also begins the upgrade %s. After its end, the Cinder cannot go back.\n", upgrade)
+	switch {
+	case !o.dryRun:
+		fmt.Fprintln(o.env.ErrOut, "To abort it, set spec.openStackRelease and spec.image back. The flag --without-upgrade leaves an upgrade out.")
+	case !change.OnlyUpgrades():
+		fmt.Fprintln(o.env.ErrOut, "To leave it out, add --without-upgrade.")
+	}
 }
 
 // read returns the Cinder once its status describes its spec. Directly after "kubectl apply", the status
@@ -155,6 +204,8 @@ func (o *options) choose(cinder *v1alpha1.Cinder) (chosen, others []inspect.Chan
 			others = append(others, change)
 		case !change.Deferred():
 			return nil, nil, blocked(cinder, change)
+		case o.partly(change) && change.OnlyUpgrades():
+			return nil, nil, fmt.Errorf("nothing to apply for Cinder %s without the upgrade: only its OpenStack release or its images wait", o.key)
 		default:
 			chosen = append(chosen, change)
 		}
@@ -170,11 +221,12 @@ func (o *options) choose(cinder *v1alpha1.Cinder) (chosen, others []inspect.Chan
 
 func blocked(cinder *v1alpha1.Cinder, change inspect.Change) error {
 	return fmt.Errorf("the %s of Cinder %s/%s cannot begin: %s. See: kubectl cinder status %s -n %s",
-		change.Kind, cinder.Namespace, cinder.Name, change.Why(), cinder.Name, cinder.Namespace)
+		change.Kind, cinder.Namespace, cinder.Name, change.Why(cinder), cinder.Name, cinder.Namespace)
 }
 
 // notBegun describes what the operator has not done yet. The text is empty once all chosen changes have begun.
-func notBegun(cinder *v1alpha1.Cinder, chosen []inspect.Change) (string, error) {
+// revision is status.appliedRevision before the request.
+func (o *options) notBegun(cinder *v1alpha1.Cinder, chosen []inspect.Change, revision string) (string, error) {
 	for _, change := range chosen {
 		now := inspect.Change{Kind: change.Kind, ChangeStatus: cinder.Status.Change}
 		if change.Kind == inspect.OperatorUpdate {
@@ -186,13 +238,19 @@ func notBegun(cinder *v1alpha1.Cinder, chosen []inspect.Change) (string, error) 
 		case now.ChangeStatus == nil || now.ID != change.ID && now.Waits():
 			return "", fmt.Errorf("the %s %s of Cinder %s/%s was edited or reverted in the meantime. See: kubectl cinder status %s -n %s",
 				change.Kind, change.ID, cinder.Namespace, cinder.Name, cinder.Name, cinder.Namespace)
+		case o.partly(change) && cinder.Status.AppliedRevision != revision:
+			// The rest of the change goes on waiting, with the same ID.
 		case now.Deferred():
 			return "the operator has not begun the " + string(change.Kind) + cli.Unconfirmed, nil
 		case now.State == v1alpha1.ChangeUpgradeHeld:
 			// Each upgrade has this state while the operator looks for stale services.
 			return blocked(cinder, now).Error(), nil
 		case now.Waits():
-			return "", fmt.Errorf("%w. It begins when that is over, unless you remove the annotation %s", blocked(cinder, now), v1alpha1.AnnotationApplyNow)
+			annotation := v1alpha1.AnnotationApplyNow
+			if o.partly(change) {
+				annotation = v1alpha1.AnnotationApplyNowWithoutUpgrade
+			}
+			return "", fmt.Errorf("%w. It begins when that is over, unless you remove the annotation %s", blocked(cinder, now), annotation)
 		}
 	}
 	return "", nil

@@ -6,12 +6,14 @@ package health
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/plugin/output"
 )
 
 // checkWindows reports an invalid maintenance window, also before a change waits for it.
@@ -25,19 +27,79 @@ func (c *checker) checkWindows(cinder *v1alpha1.Cinder) {
 	}
 }
 
-// checkRollouts reports stopped rollouts. They are warnings, because a failed Cinder has a finding of its own.
+// checkRollouts reports rollouts that need an administrator. They are warnings, because a failed Cinder has a
+// finding of its own.
 func (c *checker) checkRollouts(ctx context.Context) {
+	c.checkMissingRollouts()
 	list := &v1alpha1.CinderRolloutList{}
 	if err := c.hub.List(ctx, list); err != nil && !meta.IsNoMatchError(err) {
 		c.unchecked("CinderRollouts: %s", inspect.Short(err))
 	}
 	for i := range list.Items {
-		if r := &list.Items[i]; inspect.RolloutStopped(r) {
-			c.add(Finding{
-				Level: Warning, Check: "Rollout", Namespace: r.Namespace, Name: r.Name,
-				Message: fmt.Sprintf("CinderRollout %s/%s is stopped: %s", r.Namespace, r.Name, inspect.ReadyCondition(r, r.Status.Conditions).Message),
-				Next:    fmt.Sprintf("kubectl cinder rollout status %s -n %s", r.Name, r.Namespace),
-			})
+		c.checkRollout(&list.Items[i])
+	}
+}
+
+func (c *checker) checkRollout(r *v1alpha1.CinderRollout) {
+	warn := func(problem, next string) {
+		c.add(Finding{
+			Level: Warning, Check: "Rollout", Namespace: r.Namespace, Name: r.Name,
+			Message: fmt.Sprintf("CinderRollout %s/%s %s", r.Namespace, r.Name, problem),
+			Next:    fmt.Sprintf("%s %s -n %s", next, r.Name, r.Namespace),
+		})
+	}
+	ready := inspect.ReadyCondition(r, r.Status.Conditions)
+	switch {
+	case inspect.RolloutStopped(r):
+		warn("is stopped: "+ready.Message, "kubectl cinder rollout status")
+	case r.Status.Phase == v1alpha1.RolloutWaitingForApproval:
+		warn("needs an approval: "+ready.Message, "kubectl cinder rollout approve --dry-run")
+	case r.Status.ApprovalID != "":
+		warn("has changes that need an approval", "kubectl cinder rollout approve --dry-run")
+	}
+	// The waves of an operator update repeat those of the other rollouts. An invalid selector selects nothing.
+	if r.Name == v1alpha1.OperatorUpdateRollout || ready.Reason == string(v1alpha1.StopInvalidRule) {
+		return
+	}
+	if problem := emptyWaves(r.Status.Waves); problem != "" {
+		warn(problem, "kubectl edit cinderrollout")
+	}
+}
+
+// emptyWaves describes the waves that select no Cinder. The last wave may be empty if another one is not.
+func emptyWaves(waves []v1alpha1.RolloutWaveStatus) string {
+	var empty []string
+	cinders := 0
+	for _, wave := range waves {
+		cinders += int(wave.Cinders)
+		if wave.Cinders == 0 && wave.Name != v1alpha1.RestWave {
+			empty = append(empty, wave.Name)
 		}
+	}
+	switch {
+	case len(waves) > 0 && cinders == 0:
+		return "has no Cinder: spec.namespaces selects none, or they follow another rollout"
+	case len(empty) > 0:
+		return "has no Cinder in wave " + strings.Join(empty, ", ") + ": correct the selector, label a cluster, or remove the wave"
+	}
+	return ""
+}
+
+// checkMissingRollouts adds one finding for each missing rollout that changes wait for.
+func (c *checker) checkMissingRollouts() {
+	changes := map[string]int{}
+	for i := range c.cinders {
+		for _, change := range inspect.Changes(&c.cinders[i]) {
+			if name := change.MissingRollout(); name != "" {
+				changes[name]++
+			}
+		}
+	}
+	for name, count := range changes {
+		c.add(Finding{
+			Level: Warning, Check: "Rollout", Name: name,
+			Message: fmt.Sprintf("CinderRollout %s is missing, and holds %s: restore it with its namespaces, or forget it", name, output.Count(count, "change")),
+			Next:    inspect.ForgetCommand(name) + " --dry-run",
+		})
 	}
 }

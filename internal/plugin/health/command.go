@@ -32,7 +32,8 @@ func NewCommand(env *cli.Env) *cobra.Command {
   - no volume is stuck or stranded, and no stale service would hold an upgrade
   - volumes can move to the backends that spec.migrateTo names
   - no two Cinders share a database, a virtual host or an NFS export for volumes
-  - no rollout is stopped, and no maintenance window is invalid
+  - no rollout is stopped, needs an approval, or has a wave without Cinders
+  - no change waits for a missing rollout, and no maintenance window is invalid
   - deleted Cinders have left no objects on target clusters
 
 The result is OK, Warning or Critical. Each finding names the command to run next. A

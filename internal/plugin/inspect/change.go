@@ -5,11 +5,14 @@ package inspect
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -19,10 +22,11 @@ type ChangeKind string
 // The kinds of changes.
 const (
 	SpecChange     ChangeKind = "change"
+	PreviousChange ChangeKind = "previous change"
 	OperatorUpdate ChangeKind = "operator update"
 )
 
-// Change is status.change or status.operatorUpdate of a Cinder.
+// Change is status.previousChange, status.change or status.operatorUpdate of a Cinder.
 type Change struct {
 	Kind ChangeKind
 	*v1alpha1.ChangeStatus
@@ -31,7 +35,7 @@ type Change struct {
 // Changes returns the changes of a Cinder that wait or are in progress.
 func Changes(c *v1alpha1.Cinder) []Change {
 	var out []Change
-	for _, change := range []Change{{SpecChange, c.Status.Change}, {OperatorUpdate, c.Status.OperatorUpdate}} {
+	for _, change := range []Change{{PreviousChange, c.Status.PreviousChange}, {SpecChange, c.Status.Change}, {OperatorUpdate, c.Status.OperatorUpdate}} {
 		if change.ChangeStatus != nil && change.State != v1alpha1.ChangeApplied {
 			out = append(out, change)
 		}
@@ -59,13 +63,32 @@ var changeStates = map[v1alpha1.ChangeState]string{
 	v1alpha1.ChangeInProgress:               "it is in progress",
 }
 
-// Why says why the change is not applied, and until when.
-func (c Change) Why() string {
+// MissingRollout returns the name of the missing CinderRollout that the change waits for, or an empty string.
+func (c Change) MissingRollout() string {
+	if !c.Waits() || c.Rollout == nil || c.Rollout.State != v1alpha1.RolloutMissing {
+		return ""
+	}
+	return c.Rollout.Name
+}
+
+// ForgetCommand returns the command that frees all changes that wait for a missing rollout.
+func ForgetCommand(rollout string) string { return "kubectl cinder rollout forget " + rollout }
+
+// Why says why the change of a Cinder is not applied, and until when.
+func (c Change) Why(of *v1alpha1.Cinder) string {
+	if name := c.MissingRollout(); name != "" && c.State == v1alpha1.ChangeWaitingForWave {
+		return "it waits for CinderRollout " + name + ", which is missing"
+	}
 	why, known := changeStates[c.State]
 	if !known {
 		why = "its state is " + string(c.State)
 	}
-	return why + Until(c.Until)
+	if c.Until == nil {
+		return why
+	}
+	// The status has the time in UTC. The window that is open at that time, or opens next, gives the zone.
+	opens, _ := admission.NextWindow(of.Spec.Maintenance, c.Until.Time)
+	return why + ", until " + admission.FormatTime(c.Until.In(opens.Location()))
 }
 
 // Until returns a text such as ", until 2026-01-02T03:04:05Z". It is empty for nil.
@@ -83,6 +106,31 @@ func (c Change) ApplyNowCommand(of *v1alpha1.Cinder) string {
 		command += " --operator-update"
 	}
 	return command
+}
+
+// Upgrade describes the upgrade that a waiting change of a Cinder would begin, such as "from 2026.1 to 2026.2".
+// It is empty if the change begins none.
+func (c Change) Upgrade(of *v1alpha1.Cinder) string {
+	installed, wanted := of.Status.InstalledRelease, of.Spec.OpenStackRelease
+	if c.Kind != SpecChange || !c.Waits() || installed == "" || wanted <= installed || wanted == of.Status.TargetRelease {
+		return ""
+	}
+	return "from " + installed + " to " + wanted
+}
+
+// upgradeField matches the OpenStack release, and the image of a Cinder or of a backend.
+var upgradeField = regexp.MustCompile(`^(spec\.openStackRelease|(spec|CinderBackend/.+)\.image(\.\w+)?)$`)
+
+// OnlyUpgrades reports whether the change is known to set nothing but the OpenStack release and images.
+func (c Change) OnlyUpgrades() bool {
+	fields := c.Changed
+	if len(c.Values) > 0 {
+		fields = nil
+		for _, value := range c.Values {
+			fields = append(fields, value.Field)
+		}
+	}
+	return len(fields) > 0 && !slices.ContainsFunc(fields, func(field string) bool { return !upgradeField.MatchString(field) })
 }
 
 // ApplyNowIDs returns the IDs in the annotation apply-now.

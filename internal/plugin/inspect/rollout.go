@@ -9,7 +9,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// RolloutStopped reports whether a rollout releases nothing because of failures or an invalid spec.
+// RolloutStopped reports whether a rollout gives no go-ahead because of failures or an invalid spec.
 func RolloutStopped(r *v1alpha1.CinderRollout) bool {
 	return r.Status.Phase == v1alpha1.RolloutStopped || ReadyCondition(r, r.Status.Conditions).Status == metav1.ConditionFalse
 }

@@ -190,6 +190,9 @@ func (c *collector) rollouts(ctx context.Context) {
 		}
 		status, _ := r.Object["status"].(map[string]any)
 		delete(status, "record")
+		delete(status, "values")
+		unstructured.RemoveNestedField(status, "run", "firstFailure")
+		unstructured.RemoveNestedField(status, "lastRun", "firstFailure")
 		if entries, ok := status["cinders"].([]any); ok {
 			status["cinders"] = slices.DeleteFunc(entries, func(entry any) bool {
 				fields, _ := entry.(map[string]any)

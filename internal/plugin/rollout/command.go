@@ -23,16 +23,16 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "rollout",
 		Short: "Show and control the waves in which changes reach the Cinders",
-		Long: `A CinderRollout releases changes to the Cinders in waves. The one named ` + v1alpha1.OperatorUpdateRollout + `
+		Long: `A CinderRollout lets changes reach the Cinders in waves. The one named ` + v1alpha1.OperatorUpdateRollout + `
 does so for updates of the operator.
 
-The commands look in the namespace of the registrations, or in that of -n. They change
-only annotations.`,
+The commands look for rollouts in the namespace of the registrations, or in that of -n.
+They change only annotations.`,
 		// Without these two, cobra answers a mistyped command with the help and the exit code 0.
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newStatusCommand(env), newApproveCommand(env), newSuspendCommand(env), newResumeCommand(env))
+	cmd.AddCommand(newStatusCommand(env), newApproveCommand(env), newSuspendCommand(env), newResumeCommand(env), newForgetCommand(env))
 	return cmd
 }
 

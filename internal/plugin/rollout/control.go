@@ -152,8 +152,8 @@ const unknown = "<unknown>"
 func newSuspendCommand(env *cli.Env) *cobra.Command {
 	return control(env, &cobra.Command{
 		Use:   "suspend NAME",
-		Short: "Keep a rollout from releasing more changes",
-		Long: `suspend keeps a rollout from releasing changes until you resume it. Changes that have begun run
+		Short: "Keep a rollout from letting more changes begin",
+		Long: `suspend keeps a rollout from giving go-aheads until you resume it. Changes that have begun run
 to their end. You can also suspend an idle rollout, before a change arrives.`,
 	}, "suspended", func(context.Context, *subject) (map[string]string, error) {
 		return map[string]string{v1alpha1.AnnotationSuspended: "true"}, nil

@@ -41,8 +41,8 @@ func newStatusCommand(env *cli.Env) *cobra.Command {
 		Use:   "status [NAME]",
 		Short: "List the rollouts, or show the progress of one",
 		Long: `Without a name, status lists the rollouts. With a name, it shows the phase, the command to run
-next, the waves, and the Cinders that have failed, are skipped, are changing, or wait in the
-current wave.
+next, the result of the last run, the waves, and the Cinders that have failed, are skipped,
+are changing, or wait in the current wave.
 
 --wait shows the progress until the rollout is idle, is stopped, is suspended or needs an
 approval. It is the default on a terminal. In a pipe, each change prints one line. A rollout

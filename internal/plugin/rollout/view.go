@@ -75,7 +75,7 @@ func (s *subject) headline() string {
 	return fmt.Sprintf("CinderRollout %s is %s%s: %s", s.Name, s.phase(), inspect.Until(s.Status.Until), s.message())
 }
 
-// show prints the phase, the next command, the waves, and the Cinders that need a look.
+// show prints the phase, the next command, the last run, the waves, and the Cinders that need a look.
 func (s *subject) show(w io.Writer, paint output.Painter) {
 	fmt.Fprintln(w, paint.Paint(s.style(), s.headline()))
 	if s.stale() && s.Status.Phase != "" {
@@ -88,6 +88,7 @@ func (s *subject) show(w io.Writer, paint output.Painter) {
 	if s.Status.Phase == v1alpha1.RolloutStopped && s.Status.StopID != "" && next != resume && !s.stale() {
 		fmt.Fprintf(w, "To go on: %s\n", s.env.Command(resume, ""))
 	}
+	s.showLastRun(w)
 	for _, table := range []*output.Table{
 		s.waveTable(),
 		s.cinderTable(v1alpha1.RolloutCinderFailed, v1alpha1.RolloutCinderUpdating, v1alpha1.RolloutCinderSkipped, v1alpha1.RolloutCinderSoaking, v1alpha1.RolloutCinderWaiting),
@@ -96,6 +97,17 @@ func (s *subject) show(w io.Writer, paint output.Painter) {
 			fmt.Fprintln(w)
 			table.Print(w, paint)
 		}
+	}
+}
+
+func (s *subject) showLastRun(w io.Writer) {
+	run := s.Status.LastRun
+	if run == nil || run.EndTime == nil {
+		return
+	}
+	fmt.Fprintf(w, "Last run: %s, ended %s ago; %d updated, %d failed, %d skipped\n", run.Result, s.env.Age(*run.EndTime), run.Updated, run.Failed, run.Skipped)
+	if run.FirstFailure != "" {
+		fmt.Fprintf(w, "Its first failure: %s\n", oneLine(run.FirstFailure))
 	}
 }
 
@@ -161,6 +173,8 @@ type summary struct {
 	ApprovalID string                         `json:"approvalID,omitempty"`
 	Waves      []v1alpha1.RolloutWaveStatus   `json:"waves,omitempty"`
 	Cinders    []v1alpha1.RolloutCinderStatus `json:"cinders,omitempty"`
+	Run        *v1alpha1.RolloutRun           `json:"run,omitempty"`
+	LastRun    *v1alpha1.RolloutRun           `json:"lastRun,omitempty"`
 }
 
 func (s *subject) summary() summary {
@@ -168,5 +182,6 @@ func (s *subject) summary() summary {
 	return summary{
 		Namespace: s.Namespace, Name: s.Name, Phase: s.phase(), Message: s.message(), Wave: status.Wave, Until: status.Until, Next: s.next(),
 		RolloutCounts: status.RolloutCounts, ApprovalID: status.ApprovalID, Waves: status.Waves, Cinders: status.Cinders,
+		Run: status.Run, LastRun: status.LastRun,
 	}
 }

@@ -101,8 +101,11 @@ func changeCell(c *v1alpha1.Cinder) string {
 	var states []string
 	for _, change := range inspect.Changes(c) {
 		state := string(change.State)
-		if change.Kind == inspect.OperatorUpdate {
+		switch change.Kind {
+		case inspect.OperatorUpdate:
 			state = "operator:" + state
+		case inspect.PreviousChange:
+			state = "previous:" + state
 		}
 		states = append(states, state)
 	}

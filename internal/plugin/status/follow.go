@@ -50,7 +50,7 @@ func follow(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.Obje
 			last = c
 			if o.wait && settled(c) {
 				for _, change := range inspect.Changes(c) {
-					fmt.Fprintf(env.ErrOut, "Cinder %s is ready, but its %s is not applied: %s\n", key, change.Kind, change.Why())
+					fmt.Fprintf(env.ErrOut, "Cinder %s is ready, but its %s is not applied: %s\n", key, change.Kind, change.Why(c))
 				}
 				return nil
 			}

@@ -31,6 +31,7 @@ type summary struct {
 	Corrections    []v1alpha1.CorrectionsStatus `json:"corrections,omitempty"`
 	Problems       []problemSummary             `json:"problems,omitempty"`
 	Change         *v1alpha1.ChangeStatus       `json:"change,omitempty"`
+	PreviousChange *v1alpha1.ChangeStatus       `json:"previousChange,omitempty"`
 	OperatorUpdate *v1alpha1.ChangeStatus       `json:"operatorUpdate,omitempty"`
 }
 
@@ -65,7 +66,7 @@ func summarize(c *v1alpha1.Cinder) summary {
 		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: inspect.PauseConfirmed(c),
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
 		Cause: (*causeSummary)(inspect.CauseOf(c)), Services: c.Status.Services, Corrections: c.Status.Corrections, Problems: problems,
-		Change: changes[inspect.SpecChange], OperatorUpdate: changes[inspect.OperatorUpdate],
+		Change: changes[inspect.SpecChange], PreviousChange: changes[inspect.PreviousChange], OperatorUpdate: changes[inspect.OperatorUpdate],
 	}
 }
 

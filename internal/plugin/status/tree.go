@@ -45,7 +45,7 @@ func show(env *cli.Env, s *inspect.Subject, w io.Writer, paint output.Painter) {
 		fmt.Fprintf(w, "Next: %s\n", paint.Paint(output.Bold, env.Command(cause.Next, cause.On)))
 	}
 	for _, change := range inspect.Changes(s.Cinder) {
-		fmt.Fprintf(w, "Its %s is not applied yet: %s.\n", change.Kind, change.Why())
+		fmt.Fprintf(w, "Its %s is not applied yet: %s.\n", change.Kind, change.Why(s.Cinder))
 	}
 	fmt.Fprintln(w)
 	tree(env, s).Print(w, paint)
@@ -174,6 +174,12 @@ func (t *treeBuilder) changes(parent *output.Node) {
 		}
 		if change.Deferred() {
 			node.Add(output.Plain, "To apply it at once: %s", t.env.Command(change.ApplyNowCommand(c), ""))
+		}
+		if upgrade := change.Upgrade(c); upgrade != "" && change.Deferred() && !change.OnlyUpgrades() {
+			node.Add(output.Plain, "To apply it without the upgrade %s: %s", upgrade, t.env.Command(change.ApplyNowCommand(c)+" --without-upgrade", ""))
+		}
+		if name := change.MissingRollout(); name != "" {
+			node.Add(output.Warn, "To go on without CinderRollout %s: %s", name, t.env.Command(inspect.ForgetCommand(name), ""))
 		}
 	}
 }
