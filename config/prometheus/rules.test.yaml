@@ -467,7 +467,7 @@ tests:
   promql_expr_test:
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderTargetClusterDown"}', value: 1}]}
 
-- name: A change that waits or is in progress fires no alert
+- name: A change that waits or is in progress fires no alert for hours
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWindow"}', values: '0x180'}
@@ -538,3 +538,69 @@ tests:
         summary: CinderRollout operator-update has stopped
         description: "CinderRollout operator-update has stopped. The other Cinders keep the pods of the previous operator until you act. Next: kubectl cinder rollout status operator-update"
         runbook_url: docs/runbooks/CinderRolloutStopped.md
+
+- name: CinderRolloutNeedsApproval fires after a day, also if the operator restarts in that time
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x1500'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="WaitingForApproval", wave="europe", pod="a"}', values: '1x600 stale'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="WaitingForApproval", wave="europe", pod="b"}', values: '_x604 1x900'}
+  promql_expr_test:
+  - {eval_time: 23h59m, expr: *firing}
+  - {eval_time: 24h, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutNeedsApproval"}', value: 1}]}
+
+- name: CinderRolloutSuspended fires after a day, and only if a change waits
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x1500'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="Suspended"}', values: '1x1500'}
+  - {series: 'cinder_operator_rollout_cinders{rollout="production", wave="rest", position="01", state="waiting"}', values: '2x1500'}
+  - {series: 'cinder_operator_rollout_phase{rollout="staging", phase="Suspended"}', values: '1x1500'}
+  - {series: 'cinder_operator_rollout_cinders{rollout="staging", wave="rest", position="01", state="waiting"}', values: '0x1500'}
+  promql_expr_test:
+  - {eval_time: 23h59m, expr: *firing}
+  - {eval_time: 24h, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutSuspended"}', value: 1}]}
+
+- name: CinderRolloutMissing fires after 15 minutes, once for all changes and updates of the operator
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_waiting_change{cinder="a", namespace="n", target_cluster="", kind="spec", state="WaitingForWave", rollout="production", rollout_state="Missing"}', values: '1x60'}
+  - {series: 'cinder_operator_waiting_change{cinder="a", namespace="n", target_cluster="", kind="operator", state="WaitingForWave", rollout="production", rollout_state="Missing"}', values: '1x60'}
+  - {series: 'cinder_operator_waiting_change{cinder="b", namespace="n", target_cluster="", kind="operator", state="WaitingForWave", rollout="production", rollout_state="Missing"}', values: '1x60'}
+  - {series: 'cinder_operator_waiting_change{cinder="c", namespace="n", target_cluster="", kind="spec", state="WaitingForWave", rollout="staging", rollout_state="Replaced"}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutMissing"}', value: 1}]}
+  alert_rule_test:
+  - eval_time: 15m
+    alertname: CinderRolloutMissing
+    exp_alerts:
+    - exp_labels: {severity: warning, rollout: production}
+      exp_annotations:
+        summary: Changes wait for the missing CinderRollout production
+        description: "CinderRollout production is deleted, or does not name a namespace any more. Cinders whose changes wait for it: 2. Restore it, or free them. Next: kubectl cinder rollout forget production --dry-run"
+        runbook_url: docs/runbooks/CinderRolloutMissing.md
+
+# These waits have begun 10 minutes less than 14 days before the test.
+- name: CinderChangeOverdue fires after 14 days, for every kind of waiting
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWindow"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWave"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="c", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForIdle"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="d", namespace="n", target_cluster="", type="UpToDate", reason="Paused"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="e", namespace="n", target_cluster="", type="UpToDate", reason="UpgradeHeld"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="f", namespace="n", target_cluster="", type="UpToDate", reason="ChangeInProgress"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_waiting_change{cinder="b", namespace="n", target_cluster="", kind="operator", state="WaitingForWave", rollout="operator-update", rollout_state=""}', values: '1x60'}
+  promql_expr_test:
+  - {eval_time: 25m, expr: *firing}
+  - {eval_time: 26m, expr: *firing, exp_samples: [{labels: '{alertname="CinderChangeOverdue"}', value: 6}]}
+
+- name: CinderChangeOverdue leaves a stopped rollout and a cluster that is down to their own alerts
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="UpToDate", reason="WaitingForWave"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_waiting_change{cinder="a", namespace="n", target_cluster="", kind="spec", state="WaitingForWave", rollout="production", rollout_state=""}', values: '1x60'}
+  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="Stopped", wave="canary"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="edge-1", type="UpToDate", reason="WaitingForWindow"}', values: '-1209000+0x60'}
+  - {series: 'cinder_operator_target_cluster_up{cluster="edge-1", source="Secret"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutStopped"}', value: 1}, {labels: '{alertname="CinderTargetClusterDown"}', value: 1}]}

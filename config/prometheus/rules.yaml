@@ -473,7 +473,65 @@ spec:
           The other Cinders {{ if eq $labels.rollout "operator-update" }}keep the pods of the previous operator{{ else }}do not get their changes{{ end }}
           until you act. Next: kubectl cinder rollout status {{ $labels.rollout }}
         runbook_url: docs/runbooks/CinderRolloutStopped.md
-    # All other reasons of UpToDate are intended, or have alerts of their own.
+    # last_over_time bridges a restart of the operator, which would start the day again.
+    - alert: CinderRolloutNeedsApproval
+      expr: max by (rollout) (last_over_time(cinder_operator_rollout_phase{phase="WaitingForApproval"}[10m]))
+      for: 24h
+      labels:
+        severity: warning
+      annotations:
+        summary: CinderRollout {{ $labels.rollout }} needs an approval
+        description: >-
+          CinderRollout {{ $labels.rollout }} has needed an approval for a day. Review the changes, and approve or revert them.
+          Next: kubectl cinder rollout approve {{ $labels.rollout }} --dry-run
+        runbook_url: docs/runbooks/CinderRolloutNeedsApproval.md
+    - alert: CinderRolloutSuspended
+      expr: |-
+        max by (rollout) (last_over_time(cinder_operator_rollout_phase{phase="Suspended"}[10m]))
+        and on (rollout) last_over_time(cinder_operator_rollout_cinders{state="waiting"}[10m]) > 0
+      for: 24h
+      labels:
+        severity: warning
+      annotations:
+        summary: Changes wait for the suspended CinderRollout {{ $labels.rollout }}
+        description: >-
+          Changes have waited for a day, because CinderRollout {{ $labels.rollout }} is suspended.
+          Next, to let them go: kubectl cinder rollout resume {{ $labels.rollout }}
+        runbook_url: docs/runbooks/CinderRolloutSuspended.md
+    # A rebuilt hub may get its rollouts some minutes after its Cinders.
+    - alert: CinderRolloutMissing
+      expr: count by (rollout) (max by (rollout, namespace, cinder) (cinder_operator_waiting_change{rollout_state="Missing"}))
+      for: 15m
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: Changes wait for the missing CinderRollout {{ $labels.rollout }}
+        description: >-
+          CinderRollout {{ $labels.rollout }} is deleted, or does not name a namespace any more. Cinders whose changes wait for it: {{ $value }}.
+          Restore it, or free them. Next: kubectl cinder rollout forget {{ $labels.rollout }} --dry-run
+        runbook_url: docs/runbooks/CinderRolloutMissing.md
+    # This covers every wait that has no alert of its own. The time is that of the condition, because an edit gives a change a new time.
+    - alert: CinderChangeOverdue
+      expr: |-
+        time() - min by (namespace, cinder, target_cluster) (
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="UpToDate", reason=~"WaitingFor(Window|Wave|Idle)|Paused|UpgradeHeld|ChangeInProgress"}
+        ) > 14 * 24 * 60 * 60
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) ALERTS{alertname=~"CinderNotReady|CinderUpgradeStuck", alertstate="firing"}
+        unless on (namespace, cinder) (cinder_operator_waiting_change and on (rollout) ALERTS{alertname=~"CinderRollout.+", alertstate="firing"})
+      for: 15m
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: A change of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has waited for two weeks
+        description: >-
+          Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has not been up to date for {{ $value | humanizeDuration }}
+          {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='UpToDate', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
+          Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderChangeOverdue.md
     - alert: CinderMaintenanceWindowInvalid
       expr: |-
         count by (namespace, cinder, target_cluster) (

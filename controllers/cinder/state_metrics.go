@@ -12,6 +12,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -36,7 +37,7 @@ type stateCollector struct {
 	// targetClusters says that the hub has TargetClusters.
 	targetClusters bool
 
-	cinder, cluster, deletion, shared *prometheus.Desc
+	cinder, cluster, deletion, shared, waiting *prometheus.Desc
 }
 
 func newStateCollector(hub client.Reader, reports *state.Reconciler, elected <-chan struct{}, targetClusters bool) *stateCollector {
@@ -57,6 +58,9 @@ func newStateCollector(hub client.Reader, reports *state.Reconciler, elected <-c
 		shared: prometheus.NewDesc("cinder_operator_cinder_shared_connection",
 			"Always 1, while another Cinder of the hub uses the same database, virtual host or NFS export for volumes. The kind is database, vhost or export.",
 			[]string{"cinder", "namespace", "target_cluster", "kind"}, nil),
+		waiting: prometheus.NewDesc("cinder_operator_waiting_change",
+			"Always 1, for each change that has not begun. The kind is spec or operator. The other labels are state, rollout.name and rollout.state of status.change or status.operatorUpdate.",
+			[]string{"cinder", "namespace", "target_cluster", "kind", "state", "rollout", "rollout_state"}, nil),
 	}
 }
 
@@ -66,6 +70,7 @@ func (s *stateCollector) Describe(to chan<- *prometheus.Desc) {
 	to <- s.cluster
 	to <- s.deletion
 	to <- s.shared
+	to <- s.waiting
 	state.Describe(to)
 }
 
@@ -92,6 +97,8 @@ func (s *stateCollector) Collect(to chan<- prometheus.Metric) {
 		target := pass.ClusterName(c)
 		clusterOf[client.ObjectKeyFromObject(c)] = target
 		s.state.Collect(to, c)
+		s.collectWaiting(to, c, "spec", c.Status.Change)
+		s.collectWaiting(to, c, "operator", c.Status.OperatorUpdate)
 		for _, cond := range c.Status.Conditions {
 			if cond.Status == metav1.ConditionTrue {
 				continue
@@ -131,6 +138,15 @@ func (s *stateCollector) Collect(to chan<- prometheus.Metric) {
 			}
 		}
 	}
+}
+
+func (s *stateCollector) collectWaiting(to chan<- prometheus.Metric, c *v1alpha1.Cinder, kind string, change *v1alpha1.ChangeStatus) {
+	if !change.Waits() {
+		return
+	}
+	rollout := ptr.Deref(change.Rollout, v1alpha1.ChangeRollout{})
+	to <- prometheus.MustNewConstMetric(s.waiting, prometheus.GaugeValue, 1,
+		c.Name, c.Namespace, pass.ClusterName(c), kind, string(change.State), rollout.Name, string(rollout.State))
 }
 
 // collectShared exports one series for each Cinder and kind, also if the Cinder is in several groups.

@@ -39,6 +39,8 @@ var languages = []string{"console", "yaml", "promql", "text"}
 type block struct {
 	page string
 	line int
+	// section is the last heading of the second level before the block.
+	section string
 	// language is the word after the opening fence.
 	language string
 	lines    []string
@@ -95,7 +97,7 @@ func blocks(t *testing.T, root, page string) []block {
 	}
 	var out []block
 	var open *block
-	var indent string
+	var indent, section string
 	next := block{page: page}
 	for i, line := range strings.Split(string(text), "\n") {
 		match := fence.FindStringSubmatch(line)
@@ -106,7 +108,7 @@ func blocks(t *testing.T, root, page string) []block {
 		case open != nil:
 			open.lines = append(open.lines, strings.TrimPrefix(line, indent))
 		case match != nil:
-			next.line, next.language, indent = i+1, match[2], match[1]
+			next.line, next.section, next.language, indent = i+1, section, match[2], match[1]
 			open = &next
 		case comment.MatchString(line):
 			if parts := comment.FindStringSubmatch(line); parts[1] == "not run" {
@@ -117,6 +119,9 @@ func blocks(t *testing.T, root, page string) []block {
 		case strings.TrimSpace(line) != "":
 			if next.notRun != "" || next.before != "" {
 				t.Errorf("%s:%d: no block follows the comment before this line", page, i+1)
+			}
+			if heading, ok := strings.CutPrefix(line, "## "); ok {
+				section = heading
 			}
 			next = block{page: page}
 		}

@@ -24,8 +24,8 @@ func TestEveryCommandOfTheDocumentationWorks(t *testing.T) {
 	root, dir := lab.Root(), clone(t)
 	lab.StartOperator(t, harness.QuickProbes()...)
 	for _, page := range pages(t, root) {
-		if page == lostHubPage {
-			continue // TestTheCommandsRebuildALostHub runs this page
+		if page == lostHubPage || page == recipesPage {
+			continue // these pages have tests of their own
 		}
 		commands := pageCommands(t, root, page)
 		if len(commands) == 0 {
@@ -42,8 +42,13 @@ func TestEveryCommandOfTheDocumentationWorks(t *testing.T) {
 // pageCommands returns the commands that the tests run for a page.
 func pageCommands(t *testing.T, root, page string) []command {
 	t.Helper()
+	return commandsOf(t, blocks(t, root, page))
+}
+
+func commandsOf(t *testing.T, all []block) []command {
+	t.Helper()
 	var commands []command
-	for _, b := range blocks(t, root, page) {
+	for _, b := range all {
 		if b.language != "console" || b.notRun != "" {
 			continue
 		}

@@ -60,7 +60,8 @@ func TestEachAlertFires(t *testing.T) {
 	noAlert := func(ctx context.Context) error {
 		all, err := prometheus.Alerts(ctx)
 		for _, alert := range all.Alerts {
-			if alert.State == promv1.AlertStateFiring {
+			// With the quick rules, the change is overdue after a second.
+			if alert.State == promv1.AlertStateFiring && alert.Labels["alertname"] != "CinderChangeOverdue" {
 				err = errors.Join(err, fmt.Errorf("%v fires", alert.Labels))
 			}
 		}
@@ -68,6 +69,8 @@ func TestEachAlertFires(t *testing.T) {
 	}
 	harness.Eventually(t, time.Minute, "no alert fires after the first scrapes", noAlert)
 	harness.Consistently(t, 4*time.Second, "no alert fires for a healthy fleet with a waiting change", noAlert)
+	prometheus.WaitAlert(t, time.Minute, "CinderChangeOverdue", "cinder", "waiting")
+	expectAlertsOfARollout(t, prometheus, waiting)
 
 	op.Stop(t)
 	corrections := v1alpha1.Corrections()
@@ -107,7 +110,9 @@ func TestEachAlertFires(t *testing.T) {
 			{Name: "canary", ClusterSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"no label": "true"}}},
 		}},
 	})
-	harness.Change(t, hub, waiting, func(c *v1alpha1.Cinder) { c.Spec.Maintenance.Windows[0].Schedule = "at night" })
+	harness.Change(t, hub, waiting, func(c *v1alpha1.Cinder) {
+		c.Spec.Maintenance = &v1alpha1.MaintenanceSpec{Windows: []v1alpha1.MaintenanceWindow{{Schedule: "at night", Duration: "1h"}}}
+	})
 
 	rejectStatusOfBackups(t, backups)
 	hub.Create(t, harness.BackupBackend(unready, "refused"))
@@ -148,6 +153,32 @@ func TestEachAlertFires(t *testing.T) {
 			t.Errorf("%s has the description %q", want[0], text)
 		}
 	}
+}
+
+// expectAlertsOfARollout lets the change of a Cinder wait for an approval, for a suspended rollout, and for a
+// deleted one. The change still waits at the end.
+func expectAlertsOfARollout(t *testing.T, prometheus *harness.Prometheus, cinder *v1alpha1.Cinder) {
+	t.Helper()
+	harness.Change(t, lab.Hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.PodAnnotations = nil })
+	lab.WaitFor(t, harness.ReadyTimeout, cinder, harness.UpToDate(v1alpha1.ReasonUpToDate))
+	r := &v1alpha1.CinderRollout{
+		ObjectMeta: metav1.ObjectMeta{Name: "production", Namespace: harness.ClustersNamespace},
+		Spec: v1alpha1.CinderRolloutSpec{
+			Namespaces: []string{cinder.Namespace}, SettleTime: "0s", Waves: []v1alpha1.RolloutWave{{Name: "all", Approval: v1alpha1.ApprovalRequired}},
+		},
+	}
+	createTemporary(t, lab.Hub, r)
+	lab.WaitRollout(t, r, "is idle", func(s *v1alpha1.CinderRolloutStatus) bool { return s.Phase == v1alpha1.RolloutIdle })
+	harness.Change(t, lab.Hub, cinder, func(c *v1alpha1.Cinder) {
+		c.Spec.PodAnnotations, c.Spec.Maintenance = map[string]string{"example.org/changed": "again"}, nil
+	})
+	prometheus.WaitAlert(t, time.Minute, "CinderRolloutNeedsApproval", "rollout", r.Name)
+	harness.Change(t, lab.Hub, r, func(r *v1alpha1.CinderRollout) {
+		r.Annotations = map[string]string{v1alpha1.AnnotationSuspended: "true"}
+	})
+	prometheus.WaitAlert(t, time.Minute, "CinderRolloutSuspended", "rollout", r.Name)
+	lab.Hub.Delete(t, r)
+	prometheus.WaitAlert(t, time.Minute, "CinderRolloutMissing", "rollout", r.Name)
 }
 
 // quickAlertRules returns the rules of config/prometheus with delays of seconds instead of minutes, and
