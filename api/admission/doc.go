@@ -8,7 +8,7 @@
 //
 // The package repeats every rule of the schemas, with the same messages, because the cluster may
 // still have the CustomResourceDefinitions of an older chart. It adds the rules that a schema
-// cannot express. Input that a released version accepted is never rejected: if it is harmful, or if
+// cannot express. Input that an earlier version accepted is never rejected: if it is harmful, or if
 // the controller will not act on it, the user gets a warning.
 //
 // A rule about the object alone runs on every create and update. A rule with other input, such as

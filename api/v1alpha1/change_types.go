@@ -109,7 +109,7 @@ type ChangeStatus struct {
 	// +optional
 	ID string `json:"id,omitempty"`
 
-	// state is InProgress or Applied, or says what the change waits for:
+	// state is ChangeInProgress or Applied, or says what the change waits for:
 	// WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
 	// Paused or TargetClusterUnavailable.
 	// +optional

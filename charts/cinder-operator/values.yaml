@@ -13,7 +13,7 @@ image:
 # -- Secrets for pulling the image, as a list of `name: ...`
 imagePullSecrets: []
 
-# -- Name of all objects; defaults to `RELEASE-cinder-operator`, or to the release name if that contains `cinder-operator`
+# -- Name of all objects; defaults to `RELEASE-cinder-operator`, or to the name of the Helm release if that contains `cinder-operator`
 fullnameOverride: ""
 
 # -- Number of pods. One is the leader, and another takes over if it stops
@@ -55,7 +55,7 @@ webhooks:
 
 deletionProtection:
   # -- Install the admission policies that enforce `spec.deletionProtection`: `true`, `false` or `auto`. `auto` installs them
-  # unless the release has no ClusterRole. Helm never deletes them
+  # unless the Helm release has no ClusterRole. Helm never deletes them
   enabled: auto
 
 policies:

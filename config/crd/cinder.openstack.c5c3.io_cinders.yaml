@@ -5761,7 +5761,7 @@ spec:
                     type: string
                   state:
                     description: |-
-                      state is InProgress or Applied, or says what the change waits for:
+                      state is ChangeInProgress or Applied, or says what the change waits for:
                       WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
                       Paused or TargetClusterUnavailable.
                     type: string
@@ -5989,7 +5989,7 @@ spec:
                     type: string
                   state:
                     description: |-
-                      state is InProgress or Applied, or says what the change waits for:
+                      state is ChangeInProgress or Applied, or says what the change waits for:
                       WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
                       Paused or TargetClusterUnavailable.
                     type: string
@@ -6087,7 +6087,7 @@ spec:
                     type: string
                   state:
                     description: |-
-                      state is InProgress or Applied, or says what the change waits for:
+                      state is ChangeInProgress or Applied, or says what the change waits for:
                       WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
                       Paused or TargetClusterUnavailable.
                     type: string

@@ -7,7 +7,7 @@ kind: CinderRollout
 metadata:
   name: production
   namespace: c5c3-clusters
-  # The deletion of a rollout releases all waiting changes.
+  # Without the rollout, later changes reach all Cinders at once.
   annotations:
     kustomize.toolkit.fluxcd.io/prune: disabled
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
