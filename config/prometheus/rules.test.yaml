@@ -539,25 +539,27 @@ tests:
         description: "CinderRollout operator-update has stopped. The other Cinders keep the pods of the previous operator until you act. Next: kubectl cinder rollout status operator-update"
         runbook_url: docs/runbooks/CinderRolloutStopped.md
 
-- name: CinderRolloutNeedsApproval fires after a day, also if the operator restarts in that time
+- name: CinderRolloutNeedsApproval fires after a day, like CinderRolloutSuspended, also if the operator restarts in that time
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x1500'}
   - {series: 'cinder_operator_rollout_phase{rollout="production", phase="WaitingForApproval", wave="europe", pod="a"}', values: '1x600 stale'}
   - {series: 'cinder_operator_rollout_phase{rollout="production", phase="WaitingForApproval", wave="europe", pod="b"}', values: '_x604 1x900'}
-  promql_expr_test:
-  - {eval_time: 23h59m, expr: *firing}
-  - {eval_time: 24h, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutNeedsApproval"}', value: 1}]}
-
-- name: CinderRolloutSuspended fires after a day, and only if a change waits
-  input_series:
-  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x1500'}
-  - {series: 'cinder_operator_rollout_phase{rollout="production", phase="Suspended"}', values: '1x1500'}
-  - {series: 'cinder_operator_rollout_cinders{rollout="production", wave="rest", position="01", state="waiting"}', values: '2x1500'}
   - {series: 'cinder_operator_rollout_phase{rollout="staging", phase="Suspended"}', values: '1x1500'}
-  - {series: 'cinder_operator_rollout_cinders{rollout="staging", wave="rest", position="01", state="waiting"}', values: '0x1500'}
+  - {series: 'cinder_operator_rollout_cinders{rollout="staging", wave="rest", position="01", state="waiting"}', values: '2x1500'}
   promql_expr_test:
   - {eval_time: 23h59m, expr: *firing}
-  - {eval_time: 24h, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutSuspended"}', value: 1}]}
+  - eval_time: 24h
+    expr: *firing
+    exp_samples: [{labels: '{alertname="CinderRolloutNeedsApproval"}', value: 1}, {labels: '{alertname="CinderRolloutSuspended"}', value: 1}]
+
+- name: CinderRolloutSuspended fires only if a change waits
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x10'}
+  - {series: 'cinder_operator_rollout_phase{rollout="staging", phase="Suspended"}', values: '1x10'}
+  - {series: 'cinder_operator_rollout_cinders{rollout="staging", wave="rest", position="01", state="waiting"}', values: '0x5 1x5'}
+  promql_expr_test:
+  - {eval_time: 5m, expr: count(ALERTS)}
+  - {eval_time: 6m, expr: count(ALERTS), exp_samples: [{labels: '{}', value: 1}]}
 
 - name: CinderRolloutMissing fires after 15 minutes, once for all changes and updates of the operator
   input_series:

@@ -157,10 +157,10 @@ func anyMariaDBObject(ctx context.Context, p *pass.Pass) (bool, error) {
 // FinalizedNote says what the deletion of a Cinder has done with its database.
 func FinalizedNote(cr *v1alpha1.Cinder) string {
 	if cr.Spec.Database.ClusterRef == nil {
-		return "the finalizer is released; the database is not managed by this operator and stays as it is"
+		return "the finalizer is removed; the database is not managed by this operator and stays as it is"
 	}
 	if retainsDatabase(cr) {
-		return "the finalizer is released; no MariaDB resource of this Cinder remains, and the database " + cr.Spec.Database.Database + " is kept"
+		return "the finalizer is removed; no MariaDB resource of this Cinder remains, and the database " + cr.Spec.Database.Database + " is kept"
 	}
-	return "the finalizer is released; no MariaDB resource of this Cinder remains"
+	return "the finalizer is removed; no MariaDB resource of this Cinder remains"
 }
