@@ -38,8 +38,7 @@ func (s *started) check(*http.Request) error {
 // addHealth adds the checks of /healthz and /readyz. /healthz succeeds while the process runs.
 // /readyz succeeds once the caches of the hub are synced. Neither checks target clusters: a restart
 // of the operator does not repair an unreachable cluster.
-func addHealth(mgr manager.Manager) error {
-	s := &started{}
+func addHealth(mgr manager.Manager, s *started) error {
 	if err := mgr.Add(s); err != nil {
 		return fmt.Errorf("set up readiness: %w", err)
 	}

@@ -194,7 +194,8 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	if err := hooks.setup(local, registry.CheckNamespace, o.HubWorkloads); err != nil {
 		return err
 	}
-	if err := addHealth(local); err != nil {
+	synced := &started{}
+	if err := addHealth(local, synced); err != nil {
 		return err
 	}
 	if err := crmetrics.Registry.Register(newBuildInfo()); err != nil {
@@ -207,11 +208,27 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	if err := local.Add(crds); err != nil {
 		return fmt.Errorf("set up the check of the CustomResourceDefinitions: %w", err)
 	}
-	if err := mgr.Start(ctx); err != nil {
+	if err := runManager(ctx, mgr, synced); err != nil {
 		return fmt.Errorf("run: %w", err)
 	}
 	log.Info("stopped")
 	return nil
+}
+
+// runManager runs the manager until ctx ends. The manager ignores ctx while it waits for its caches, which
+// may never sync. It holds no Lease and runs no controller until then, so the process can end without it.
+func runManager(ctx context.Context, mgr manager.Runnable, synced *started) error {
+	ended := make(chan error, 1)
+	go func() { ended <- mgr.Start(ctx) }()
+	select {
+	case err := <-ended:
+		return err
+	case <-ctx.Done():
+	}
+	if !synced.Load() {
+		return nil
+	}
+	return <-ended
 }
 
 // rolloutNamespace returns the namespace of the CinderRollouts: that of the registrations, or else that of the

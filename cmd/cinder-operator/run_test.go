@@ -90,6 +90,22 @@ func TestRun_ServesAndEndsOnSIGTERM(t *testing.T) {
 	}
 }
 
+func TestRun_EndsOnSIGTERMWhileACacheCannotSync(t *testing.T) {
+	p := start(t, "--kubeconfig="+nobody, "--hub-id=hub")
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+		return strings.Contains(p.out.String(), "failed to list *v1alpha1.Cinder"), nil
+	})
+	if err != nil {
+		t.Fatalf("the cache does not fail: %v", err)
+	}
+	if err := p.cmd.Process.Signal(syscall.SIGTERM); err != nil {
+		t.Fatal(err)
+	}
+	if code := p.wait(stopLimit); code != exitOK {
+		t.Errorf("exit code %d, want %d", code, exitOK)
+	}
+}
+
 func TestRun_ReportsAnUnusableHub(t *testing.T) {
 	closed := freeAddress(t)
 	for name, tc := range map[string]struct {
