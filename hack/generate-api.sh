@@ -33,8 +33,35 @@ without_scheduling_descriptions() {
     { print }' "$1"
 }
 
+# The schemas that controller-gen writes admit values that the Go types cannot hold, or only at a high cost: the
+# quantities 1e1.5 and 1e-999999999, a time with a lower-case z, and more than 32 bits in an int32 or an
+# int-or-string. No marker reaches into the types of Kubernetes, so this function adds the limits.
+# hack/compat/decodable.go has the same ones.
+only_decodable_values() {
+  awk '
+    function add(key, value) { if (!(key in has)) print indent key ": " value }
+    function flush() {
+      if (quantity) add("maxLength", 100)
+      if (time) add("pattern", "^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$")
+      if (int32 && !quantity) { add("maximum", "2147483647"); add("minimum", "-2147483648") }
+      quantity = time = int32 = 0
+    }
+    # The keywords of a scalar are sorted, so its limits precede these two lines.
+    /^ *(type: (integer|string)|x-kubernetes-int-or-string: true)$/ {
+      indent = substr($0, 1, match($0, /[^ ]/) - 1)
+      int32 = int32 || /int-or-string/
+      flush()
+      split("", has)
+    }
+    /^ *(maximum|minimum|maxLength|pattern): / { has[substr($1, 1, length($1) - 1)] }
+    /^ *format: int32$/ { int32 = 1 }
+    /^ *format: date-time$/ { time = 1 }
+    /^ *pattern: .*numkMGTPE/ { quantity = 1; $0 = substr($0, 1, index($0, "[eE]") - 1) "[eE](\\+|-)?0*[0-9]{1,3}))?$" }
+    { print }'
+}
+
 # controller-gen heads Go files with a licence, and manifests with none.
 for manifest in "$out"/config/crd/*.yaml; do
-  { sed 's|^//|#|' hack/boilerplate.go.txt; without_scheduling_descriptions "$manifest"; } > "$manifest.tmp"
+  { sed 's|^//|#|' hack/boilerplate.go.txt; without_scheduling_descriptions "$manifest" | only_decodable_values; } > "$manifest.tmp"
   mv "$manifest.tmp" "$manifest"
 done

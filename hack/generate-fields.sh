@@ -14,7 +14,7 @@ trap 'rm -rf "${scratch}"' EXIT
 
 cat >"${scratch}/config.yaml" <<'END'
 processor:
-  ignoreTypes: ['\.(Cinder|CinderBackend|CinderBackupBackend|CinderRollout|TargetCluster)List$', 'LoggingSettings$', 'StorageBlocks?$', '\.Correction$']
+  ignoreTypes: ['\.(Cinder|CinderBackend|CinderBackupBackend|CinderRollout|TargetCluster)List$', 'LoggingSettings$', 'StorageBlocks?$', '\.Correction$', '\.DecodeErrors?$']
 render:
   kubernetesVersion: "1.36"
 END

@@ -31,7 +31,15 @@ func TestCompatibleManifests_AreAcceptedWithoutWarnings(t *testing.T) {
 				t.Fatal(err)
 			}
 			cinder, backend, backup := &v1alpha1.Cinder{}, &v1alpha1.CinderBackend{}, &v1alpha1.CinderBackupBackend{}
-			into := map[string]any{"Cinder": cinder, "CinderBackend": backend, "CinderBackupBackend": backup}[meta.Kind]
+			// These types have no UnmarshalJSON, which would ignore unknown fields.
+			type (
+				strictCinder  v1alpha1.Cinder
+				strictBackend v1alpha1.CinderBackend
+				strictBackup  v1alpha1.CinderBackupBackend
+			)
+			into := map[string]any{
+				"Cinder": (*strictCinder)(cinder), "CinderBackend": (*strictBackend)(backend), "CinderBackupBackend": (*strictBackup)(backup),
+			}[meta.Kind]
 			if err := yaml.UnmarshalStrict(content, into); err != nil {
 				t.Fatal(err)
 			}

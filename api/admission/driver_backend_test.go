@@ -21,7 +21,8 @@ func driverSample(t *testing.T, name string) *v1alpha1.CinderBackend {
 		t.Fatal(err)
 	}
 	b := &v1alpha1.CinderBackend{}
-	if err := yaml.UnmarshalStrict(text, b); err != nil {
+	type strict v1alpha1.CinderBackend // UnmarshalJSON would ignore unknown fields
+	if err := yaml.UnmarshalStrict(text, (*strict)(b)); err != nil {
 		t.Fatal(err)
 	}
 	return b

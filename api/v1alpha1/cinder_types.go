@@ -450,6 +450,9 @@ type Cinder struct {
 	// +optional
 	// +kubebuilder:default={observedGeneration:-1}
 	Status CinderStatus `json:"status,omitempty"`
+
+	// DecodeErrors are the stored values that this copy lacks. They are no part of the API.
+	DecodeErrors DecodeErrors `json:"-"`
 }
 
 // CinderList is a list of Cinders.

@@ -243,6 +243,9 @@ type CinderBackend struct {
 	// +optional
 	// +kubebuilder:default={observedGeneration:-1}
 	Status CinderBackendStatus `json:"status,omitempty"`
+
+	// DecodeErrors are the stored values that this copy lacks. They are no part of the API.
+	DecodeErrors DecodeErrors `json:"-"`
 }
 
 // CinderBackendList is a list of CinderBackends.

@@ -162,6 +162,9 @@ type CinderBackupBackend struct {
 	// +optional
 	// +kubebuilder:default={observedGeneration:-1}
 	Status CinderBackupBackendStatus `json:"status,omitempty"`
+
+	// DecodeErrors are the stored values that this copy lacks. They are no part of the API.
+	DecodeErrors DecodeErrors `json:"-"`
 }
 
 // CinderBackupBackendList is a list of CinderBackupBackends.

@@ -373,6 +373,9 @@ type CinderRollout struct {
 	// +optional
 	// +kubebuilder:default={observedGeneration:-1}
 	Status CinderRolloutStatus `json:"status,omitempty"`
+
+	// DecodeErrors are the stored values that this copy lacks. They are no part of the API.
+	DecodeErrors DecodeErrors `json:"-"`
 }
 
 // CinderRolloutList is a list of CinderRollouts.

@@ -6,7 +6,7 @@
 // that fields left unset stand for.
 //
 // The CustomResourceDefinitions are generated from the markers in this package; the comments on fields are what
-// kubectl explain prints. The package imports Kubernetes' API types and nothing of this project.
+// kubectl explain prints. The package imports Kubernetes' API types, and of this project only the decoder.
 //
 // The API server refuses a value that misses a pattern with the regular expression alone. So each pattern has a CEL
 // rule with the same expression, whose message says in words what to write.

@@ -42,7 +42,7 @@ type ImageConversionSpec struct {
 	// size is the size of the volume, such as 200Gi. It must hold all images that
 	// one volume service converts at the same time.
 	// +required
-	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))`,message="must be a size above zero with its unit, such as 200Gi"
+	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self > 0 : self.matches(r'[eE].?0*[1-9][0-9]{3}') || isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))`,message="must be a size above zero with its unit, such as 200Gi"
 	Size resource.Quantity `json:"size"`
 
 	// storageClassName is the StorageClass of the volume. It must not use this

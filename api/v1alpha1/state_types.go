@@ -95,6 +95,8 @@ type CapacityStatus struct {
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=100
+	// +kubebuilder:validation:Pattern=`^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$`
 	Size *resource.Quantity `json:"size,omitempty"`
 
 	// fullPercent is the higher of two shares: the used space of the size, and the

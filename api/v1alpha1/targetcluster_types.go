@@ -161,6 +161,9 @@ type TargetCluster struct {
 	// status is the observed state of the cluster.
 	// +optional
 	Status TargetClusterStatus `json:"status,omitempty"`
+
+	// DecodeErrors are the stored values that this copy lacks. They are no part of the API.
+	DecodeErrors DecodeErrors `json:"-"`
 }
 
 // TargetClusterList is a list of TargetClusters.

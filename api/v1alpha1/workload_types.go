@@ -11,8 +11,8 @@ import (
 )
 
 // The rules with isQuantity in this file only put the pattern of a quantity into words. That pattern
-// is too expensive for a CEL rule, and isQuantity refuses some exponents that it accepts. So the
-// rules leave a value with an exponent, [eE]\PL, to the pattern.
+// is too expensive for a CEL rule, and isQuantity computes for minutes on a huge exponent. So the
+// rules leave a value with an exponent, [eE]\PL, to the pattern, which hack/generate-api.sh narrows.
 
 // DeploymentSpec configures the Deployment of one service. The webhook writes the
 // defaults of replicas and, for volume and backup services, strategy into the

@@ -115,6 +115,9 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveE
 	if p.Facts.HostAccessRefusal, err = clusters.HostAccessRefusal(r.Registry, p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err != nil {
 		return r.endPass(ctx, p, err)
 	}
+	if err := p.Cinder.DecodeErrors.Spec(); err != nil {
+		return r.holdUndecodable(ctx, p, err)
+	}
 	return r.runSteps(ctx, p)
 }
 

@@ -5,13 +5,17 @@ package pipeline
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // StatusWriter writes the status of one object once, at the end of a pass.
@@ -43,7 +47,8 @@ func (s *StatusWriter) Write(ctx context.Context, store *Store, obj client.Objec
 		return fmt.Errorf("write status of %s/%s: the pass was stopped: %w", obj.GetNamespace(), obj.GetName(), err)
 	}
 	setTransitionTimes(s.conditions(obj), *s.conditions(s.stored), metav1.NewTime(s.now().Truncate(time.Second)))
-	if equality.Semantic.DeepEqual(statusOf(s.stored), statusOf(obj)) {
+	incomplete := v1alpha1.DecodeErrorsOf(s.stored).InStatus()
+	if !incomplete && equality.Semantic.DeepEqual(statusOf(s.stored), statusOf(obj)) {
 		return nil
 	}
 	// The base of the patch is the stored object with the new resourceVersion, because the pass may have
@@ -52,6 +57,10 @@ func (s *StatusWriter) Write(ctx context.Context, store *Store, obj client.Objec
 	base.SetResourceVersion(obj.GetResourceVersion())
 	into, _ := obj.DeepCopyObject().(client.Object)
 	patch := client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{})
+	if incomplete {
+		// A merge patch would keep the values that the stored copy lacks.
+		patch = replaceStatus{}
+	}
 	if err := store.patchStatus(ctx, into, patch); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("write status of %s/%s: %w", obj.GetNamespace(), obj.GetName(), err)
 	}
@@ -62,4 +71,18 @@ func (s *StatusWriter) Write(ctx context.Context, store *Store, obj client.Objec
 // statusOf returns the field Status of a typed object.
 func statusOf(obj client.Object) any {
 	return reflect.ValueOf(obj).Elem().FieldByName("Status").Interface()
+}
+
+// replaceStatus is a patch that replaces the whole status, unless the object has changed.
+type replaceStatus struct{}
+
+// Type implements client.Patch.
+func (replaceStatus) Type() types.PatchType { return types.JSONPatchType }
+
+// Data implements client.Patch.
+func (replaceStatus) Data(obj client.Object) ([]byte, error) {
+	return json.Marshal([]map[string]any{
+		{"op": "replace", "path": "/metadata/resourceVersion", "value": obj.GetResourceVersion()},
+		{"op": "add", "path": "/status", "value": statusOf(obj)},
+	})
 }

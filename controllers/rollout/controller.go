@@ -257,7 +257,7 @@ func (c *controller) ensureOperatorUpdate(ctx context.Context, have *stored) err
 
 // write stores the status if it differs. It does not touch the snapshot, so the Gate shows only stored releases.
 func (c *controller) write(ctx context.Context, old *v1alpha1.CinderRollout, status v1alpha1.CinderRolloutStatus) error {
-	if equality.Semantic.DeepEqual(old.Status, status) {
+	if equality.Semantic.DeepEqual(old.Status, status) && !old.DecodeErrors.InStatus() {
 		return nil
 	}
 	r := old.DeepCopy()

@@ -61,7 +61,7 @@ func decide(in *input) (v1alpha1.CinderRolloutStatus, time.Time) {
 	d := &decision{input: in, status: *in.rollout.Status.DeepCopy(), claims: claimsOf(in.rollouts)}
 	records, readable := decode(d.status.Record)
 	d.gather(records)
-	if !readable || d.progressUnknown() {
+	if !readable || in.rollout.DecodeErrors.InStatus() || d.progressUnknown() {
 		d.stop(v1alpha1.StopProgressUnknown)
 	}
 	d.obeyAnnotations()

@@ -69,6 +69,9 @@ type wave struct {
 
 // wavesOf returns the waves of a rollout, with the last one. The error names the first invalid field.
 func wavesOf(r *v1alpha1.CinderRollout) (waves []*wave, invalid error) {
+	if err := r.DecodeErrors.Spec(); err != nil {
+		invalid = fmt.Errorf("CinderRollout %s is invalid: %w", r.Name, err)
+	}
 	for i, spec := range append(slices.Clone(r.Spec.Waves), v1alpha1.RolloutWave{Name: v1alpha1.RestWave}) {
 		w := &wave{
 			RolloutWave: spec, source: r, position: i, suspended: isSuspended(r), soak: spec.Soak.Or(0),

@@ -115,6 +115,15 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 	if err := r.Registry.CheckNamespace(s.GetNamespace()); err != nil {
 		return r.handleError(s, v1alpha1.ConditionCredentialsReady, err)
 	}
+	if err := v1alpha1.DecodeErrorsOf(s.Object).Spec(); err != nil {
+		unread := waitingForProjection("the operator cannot read the spec, and leaves the service as it is: %v", err)
+		s.setCondition(v1alpha1.ConditionConfigProjected, unread)
+		s.setReady()
+		// CredentialsReady is not checked, so Ready must not take an old message from it.
+		s.setCondition(v1alpha1.ConditionReady, conditionResult{metav1.ConditionFalse, v1alpha1.ReasonNotAllReady, unread.message})
+		*s.reason = unread.reason
+		return passResult{}, nil
+	}
 	parent := &v1alpha1.Cinder{}
 	key := types.NamespacedName{Namespace: s.GetNamespace(), Name: s.cinder}
 	if err := r.Client.Get(ctx, key, parent); err != nil {

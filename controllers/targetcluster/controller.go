@@ -169,7 +169,7 @@ func (r *reconciler) reconcile(ctx context.Context, key types.NamespacedName) (b
 		write, what = func() error { return r.Client.Create(ctx, wanted) }, "create"
 	case !equality.Semantic.DeepEqual(existing.OwnerReferences, wanted.OwnerReferences):
 		write, what = func() error { return r.Client.Update(ctx, wanted) }, "update"
-	case !equality.Semantic.DeepEqual(existing.Status, wanted.Status):
+	case !equality.Semantic.DeepEqual(existing.Status, wanted.Status), existing.DecodeErrors.InStatus():
 		write, what = func() error { return r.Client.Status().Update(ctx, wanted) }, "update the status of"
 	case !maps.Equal(existing.Labels, wanted.Labels), !maps.Equal(existing.Annotations, wanted.Annotations):
 		// The labels come last: they never become equal if an admission policy changes one.

@@ -14,5 +14,6 @@
 //   - schemas.json has the schemas of the CRDs and the charts, without descriptions (schema.go).
 //
 // The check reports every change that it cannot prove harmless, such as another CEL rule.
+// Limits that only refuse what no release could decode are harmless (decodable.go).
 // hack/releases/exceptions.txt lists the reported changes that break nothing.
 package main

@@ -22,8 +22,9 @@ func JSON(data []byte, into any) error {
 	return skipped.ToAggregate()
 }
 
-// Partial is like JSON, but leaves out the values that cannot be decoded, and returns an error for each
-// of the first few. An item of a list keeps its place, as a zero value. err means that data is no JSON object.
+// Partial is like JSON, but leaves out the values that cannot be decoded, and returns errors for the
+// first few below each top-level field. An item of a list keeps its place, as a zero value. err means that
+// data is no JSON object.
 func Partial(data []byte, into any) (skipped field.ErrorList, err error) {
 	if !hasCostlyNumber(data) && utiljson.Unmarshal(data, into) == nil {
 		return nil, nil
@@ -33,7 +34,7 @@ func Partial(data []byte, into any) (skipped field.ErrorList, err error) {
 	}
 	target := reflect.ValueOf(into).Elem()
 	target.SetZero()
-	var f filter
+	f := filter{found: map[string]int{}}
 	rest, err := json.Marshal(f.value(data, target.Type(), nil))
 	if err != nil {
 		return nil, err

@@ -34,6 +34,8 @@ var (
 // filter walks a document along its Go type, and drops the values that the type cannot hold.
 type filter struct {
 	skipped field.ErrorList
+	// found counts the errors below each top-level field, so that one part cannot hide those of another.
+	found map[string]int
 }
 
 // value returns the part of raw that fits t, or nil.
@@ -102,7 +104,9 @@ func (f *filter) scalar(raw json.RawMessage, t reflect.Type, path *field.Path) a
 }
 
 func (f *filter) skip(path *field.Path, value any, detail string) any {
-	if len(f.skipped) < maxErrors {
+	part := path.Root().String()
+	f.found[part]++
+	if f.found[part] <= maxErrors {
 		f.skipped = append(f.skipped, field.Invalid(path, value, detail))
 	}
 	return nil
@@ -112,7 +116,7 @@ func (f *filter) skip(path *field.Path, value any, detail string) any {
 func expected(t reflect.Type) string {
 	switch t {
 	case quantityType:
-		return "a quantity such as 500m, 2Gi or 1e9, with at most 64 characters and a whole exponent below 1000"
+		return "a quantity such as 500m, 2Gi or 1e9, with at most 100 characters and a whole exponent from -999 to 999"
 	case reflect.TypeFor[intstr.IntOrString]():
 		return "a string or a 32-bit integer"
 	case reflect.TypeFor[metav1.Time]():

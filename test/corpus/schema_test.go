@@ -5,6 +5,7 @@ package corpus
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -119,19 +120,21 @@ func collect(t *testing.T, schema *apiextensionsv1.JSONSchemaProps, path string)
 	var out []constraint
 	add := func(at, rule, message string) { out = append(out, constraint{path: at, rule: rule, message: message}) }
 
-	if schema.Pattern != "" {
+	// TestSchemas_AdmitOnlyDecodableValues tests the limits that all fields of a Go type have.
+	quantity := strings.Contains(schema.Pattern, "numkMGTPE")
+	if schema.Pattern != "" && schema.Format != "date-time" && (!quantity || strings.HasPrefix(path, "spec")) {
 		add(path, "pattern "+schema.Pattern, "should match '"+schema.Pattern+"'")
 	}
 	if schema.MinLength != nil {
 		add(path, fmt.Sprintf("minLength %d", *schema.MinLength), fmt.Sprintf("should be at least %d chars long", *schema.MinLength))
 	}
-	if schema.MaxLength != nil {
+	if schema.MaxLength != nil && !quantity {
 		add(path, fmt.Sprintf("maxLength %d", *schema.MaxLength), fmt.Sprintf("may not be more than %d bytes", *schema.MaxLength))
 	}
-	if schema.Minimum != nil {
+	if schema.Minimum != nil && *schema.Minimum != math.MinInt32 {
 		add(path, fmt.Sprintf("minimum %v", *schema.Minimum), fmt.Sprintf("should be greater than or equal to %v", int64(*schema.Minimum)))
 	}
-	if schema.Maximum != nil {
+	if schema.Maximum != nil && *schema.Maximum != math.MaxInt32 {
 		add(path, fmt.Sprintf("maximum %v", *schema.Maximum), fmt.Sprintf("should be less than or equal to %v", int64(*schema.Maximum)))
 	}
 	if schema.MultipleOf != nil {

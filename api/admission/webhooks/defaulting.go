@@ -14,6 +14,8 @@ import (
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // defaulter sets the defaults in a request, and changes nothing else. It accepts an object that it
@@ -27,7 +29,7 @@ type defaulter[T client.Object] struct {
 // Handle implements crwebhook.Handler.
 func (d defaulter[T]) Handle(_ context.Context, req crwebhook.Request) crwebhook.Response {
 	obj := d.empty()
-	if json.Unmarshal(req.Object.Raw, obj) != nil {
+	if json.Unmarshal(req.Object.Raw, obj) != nil || v1alpha1.DecodeErrorsOf(obj).Spec() != nil {
 		return crwebhook.Allowed("")
 	}
 	// Do not change an update with an unchanged spec. New defaults would increase the generation,

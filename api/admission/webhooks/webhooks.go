@@ -120,7 +120,7 @@ func (v validator[T]) ValidateDelete(context.Context, T) (crwebhook.Warnings, er
 func (v validator[T]) answer(ctx context.Context, obj, old T) (crwebhook.Warnings, error) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	warnings, errs, err := v.validate(ctx, obj, old)
+	warnings, errs, err := v.validateDecoded(ctx, obj, old)
 	switch {
 	case err != nil:
 		// A failed read does not say whether the object is valid. The client must send the request

@@ -178,6 +178,8 @@ spec:
                         maxConcurrent is how many Cinders of the wave change at once: a number, or a
                         percentage of the wave such as 10%. Defaults to 1.
                       maxLength: 4
+                      maximum: 2147483647
+                      minimum: -2147483648
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
                       - message: must be a number of at least 1, or a percentage from
@@ -189,6 +191,7 @@ spec:
                         Defaults to 0.
                       format: int32
                       minimum: 0
+                      maximum: 2147483647
                       type: integer
                     name:
                       description: name is the name of the wave. The name rest is
@@ -268,6 +271,7 @@ spec:
                       description: since is the time at which the Cinder got this
                         state.
                       format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     state:
                       description: state is Waiting, Updating, Soaking, Updated, Failed
@@ -295,6 +299,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -348,6 +353,8 @@ spec:
                 description: failed is the number of Cinders that the change has made
                   unready.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               lastRun:
                 description: lastRun is the last run that has ended. It stays until
@@ -356,11 +363,14 @@ spec:
                   endTime:
                     description: endTime is the time at which the rollout became idle.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   failed:
                     description: failed is the number of Cinders that the change has
                       made unready.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   firstFailure:
                     description: firstFailure says which Cinder has failed first,
@@ -373,25 +383,34 @@ spec:
                     description: skipped is the number of Cinders for which no wave
                       waits, such as paused ones.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   startTime:
                     description: startTime is the time at which the first change arrived.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   updated:
                     description: updated is the number of Cinders that have their
                       change.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   updating:
                     description: updating is the number of Cinders that change or
                       soak.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   waiting:
                     description: waiting is the number of Cinders whose change has
                       no go-ahead.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                 type: object
               observedGeneration:
@@ -414,6 +433,7 @@ spec:
                 description: resumeTime is the time at which an administrator resumed
                   the rollout last.
                 format: date-time
+                pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               run:
                 description: run is the current run. It is not set while the rollout
@@ -422,11 +442,14 @@ spec:
                   endTime:
                     description: endTime is the time at which the rollout became idle.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   failed:
                     description: failed is the number of Cinders that the change has
                       made unready.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   firstFailure:
                     description: firstFailure says which Cinder has failed first,
@@ -439,31 +462,42 @@ spec:
                     description: skipped is the number of Cinders for which no wave
                       waits, such as paused ones.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   startTime:
                     description: startTime is the time at which the first change arrived.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   updated:
                     description: updated is the number of Cinders that have their
                       change.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   updating:
                     description: updating is the number of Cinders that change or
                       soak.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   waiting:
                     description: waiting is the number of Cinders whose change has
                       no go-ahead.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                 type: object
               skipped:
                 description: skipped is the number of Cinders for which no wave waits,
                   such as paused ones.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               stopCause:
                 description: stopCause is TooManyFailures or ProgressUnknown while
@@ -477,14 +511,19 @@ spec:
               until:
                 description: until is the time at which settling or soaking ends.
                 format: date-time
+                pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               updated:
                 description: updated is the number of Cinders that have their change.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               updating:
                 description: updating is the number of Cinders that change or soak.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               values:
                 description: |-
@@ -496,6 +535,8 @@ spec:
                 description: waiting is the number of Cinders whose change has no
                   go-ahead.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               wave:
                 description: wave is the name of the current wave.
@@ -514,11 +555,15 @@ spec:
                       description: cinders is the number of Cinders in the wave, with
                         or without a change.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     failed:
                       description: failed is the number of Cinders that the change
                         has made unready.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     name:
                       description: name is the name of the wave.
@@ -527,21 +572,29 @@ spec:
                       description: skipped is the number of Cinders for which no wave
                         waits, such as paused ones.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     updated:
                       description: updated is the number of Cinders that have their
                         change.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     updating:
                       description: updating is the number of Cinders that change or
                         soak.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     waiting:
                       description: waiting is the number of Cinders whose change has
                         no go-ahead.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                   type: object
                 type: array

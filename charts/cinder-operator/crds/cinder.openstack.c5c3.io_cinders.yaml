@@ -134,6 +134,8 @@ spec:
                                       x-kubernetes-map-type: atomic
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - preference
@@ -272,6 +274,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -438,6 +442,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -579,6 +585,7 @@ spec:
                           is the default minimum.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       resources:
                         description: |-
@@ -624,7 +631,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Limits describes the maximum amount of compute resources allowed.
@@ -635,7 +643,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Requests describes the minimum amount of compute resources required.
@@ -683,6 +692,8 @@ spec:
                                   130% of desired pods. Once old pods have been killed,
                                   new ReplicaSet can be scaled up further, ensuring that total number of pods running
                                   at any time during the update is at most 130% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                               maxUnavailable:
                                 anyOf:
@@ -699,6 +710,8 @@ spec:
                                   can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
                                   that the total number of pods available at all times during the update is at
                                   least 70% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                             type: object
                           type:
@@ -775,9 +788,13 @@ spec:
                               x-kubernetes-list-type: atomic
                             maxSkew:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             minDomains:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             nodeAffinityPolicy:
                               type: string
@@ -806,7 +823,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: maxAllowed is the maximum cpu and memory
                               that the autoscaler may recommend.
@@ -824,7 +842,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
@@ -844,6 +863,7 @@ spec:
                               Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
+                            maximum: 2147483647
                             type: integer
                           updateMode:
                             description: |-
@@ -872,6 +892,7 @@ spec:
                           preStopSleepSeconds. Defaults to no limit.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       httpKeepAlive:
                         default: true
@@ -884,6 +905,7 @@ spec:
                           connection is closed. Defaults to uWSGI's own timeout.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       processes:
                         default: 2
@@ -891,6 +913,7 @@ spec:
                           each pod. Defaults to 2.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       threads:
                         default: 1
@@ -898,6 +921,7 @@ spec:
                           Defaults to 1.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                     type: object
                     x-kubernetes-validations:
@@ -943,6 +967,8 @@ spec:
                                     periodSeconds specifies the window of time for which the policy should hold true.
                                     PeriodSeconds must be greater than zero and less than or equal to 1800 (30 min).
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                                 type:
                                   description: type is used to specify the scaling
@@ -953,6 +979,8 @@ spec:
                                     value contains the amount of change which is permitted by the policy.
                                     It must be greater than zero
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                               required:
                               - periodSeconds
@@ -975,6 +1003,8 @@ spec:
                               - For scale up: 0 (i.e. no stabilization is done).
                               - For scale down: 300 (i.e. the stabilization window is 300 seconds long).
                             format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
                             type: integer
                           tolerance:
                             anyOf:
@@ -992,7 +1022,8 @@ spec:
 
                               This is an beta field and requires the HPAConfigurableTolerance feature
                               gate to be enabled.
-                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                            maxLength: 100
                             x-kubernetes-int-or-string: true
                         type: object
                       scaleUp:
@@ -1018,6 +1049,8 @@ spec:
                                     periodSeconds specifies the window of time for which the policy should hold true.
                                     PeriodSeconds must be greater than zero and less than or equal to 1800 (30 min).
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                                 type:
                                   description: type is used to specify the scaling
@@ -1028,6 +1061,8 @@ spec:
                                     value contains the amount of change which is permitted by the policy.
                                     It must be greater than zero
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                               required:
                               - periodSeconds
@@ -1050,6 +1085,8 @@ spec:
                               - For scale up: 0 (i.e. no stabilization is done).
                               - For scale down: 300 (i.e. the stabilization window is 300 seconds long).
                             format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
                             type: integer
                           tolerance:
                             anyOf:
@@ -1067,7 +1104,8 @@ spec:
 
                               This is an beta field and requires the HPAConfigurableTolerance feature
                               gate to be enabled.
-                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                            maxLength: 100
                             x-kubernetes-int-or-string: true
                         type: object
                     type: object
@@ -1088,6 +1126,7 @@ spec:
                       database connections from it.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   minReplicas:
                     description: |-
@@ -1095,6 +1134,7 @@ spec:
                       spec.api.deployment.replicas, or to maxReplicas if that is lower.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   targetCPUUtilization:
                     description: |-
@@ -1102,6 +1142,7 @@ spec:
                       request.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   targetMemoryUtilization:
                     description: |-
@@ -1109,6 +1150,7 @@ spec:
                       the request.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                 required:
                 - maxReplicas
@@ -1189,6 +1231,8 @@ spec:
                                       x-kubernetes-map-type: atomic
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - preference
@@ -1327,6 +1371,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -1493,6 +1539,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -1634,6 +1682,7 @@ spec:
                           is the default minimum.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       resources:
                         description: |-
@@ -1679,7 +1728,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Limits describes the maximum amount of compute resources allowed.
@@ -1690,7 +1740,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Requests describes the minimum amount of compute resources required.
@@ -1738,6 +1789,8 @@ spec:
                                   130% of desired pods. Once old pods have been killed,
                                   new ReplicaSet can be scaled up further, ensuring that total number of pods running
                                   at any time during the update is at most 130% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                               maxUnavailable:
                                 anyOf:
@@ -1754,6 +1807,8 @@ spec:
                                   can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
                                   that the total number of pods available at all times during the update is at
                                   least 70% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                             type: object
                           type:
@@ -1830,9 +1885,13 @@ spec:
                               x-kubernetes-list-type: atomic
                             maxSkew:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             minDomains:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             nodeAffinityPolicy:
                               type: string
@@ -1861,7 +1920,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: maxAllowed is the maximum cpu and memory
                               that the autoscaler may recommend.
@@ -1879,7 +1939,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
@@ -1899,6 +1960,7 @@ spec:
                               Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
+                            maximum: 2147483647
                             type: integer
                           updateMode:
                             description: |-
@@ -2030,6 +2092,7 @@ spec:
                       memcached.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   servers:
                     description: servers are memcached servers as host:port. At most
@@ -2157,6 +2220,7 @@ spec:
                       database server.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   secretRef:
                     description: |-
@@ -2278,6 +2342,7 @@ spec:
                       lower it step by step. Defaults to 30.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   schedule:
                     description: schedule is the schedule in Cron format. Defaults
@@ -2525,6 +2590,8 @@ spec:
                                   x-kubernetes-map-type: atomic
                                 weight:
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                               required:
                               - preference
@@ -2663,6 +2730,8 @@ spec:
                                   type: object
                                 weight:
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                               required:
                               - podAffinityTerm
@@ -2829,6 +2898,8 @@ spec:
                                   type: object
                                 weight:
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                               required:
                               - podAffinityTerm
@@ -2998,7 +3069,8 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                          maxLength: 100
                           x-kubernetes-int-or-string: true
                         description: |-
                           Limits describes the maximum amount of compute resources allowed.
@@ -3009,7 +3081,8 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                          maxLength: 100
                           x-kubernetes-int-or-string: true
                         description: |-
                           Requests describes the minimum amount of compute resources required.
@@ -3217,6 +3290,7 @@ spec:
                       message broker.
                     format: int32
                     minimum: 1
+                    maximum: 2147483647
                     type: integer
                   secretRef:
                     description: |-
@@ -3336,6 +3410,8 @@ spec:
                                   is not defined or if the port field is defined as a named (string) port.
                                   The endPort must be equal or greater than port.
                                 format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 type: integer
                               port:
                                 anyOf:
@@ -3346,6 +3422,8 @@ spec:
                                   port on a pod. If this field is not provided, this matches all port names and
                                   numbers.
                                   If present, only traffic on the specified protocol AND port will be matched.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                               protocol:
                                 description: |-
@@ -3649,6 +3727,8 @@ spec:
                     description: |-
                       maxUnavailable is how many API pods may be unavailable after an eviction, as a
                       number or a percentage such as 50%. It must be greater than 0.
+                    maximum: 2147483647
+                    minimum: -2147483648
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number that is not negative, or a percentage
@@ -3661,6 +3741,8 @@ spec:
                     description: |-
                       minAvailable is how many API pods must stay available after an eviction, as a
                       number or a percentage such as 50%. It must be less than the number of API pods.
+                    maximum: 2147483647
+                    minimum: -2147483648
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number that is not negative, or a percentage
@@ -3775,7 +3857,8 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                          maxLength: 100
                           x-kubernetes-int-or-string: true
                         description: |-
                           Limits describes the maximum amount of compute resources allowed.
@@ -3786,7 +3869,8 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                          maxLength: 100
                           x-kubernetes-int-or-string: true
                         description: |-
                           Requests describes the minimum amount of compute resources required.
@@ -3866,6 +3950,8 @@ spec:
                                       x-kubernetes-map-type: atomic
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - preference
@@ -4004,6 +4090,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -4170,6 +4258,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -4311,6 +4401,7 @@ spec:
                           is the default minimum.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       resources:
                         description: |-
@@ -4356,7 +4447,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Limits describes the maximum amount of compute resources allowed.
@@ -4367,7 +4459,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Requests describes the minimum amount of compute resources required.
@@ -4415,6 +4508,8 @@ spec:
                                   130% of desired pods. Once old pods have been killed,
                                   new ReplicaSet can be scaled up further, ensuring that total number of pods running
                                   at any time during the update is at most 130% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                               maxUnavailable:
                                 anyOf:
@@ -4431,6 +4526,8 @@ spec:
                                   can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
                                   that the total number of pods available at all times during the update is at
                                   least 70% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                             type: object
                           type:
@@ -4507,9 +4604,13 @@ spec:
                               x-kubernetes-list-type: atomic
                             maxSkew:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             minDomains:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             nodeAffinityPolicy:
                               type: string
@@ -4538,7 +4639,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: maxAllowed is the maximum cpu and memory
                               that the autoscaler may recommend.
@@ -4556,7 +4658,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
@@ -4576,6 +4679,7 @@ spec:
                               Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
+                            maximum: 2147483647
                             type: integer
                           updateMode:
                             description: |-
@@ -4815,6 +4919,8 @@ spec:
                                       x-kubernetes-map-type: atomic
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - preference
@@ -4953,6 +5059,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -5119,6 +5227,8 @@ spec:
                                       type: object
                                     weight:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   required:
                                   - podAffinityTerm
@@ -5260,6 +5370,7 @@ spec:
                           is the default minimum.
                         format: int32
                         minimum: 1
+                        maximum: 2147483647
                         type: integer
                       resources:
                         description: |-
@@ -5305,7 +5416,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Limits describes the maximum amount of compute resources allowed.
@@ -5316,7 +5428,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               Requests describes the minimum amount of compute resources required.
@@ -5364,6 +5477,8 @@ spec:
                                   130% of desired pods. Once old pods have been killed,
                                   new ReplicaSet can be scaled up further, ensuring that total number of pods running
                                   at any time during the update is at most 130% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                               maxUnavailable:
                                 anyOf:
@@ -5380,6 +5495,8 @@ spec:
                                   can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
                                   that the total number of pods available at all times during the update is at
                                   least 70% of desired pods.
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 x-kubernetes-int-or-string: true
                             type: object
                           type:
@@ -5456,9 +5573,13 @@ spec:
                               x-kubernetes-list-type: atomic
                             maxSkew:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             minDomains:
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                             nodeAffinityPolicy:
                               type: string
@@ -5487,7 +5608,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: maxAllowed is the maximum cpu and memory
                               that the autoscaler may recommend.
@@ -5505,7 +5627,8 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                              maxLength: 100
                               x-kubernetes-int-or-string: true
                             description: |-
                               minAllowed is the minimum cpu and memory that the autoscaler may recommend. It
@@ -5525,6 +5648,7 @@ spec:
                               Defaults to the setting of the autoscaler.
                             format: int32
                             minimum: 1
+                            maximum: 2147483647
                             type: integer
                           updateMode:
                             description: |-
@@ -5556,13 +5680,14 @@ spec:
                         description: |-
                           size is the size of the volume, such as 200Gi. It must hold all images that
                           one volume service converts at the same time.
-                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
+                        maxLength: 100
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: must be a size above zero with its unit, such as
                             200Gi
-                          rule: 'type(self) == int ? self > 0 : isQuantity(self) &&
-                            quantity(self).isGreaterThan(quantity(''0''))'
+                          rule: 'type(self) == int ? self > 0 : self.matches(r''[eE].?0*[1-9][0-9]{3}'')
+                            || isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                       storageClassName:
                         description: |-
                           storageClassName is the StorageClass of the volume. It must not use this
@@ -5758,6 +5883,7 @@ spec:
                     description: since is the time at which the operator saw the change
                       first.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   state:
                     description: |-
@@ -5770,6 +5896,7 @@ spec:
                       until is the end of the wait, if it is known: the time at which the next window
                       opens, or at which the wait for running work ends.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   values:
                     description: |-
@@ -5815,6 +5942,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -5986,6 +6114,7 @@ spec:
                     description: since is the time at which the operator saw the change
                       first.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   state:
                     description: |-
@@ -5998,6 +6127,7 @@ spec:
                       until is the end of the wait, if it is known: the time at which the next window
                       opens, or at which the wait for running work ends.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   values:
                     description: |-
@@ -6084,6 +6214,7 @@ spec:
                     description: since is the time at which the operator saw the change
                       first.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   state:
                     description: |-
@@ -6096,6 +6227,7 @@ spec:
                       until is the end of the wait, if it is known: the time at which the next window
                       opens, or at which the wait for running work ends.
                     format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   values:
                     description: |-
@@ -6173,9 +6305,13 @@ spec:
                             fullPercent is the higher of two shares: the used space of the size, and the
                             provisioned space of the limit that over-subscription allows.
                           format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
                           type: integer
                         size:
                           description: size is the size of the storage.
+                          maxLength: 100
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
                           type: string
                       type: object
                     state:

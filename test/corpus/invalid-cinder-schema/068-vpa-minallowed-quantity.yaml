@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.api.deployment.verticalAutoscaling.minAllowed.cpu: should match '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$'
+# expect: spec.api.deployment.verticalAutoscaling.minAllowed.cpu: should match '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$'
 # expect: spec.api.deployment.verticalAutoscaling.minAllowed: cpu and memory must be numbers with an optional unit, such as 500m, 512Mi or 2Gi
 # valid: {spec: {api: {deployment: {verticalAutoscaling: {minAllowed: {cpu: "1.5", memory: 1073741824}}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.volume.imageConversion.size: should match '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$'
+# expect: spec.volume.imageConversion.size: should match '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$'
 # expect: spec.volume.imageConversion.size: must be a size above zero with its unit, such as 200Gi
 # valid: {spec: {volume: {imageConversion: {size: 200G}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.jobs.resources.limits.ephemeral-storage: should match '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$'
+# expect: spec.jobs.resources.limits.ephemeral-storage: should match '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$'
 # expect: spec.jobs.resources.limits: cpu, memory and ephemeral-storage must be numbers with an optional unit, such as 500m, 512Mi or 2Gi
 # valid: {spec: {jobs: {resources: {limits: {ephemeral-storage: "2e9", cpu: 1}}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1

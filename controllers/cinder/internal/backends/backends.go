@@ -139,10 +139,15 @@ func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
 	if b.Spec.HostAccess() != nil {
 		b.refusal = cmp.Or(b.refusal, p.Facts.HostAccessRefusal)
 	}
+	undecodable := b.DecodeErrors.Spec()
 	var credentials credentialState
 	switch credentials, b.problem = credentialStateOf(b.Status.Conditions); {
 	case b.refusal != "":
 		b.skip(p, b.refusal)
+	case undecodable != nil:
+		b.skip(p, undecodable.Error())
+		// The Deployment must not be rendered either: it would get a default instead of the value.
+		b.state.config = configUnknown
 	case credentials == credentialsWaiting:
 		b.state.config = configInvalid
 	case credentials == credentialsReady:
@@ -207,7 +212,7 @@ func (b *backend) readMounted(ctx context.Context, p *pass.Pass) error {
 func (b *backend) waitingMessage(action pass.Action) string {
 	message := fmt.Sprintf("%s (%s)", b.Name, b.problem)
 	switch {
-	case action == pass.Serve, action == pass.Detach, action == pass.Freeze && b.state.config == configUnknown:
+	case action == pass.Serve, action == pass.Detach, action == pass.Freeze && b.state.config == configUnknown && !b.skipped:
 		return ""
 	case action == pass.KeepConfig, action == pass.Freeze:
 		return message + " and keeps its last configuration"

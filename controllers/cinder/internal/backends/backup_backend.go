@@ -98,7 +98,11 @@ func selectBackupTarget(targets []v1alpha1.CinderBackupBackend) backupSelection 
 	var c backupSelection
 	for i := range targets {
 		t := &targets[i]
-		switch state, why := credentialStateOf(t.Status.Conditions); state {
+		state, why := credentialStateOf(t.Status.Conditions)
+		if err := t.DecodeErrors.Spec(); err != nil {
+			state, why = credentialsUnknown, err.Error()
+		}
+		switch state {
 		case credentialsReady:
 			c.ready = append(c.ready, t.Name)
 			c.target = t

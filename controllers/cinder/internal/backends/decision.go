@@ -32,7 +32,7 @@ const (
 type configState int
 
 const (
-	// configUnknown: the credentials could not be read, or the Secret could not be written.
+	// configUnknown: the spec or the credentials could not be read, or the Secret could not be written.
 	configUnknown configState = iota
 	// configInvalid: the credentials are missing, or the spec cannot be rendered.
 	configInvalid
