@@ -97,7 +97,7 @@ func vhostDigests(p *pass.Pass, t urls.Transport) []string {
 		if err != nil {
 			host = hostPort
 		}
-		host, local := address.CanonicalHost(host, p.Cinder.Namespace)
+		host, local := address.Server(host, p.Cinder.Namespace)
 		digests = append(digests, sharing.Vhost.Digest(p, local, host, t.VirtualHost))
 	}
 	slices.Sort(digests)

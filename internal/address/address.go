@@ -6,6 +6,7 @@ package address
 import (
 	"net"
 	"net/netip"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -32,24 +33,56 @@ func PrimaryDatabaseHost(c *v1alpha1.Cinder) string {
 // the Cinder alone: a MariaDB with another port or topology has the same data. local reports whether
 // the same identity means a different database on each cluster.
 func DatabaseID(c *v1alpha1.Cinder) (id string, local bool) {
-	host, local := CanonicalHost(DatabaseHost(c), c.Namespace)
-	return net.JoinHostPort(host, strconv.Itoa(int(c.Spec.Database.EffectivePort()))) + "/" + c.Spec.Database.Database, local
+	_, local = Server(DatabaseHost(c), c.Namespace)
+	return databaseOn(CanonicalHost(DatabaseHost(c), c.Namespace), c), local
 }
 
-// CanonicalHost returns the canonical spelling of a host name or IP address. local reports whether
-// the host is the name of a Service, which each cluster resolves on its own. The DNS search list of
+// Database is DatabaseID with the host as Server names it. It is for comparing two Cinders.
+func Database(c *v1alpha1.Cinder) (id string, local bool) {
+	host, local := Server(DatabaseHost(c), c.Namespace)
+	return databaseOn(host, c), local
+}
+
+func databaseOn(host string, c *v1alpha1.Cinder) string {
+	return net.JoinHostPort(host, strconv.Itoa(int(c.Spec.Database.EffectivePort()))) + "/" + c.Spec.Database.Database
+}
+
+// CanonicalHost returns the canonical spelling of a host name or IP address. The DNS search list of
 // a pod tries Services first for a name with at most one dot, so such a name counts as a Service.
-func CanonicalHost(host, namespace string) (name string, local bool) {
+//
+// The status and the Jobs store the result. Another result for the same host would look like a move
+// to another database.
+func CanonicalHost(host, namespace string) string {
 	host = strings.ToLower(strings.Trim(host, "[]"))
 	if addr, err := netip.ParseAddr(host); err == nil {
-		return addr.String(), false
+		return addr.String()
 	}
 	host = strings.TrimSuffix(strings.TrimSuffix(host, "."), ".cluster.local")
 	switch strings.Count(host, ".") {
 	case 0:
-		return host + "." + namespace + ".svc", true
+		return host + "." + namespace + ".svc"
 	case 1:
-		return host + ".svc", true
+		return host + ".svc"
 	}
-	return host, strings.HasSuffix(host, ".svc")
+	return host
+}
+
+// clusterSetDomain is the domain of the Services that several clusters share.
+const clusterSetDomain = "clusterset.local"
+
+// inCluster matches the names that the DNS of a cluster serves: of a Service, of a pod behind a Service, and of
+// the address of a pod. The groups are the name and the cluster domain. No API tells the domain of a cluster, so
+// the form of the name decides.
+var inCluster = regexp.MustCompile(`^((?:[^.]+\.){2,3}svc|\d+(?:-\d+){3}\.[^.]+\.pod)(?:\.(.+))?$`)
+
+// Server is CanonicalHost without any cluster domain. local reports whether each cluster resolves the name on its own.
+func Server(host, namespace string) (name string, local bool) {
+	name = CanonicalHost(host, namespace)
+	if strings.HasSuffix(name, ".svc") {
+		return name, true
+	}
+	if m := inCluster.FindStringSubmatch(name); m != nil && m[2] != clusterSetDomain {
+		return m[1], true
+	}
+	return name, false
 }

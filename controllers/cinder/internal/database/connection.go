@@ -69,6 +69,6 @@ func (r *Reconciler) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 }
 
 func databaseDigest(p *pass.Pass) string {
-	id, local := address.DatabaseID(p.Cinder)
+	id, local := address.Database(p.Cinder)
 	return sharing.Database.Digest(p, local, id)
 }

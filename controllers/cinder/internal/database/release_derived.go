@@ -123,6 +123,5 @@ func databaseOfURL(connection, namespace string) string {
 	if err != nil || u.Port() == "" {
 		return ""
 	}
-	host, _ := address.CanonicalHost(u.Hostname(), namespace)
-	return net.JoinHostPort(host, u.Port()) + u.Path
+	return net.JoinHostPort(address.CanonicalHost(u.Hostname(), namespace), u.Port()) + u.Path
 }

@@ -22,7 +22,7 @@ func exportDigests(p *pass.Pass) []string {
 	for i := range p.Facts.Backends {
 		for _, export := range p.Facts.Backends[i].Pod.Exports {
 			// The CSI driver resolves the name, so a short name does not depend on the Cinder's namespace.
-			host, local := address.CanonicalHost(export.Server, "")
+			host, local := address.Server(export.Server, "")
 			digests = append(digests, Export.Digest(p, local, host, path.Clean(export.Path)))
 		}
 	}

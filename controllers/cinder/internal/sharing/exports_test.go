@@ -41,6 +41,7 @@ func TestExportDigests(t *testing.T) {
 		"one server for two clusters": {export{"a", "nfs.example.org", "/v"}, export{"b", "NFS.example.org", "/v/"}, true},
 		"another path":                {export{"a", "nfs.example.org", "/v"}, export{"a", "nfs.example.org", "/w"}, false},
 		"a Service on one cluster":    {export{"a", "nfs.storage.svc", "/v"}, export{"a", "nfs.storage.svc.cluster.local", "/v"}, true},
+		"another cluster domain":      {export{"a", "nfs.storage.svc.k8s.example.org", "/v"}, export{"b", "nfs.storage.svc.k8s.example.org", "/v"}, false},
 		"a Service on each cluster":   {export{"a", "nfs.storage.svc", "/v"}, export{"b", "nfs.storage.svc", "/v"}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
