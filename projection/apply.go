@@ -150,6 +150,17 @@ func (s *Scope) applyOnce(ctx context.Context, in *intent, live bool) (client.Ob
 		s.remember(in, current)
 		return current, nil
 	}
+	if !in.follows(current) {
+		// A new annotation would be a write, and the object may have fields of even earlier intents.
+		in.unlisted = current.GetAnnotations()[AnnotationIntentFields] == ""
+		return s.update(ctx, in, current)
+	}
+	if current, err = s.reclaim(ctx, in, current); err != nil {
+		return nil, err
+	}
+	if in, err = in.basedOn(current); err != nil {
+		return nil, err
+	}
 	return s.update(ctx, in, current)
 }
 
@@ -227,7 +238,7 @@ func (s *Scope) update(ctx context.Context, in *intent, current client.Object) (
 // it. Two exceptions make sure that a full namespace can be emptied: a Job, which may detach a
 // backend, and the children of an owner that is being deleted.
 func (s *Scope) checkSpace(in *intent, before int) error {
-	if in.size <= before || s.ownerDeleted || in.ref.GroupVersionKind.Kind == "Job" {
+	if in.size <= before || s.ownerDeleted || in.isJob() {
 		return nil
 	}
 	return s.target.CheckSpace(in.ref.Namespace)

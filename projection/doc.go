@@ -20,6 +20,12 @@
 // object was written by an older operator that did not set the hub label. Apply adopts such an
 // object and removes the fields of its previous managers.
 //
+// # Restored children
+//
+// The program that restores a child from a dump becomes the manager of all its fields, so an apply
+// could not remove any. Before Apply writes another intent, it therefore reads the managed fields,
+// and takes back the fields that AnnotationIntentFields lists. Until then it writes nothing.
+//
 // # Deletion
 //
 // The Cinder controller decides what is deleted, and this package deletes it:

@@ -39,6 +39,15 @@ type intent struct {
 	rerender func(current client.Object) (*intent, error)
 	// version is the resourceVersion that the intent was rendered from. The write is bound to it.
 	version string
+	// unlisted leaves AnnotationIntentFields out.
+	unlisted bool
+}
+
+func (in *intent) isJob() bool { return in.ref.GroupVersionKind.Kind == "Job" }
+
+// follows reports whether the last intent of an object was another one. Only then has an apply fields to remove.
+func (in *intent) follows(current client.Object) bool {
+	return current.GetAnnotations()[AnnotationIntentHash] != in.annotations[AnnotationIntentHash]
 }
 
 // basedOn returns the intent for the object that the cluster holds.
@@ -197,7 +206,13 @@ func (in *intent) patch(uid types.UID) (client.Patch, error) {
 	if err != nil {
 		return nil, err
 	}
-	if meta, ok := payload["metadata"].(map[string]any); ok && uid != "" {
+	meta, _ := payload["metadata"].(map[string]any)
+	if !in.unlisted && !in.isJob() {
+		annotations, _ := meta["annotations"].(map[string]any)
+		annotations[AnnotationIntentFields] = "" // it lists itself
+		annotations[AnnotationIntentFields] = listFields(payload)
+	}
+	if uid != "" {
 		meta["uid"] = string(uid)
 		if in.version != "" {
 			meta["resourceVersion"] = in.version

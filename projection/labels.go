@@ -33,6 +33,11 @@ const (
 // is never in a pod template, where a change would restart the pods.
 const AnnotationIntentHash = "openstack.c5c3.io/intent-hash"
 
+// AnnotationIntentFields lists the fields of the last intent, as short digests of their paths. It tells them from
+// the fields of others after a restore has lost the managed fields. Jobs do not have it, and the child of an older
+// operator gets it with its next change.
+const AnnotationIntentFields = "openstack.c5c3.io/intent-fields"
+
 // maxLabelValue is the maximum length of a label value, and so of the name of an owner.
 const maxLabelValue = validation.LabelValueMaxLength
 

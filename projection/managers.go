@@ -34,9 +34,11 @@ func readManagers(o metav1.Object, apiVersion string) managers {
 
 // applied reports whether this manager has applied the object.
 func (m managers) applied(manager string) bool {
-	return slices.ContainsFunc(m.entries, func(e metav1.ManagedFieldsEntry) bool {
-		return e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationApply
-	})
+	return slices.ContainsFunc(m.entries, func(e metav1.ManagedFieldsEntry) bool { return appliedBy(e, manager) })
+}
+
+func appliedBy(e metav1.ManagedFieldsEntry, manager string) bool {
+	return e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationApply
 }
 
 // others reports whether anybody except this manager has written the object.
@@ -95,19 +97,7 @@ func (m managers) takeoverPatch(o metav1.Object, manager string) (client.Patch, 
 		}
 		mergeFields(union, fieldsOf(e))
 	}
-	raw, err := json.Marshal(union)
-	if err != nil {
-		return nil, fmt.Errorf("managed fields: %w", err)
-	}
-	now := metav1.Now()
-	entries := []metav1.ManagedFieldsEntry{{
-		Manager:    manager,
-		Operation:  metav1.ManagedFieldsOperationApply,
-		APIVersion: m.apiVersion,
-		Time:       &now,
-		FieldsType: "FieldsV1",
-		FieldsV1:   metav1.NewFieldsV1(string(raw)),
-	}}
+	entries := []metav1.ManagedFieldsEntry{applyEntry(manager, m.apiVersion, union)}
 	for _, e := range o.GetManagedFields() {
 		if e.Subresource != "" {
 			entries = append(entries, e)
@@ -117,6 +107,27 @@ func (m managers) takeoverPatch(o metav1.Object, manager string) (client.Patch, 
 			entries = append(entries, kept)
 		}
 	}
+	return managersPatch(o, entries)
+}
+
+func applyEntry(manager, apiVersion string, fields map[string]any) metav1.ManagedFieldsEntry {
+	return metav1.ManagedFieldsEntry{
+		Manager:    manager,
+		Operation:  metav1.ManagedFieldsOperationApply,
+		APIVersion: apiVersion,
+		Time:       new(metav1.Now()),
+		FieldsType: "FieldsV1",
+		FieldsV1:   encodeFields(fields),
+	}
+}
+
+func encodeFields(fields map[string]any) *metav1.FieldsV1 {
+	raw, _ := json.Marshal(fields) //nolint:errchkjson // it was decoded from JSON
+	return metav1.NewFieldsV1(string(raw))
+}
+
+// managersPatch replaces the managed fields of an object.
+func managersPatch(o metav1.Object, entries []metav1.ManagedFieldsEntry) (client.Patch, error) {
 	data, err := json.Marshal([]map[string]any{
 		{"op": "replace", "path": "/metadata/managedFields", "value": entries},
 		// With this the API server reports a conflict if the object has changed since it was read.
@@ -134,11 +145,7 @@ func finalizersOnly(e metav1.ManagedFieldsEntry) (metav1.ManagedFieldsEntry, boo
 	if finalizers == nil {
 		return e, false
 	}
-	raw, err := json.Marshal(map[string]any{"f:metadata": map[string]any{"f:finalizers": finalizers}})
-	if err != nil {
-		return e, false
-	}
-	e.FieldsV1 = metav1.NewFieldsV1(string(raw))
+	e.FieldsV1 = encodeFields(map[string]any{"f:metadata": map[string]any{"f:finalizers": finalizers}})
 	return e, true
 }
 

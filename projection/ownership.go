@@ -16,7 +16,8 @@ import (
 type ownership struct {
 	ours bool
 	// adopt is true if the object belongs to this owner, but only other managers hold its fields.
-	// Those fields must be taken over before the first apply.
+	// Those fields must be taken over before the first apply. It is false for a restored child, which has
+	// all labels: some of its fields are those of others.
 	adopt bool
 	// owner describes the other owner if ours is false.
 	owner string
@@ -45,7 +46,7 @@ func (s *Scope) controls(o metav1.Object) bool {
 // managed fields are needed.
 func (s *Scope) ownershipOf(ref Ref, o metav1.Object) ownership {
 	managers := readManagers(o, ref.GroupVersionKind.GroupVersion().String())
-	ours := ownership{ours: true, adopt: !managers.applied(s.p.manager) && managers.others(s.p.manager)}
+	ours := ownership{ours: true, adopt: !managers.applied(s.p.manager) && managers.others(s.p.manager) && !s.labelsMatch(o)}
 	if s.oursByLabels(o) {
 		return ours
 	}
