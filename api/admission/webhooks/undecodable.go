@@ -31,9 +31,11 @@ func (v validator[T]) validateDecoded(ctx context.Context, obj, old T) ([]string
 		return warnings, errs, err
 	}
 	// The rules miss the kept value, so only the errors that this update adds count.
-	_, known, err := v.validate(ctx, old, old)
-	errs = slices.DeleteFunc(errs, func(e *field.Error) bool {
-		return slices.ContainsFunc(known, func(k *field.Error) bool { return k.Error() == e.Error() })
-	})
+	_, before, err := v.validate(ctx, old, old)
+	known := map[string]bool{}
+	for _, e := range before {
+		known[e.Error()] = true
+	}
+	errs = slices.DeleteFunc(errs, func(e *field.Error) bool { return known[e.Error()] })
 	return append(warnings, kept.Error()), errs, err
 }

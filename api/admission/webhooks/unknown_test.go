@@ -6,6 +6,7 @@ package webhooks
 import (
 	"context"
 	"errors"
+	"fmt"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -45,5 +46,18 @@ func TestWebhook_FailedLookupIsAnErrorNotAViolation(t *testing.T) {
 	// The Cinder is read only for a warning, so a failed read does not refuse the request.
 	if warnings, err := (validator[*v1alpha1.CinderBackend]{"CinderBackend", Options{CheckNamespace: checkNamespace}, cinderBackend(failing{})}).ValidateCreate(t.Context(), cached); err != nil || len(warnings) > 0 {
 		t.Errorf("the Cinder of a backend: %v, %q", err, warnings)
+	}
+}
+
+func TestWebhook_LimitsTheErrorsOfAResponse(t *testing.T) {
+	obj := newCinder("ns")
+	obj.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {}}
+	for i := range 2 * maxErrors {
+		obj.Spec.ExtraConfig["DEFAULT"][fmt.Sprint("#", i)] = ""
+	}
+	_, err := validator[*v1alpha1.Cinder]{"Cinder", Options{CheckNamespace: checkNamespace}, cinder(Options{})}.ValidateCreate(t.Context(), obj)
+	var status *apierrors.StatusError
+	if !errors.As(err, &status) || len(status.ErrStatus.Details.Causes) != maxErrors {
+		t.Errorf("want %d causes, got: %.200v", maxErrors, err)
 	}
 }

@@ -31,6 +31,9 @@ import (
 // API server waits for a webhook.
 const readTimeout = 5 * time.Second
 
+// maxErrors limits the errors in a response. The time to join their messages grows with the square of their number.
+const maxErrors = 100
+
 // Options configure the webhooks.
 type Options struct {
 	// Reader reads from the API server. It must not be a cache: a stale list would allow a second
@@ -85,7 +88,7 @@ func SetupWithManager(mgr manager.Manager, opts Options) error {
 	return nil
 }
 
-// validator validates one kind, and returns all errors of a request at once.
+// validator validates one kind, and returns the errors of a request at once.
 type validator[T client.Object] struct {
 	kind string
 	opts Options
@@ -127,7 +130,7 @@ func (v validator[T]) answer(ctx context.Context, obj, old T) (crwebhook.Warning
 		// again.
 		return nil, apierrors.NewServiceUnavailable(err.Error())
 	case len(errs) > 0:
-		return warnings, apierrors.NewInvalid(v1alpha1.GroupVersion.WithKind(v.kind).GroupKind(), obj.GetName(), errs)
+		return warnings, apierrors.NewInvalid(v1alpha1.GroupVersion.WithKind(v.kind).GroupKind(), obj.GetName(), errs[:min(len(errs), maxErrors)])
 	}
 	if restarts := v.opts.restartWarning(ctx, obj); restarts != "" {
 		warnings = append(warnings, restarts)
