@@ -5,6 +5,7 @@ package v1alpha1
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -92,6 +93,9 @@ func describe(t *testing.T, path string, s apiextensionsv1.JSONSchemaProps) int 
 	if len(s.XValidations) == 1 && strings.HasPrefix(s.XValidations[0].Message, "must be a duration") {
 		s.MaxLength = nil // no valid duration is longer
 	}
+	if strings.Contains(s.Pattern, "numkMGTPE") {
+		s.MaxLength = nil // all quantities have this limit
+	}
 	for _, limit := range []*int64{s.MaxItems, s.MaxProperties, s.MaxLength} {
 		// VerticalPodAutoscalers support two resources, which have their own fields. The usual
 		// limit for names of objects and hosts, 253, needs no description.
@@ -101,8 +105,8 @@ func describe(t *testing.T, path string, s apiextensionsv1.JSONSchemaProps) int 
 	}
 	for _, limit := range []*float64{s.Minimum, s.Maximum, s.MultipleOf} {
 		// The usual limits of pods, seconds and ports need no description: at least 1, and 65535
-		// for ports.
-		if limit != nil && *limit > 1 && *limit != 65535 {
+		// for ports. Nor does the limit of an int32.
+		if limit != nil && *limit > 1 && *limit != 65535 && *limit != math.MaxInt32 {
 			values = append(values, fmt.Sprintf("%.0f", *limit))
 		}
 	}
