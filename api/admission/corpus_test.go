@@ -5,11 +5,13 @@ package admission
 
 import (
 	"encoding/json"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -99,7 +101,7 @@ func TestCorpus_WebhooksRepeatTheRulesOfTheSchemas(t *testing.T) {
 			if err != nil {
 				// An object that cannot be decoded is not validated. The API server refuses it as
 				// well.
-				if !strings.Contains(err.Error(), "quantities must match") && !strings.Contains(err.Error(), "cannot unmarshal") {
+				if fields := utilerrors.Aggregate(nil); !errors.As(err, &fields) {
 					t.Fatal(err)
 				}
 				return

@@ -90,7 +90,9 @@ func TestPatterns_AreSaidInTheSameWordsBySchemasAndWebhooks(t *testing.T) {
 			}
 			return rule.Rule == "self.matches(r'"+node.Pattern+"')" && rule.Message == words[node.Pattern]
 		}
-		if node.Pattern != "" && !slices.ContainsFunc(node.rules, explains) {
+		// Only the operator writes times and capacities.
+		generated := node.Format == "date-time" || strings.HasSuffix(node.path, ".capacity.size")
+		if node.Pattern != "" && !generated && !slices.ContainsFunc(node.rules, explains) {
 			t.Errorf("%s has the pattern %s, but no CEL rule that repeats it with the message of patterns.go", node.path, node.Pattern)
 		}
 		delete(unused, node.Pattern)
