@@ -255,7 +255,7 @@ func (c *controller) ensureOperatorUpdate(ctx context.Context, have *stored) err
 	return nil
 }
 
-// write stores the status if it differs. It does not touch the snapshot, so the Gate shows only stored releases.
+// write stores the status if it differs. It does not touch the snapshot, so the Gate shows only stored go-aheads.
 func (c *controller) write(ctx context.Context, old *v1alpha1.CinderRollout, status v1alpha1.CinderRolloutStatus) error {
 	if equality.Semantic.DeepEqual(old.Status, status) && !old.DecodeErrors.InStatus() {
 		return nil

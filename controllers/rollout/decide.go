@@ -41,9 +41,12 @@ type decision struct {
 	*input
 	status  v1alpha1.CinderRolloutStatus
 	claims  claims
+	rivals  map[string]string
 	waves   []*wave
 	members []*member
 	invalid error
+	// failedValues are the values that have stopped the rollout.
+	failedValues []row
 	// newFailure and repaired say what has happened since the last status.
 	newFailure, repaired bool
 	// crowded says that a healthy Cinder waited for a slot in the last status.
@@ -59,9 +62,8 @@ type decision struct {
 // time is zero if there is none.
 func decide(in *input) (v1alpha1.CinderRolloutStatus, time.Time) {
 	d := &decision{input: in, status: *in.rollout.Status.DeepCopy(), claims: claimsOf(in.rollouts)}
-	records, readable := decode(d.status.Record)
-	d.gather(records)
-	if !readable || in.rollout.DecodeErrors.InStatus() || d.progressUnknown() {
+	d.rivals = rivalsOf(in.rollouts, d.claims)
+	if readable := d.gather(); !readable || in.rollout.DecodeErrors.InStatus() || d.progressUnknown() {
 		d.stop(v1alpha1.StopProgressUnknown)
 	}
 	d.obeyAnnotations()
@@ -71,7 +73,7 @@ func decide(in *input) (v1alpha1.CinderRolloutStatus, time.Time) {
 		d.advance(m)
 	}
 	d.countFailures()
-	d.release()
+	d.giveGoAheads()
 	d.report()
 	return d.status, d.next
 }
@@ -91,10 +93,16 @@ func (d *decision) warm(w *wave) bool { return d.reached(d.started.Add(min(w.set
 
 func (d *decision) stopped() bool { return d.status.StopID != "" || d.invalid != nil }
 
-// gather puts the Cinders of the rollout into their waves.
-func (d *decision) gather(records map[uint64]record) {
+// gather puts the Cinders of the rollout into their waves. It returns false if the last status is damaged.
+func (d *decision) gather() bool {
+	records, hasRecords := decode(d.status.Record)
+	rows, failedValues, hasRows := decodeRows(d.status.Values)
+	d.failedValues = failedValues
 	var bySource map[string][]*wave
 	d.waves, bySource, d.invalid = plan(d.input)
+	for _, w := range d.waves {
+		w.changed = slices.ContainsFunc(d.status.Waves, func(s v1alpha1.RolloutWaveStatus) bool { return s.Name == w.Name && s.Changed })
+	}
 	for _, cinder := range d.cinders {
 		source := d.claims.of(cinder.Namespace)
 		if source == "" && d.operatorUpdate() {
@@ -103,22 +111,30 @@ func (d *decision) gather(records map[uint64]record) {
 		if bySource[source] == nil || cinder.DeletionTimestamp != nil {
 			continue
 		}
-		w, placed := place(bySource[source], cinder, d.clusters)
-		m := newMember(cinder, d.operatorUpdate(), placed)
-		key := digest(string(cinder.UID))
-		m.record, m.recorded = records[key]
-		m.Cinder, m.wave = key, w
-		w.members, d.members = append(w.members, m), append(d.members, m)
+		m := newMember(cinder, d.operatorUpdate(), records)
+		m.wave, m.placed = place(bySource[source], cinder, d.clusters)
+		m.rows = rows[m.Cinder]
+		m.follow(m.change)
+		m.wave.members, d.members = append(m.wave.members, m), append(d.members, m)
 	}
 	if d.operatorUpdate() {
 		d.waves = slices.DeleteFunc(d.waves, func(w *wave) bool { return len(w.members) == 0 })
 	}
+	counted := int(d.status.Waiting + d.status.Updating + d.status.Failed)
+	return hasRecords && hasRows && len(records) >= counted
 }
 
 // progressUnknown reports whether changes wait that an earlier rollout may have stopped or suspended.
 func (d *decision) progressUnknown() bool {
 	if d.status.StopID != "" || d.status.ResumeTime != nil {
 		return false
+	}
+	// A Cinder notes the UID only of a rollout that has a status.
+	knowsIt := func(m *member) bool {
+		return m.change.Waits() && m.change.Rollout != nil && m.change.Rollout.UID == d.rollout.UID
+	}
+	if d.status.Phase == "" && slices.ContainsFunc(d.members, knowsIt) {
+		return true
 	}
 	older, troubled := false, false
 	for _, m := range d.members {
@@ -148,18 +164,19 @@ func (d *decision) obeyAnnotations() {
 	has := func(key, id string) bool { return id != "" && d.rollout.Annotations[key] == id }
 	approve, resume := has(v1alpha1.AnnotationApprove, d.status.ApprovalID), has(v1alpha1.AnnotationResume, d.status.StopID)
 	if resume {
-		d.status.StopID, d.status.StopCause = "", ""
+		d.status.StopID, d.status.StopCause, d.failedValues = "", "", nil
 		d.status.ResumeTime = &metav1.Time{Time: d.now.Truncate(time.Second)}
 	}
 	for _, m := range d.members {
 		if approve && m.has(named) {
-			m.Flags = m.Flags&^suspect | approved
+			m.mark(approved, true)
+			m.mark(waived, m.has(waived|doubted|suspect))
 		}
 		if resume {
 			m.mark(accepted, m.has(accepted) || m.failing())
-			m.mark(suspect, false)
+			m.mark(waived, m.change.Waits())
 		}
-		m.mark(named, false)
+		m.mark(named|doubted, false)
 	}
 }
 
@@ -174,24 +191,12 @@ func (d *decision) endedEarlier(m *member) bool {
 	return !m.recorded && m.applied() && (d.status.Phase == "" || since.Before(d.rollout.CreationTimestamp.Time) || d.now.Sub(since) > m.wave.deadline)
 }
 
-// beginRun forgets the results of the last run when a change arrives at a rollout that has nothing to do.
-func (d *decision) beginRun() {
-	if d.status.Waiting+d.status.Updating > 0 || d.status.StopID != "" ||
-		!slices.ContainsFunc(d.members, func(m *member) bool { return m.hasNewChange() && !d.endedEarlier(m) }) {
-		return
-	}
-	for _, m := range d.members {
-		if m.is(updated) || m.is(failed) && !m.hasNewChange() {
-			m.set(past, whyNone, d.now)
-		}
-	}
-}
-
 // countFailures stops the rollout, or lets it go on after a repair.
 func (d *decision) countFailures() {
+	wasStopped := d.status.StopID != ""
 	tooMany := slices.ContainsFunc(d.waves, func(w *wave) bool { return count(w.members, (*member).failing) > int(w.MaxFailures) })
 	switch {
-	case tooMany && (d.newFailure || d.status.StopID == ""):
+	case tooMany && (d.newFailure || !wasStopped):
 		// A new ID, so that a resume accepts only the failures that the administrator has seen.
 		cause := v1alpha1.StopTooManyFailures
 		if d.status.StopCause != "" {
@@ -204,15 +209,9 @@ func (d *decision) countFailures() {
 	if !tooMany {
 		return
 	}
-	images := map[string]bool{}
 	for _, m := range d.members {
-		if m.is(failed) && m.failing() {
-			images[m.image()] = true
-		}
-	}
-	for _, m := range d.members {
-		if m.change.Waits() && m.setsImage() && images[m.image()] {
-			m.mark(suspect, true)
+		if m.hasFailed && m.failing() {
+			d.rememberFailure(m, d.newFailure || !wasStopped)
 		}
 	}
 }

@@ -82,6 +82,7 @@ func TestDecide_Order(t *testing.T) {
 			f.change("a1 b1 b2 b3", "new")
 			f.set("a1", v1alpha1.ChangePaused)
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "b1")
 			f.finish("b1")
 			f.want(inSoak, "")
@@ -110,6 +111,7 @@ func TestDecide_Order(t *testing.T) {
 			f.cinder("a1").Status.Paused, f.cinder("a1").Spec.Image.Tag = true, "bad"
 			f.change("b1 b2", "bad")
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "b1")
 		}},
 		{"an image waits for the canary however late Git is", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
@@ -144,14 +146,16 @@ func TestDecide_Order(t *testing.T) {
 		}},
 		{"another image with the same tag needs an approval", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.cinder("b1").Spec.Image.Repository = "registry.example.org/patched"
-			f.change("b1", "old")
+			f.change("b1", "")
+			f.cinder("b1").Status.Change.Changed = []string{"spec.image"}
 			f.wait(settle)
 			f.want(approving, "")
 		}},
-		{"a tenant's own image holds nobody, and needs an approval", "a1 b1 r1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+		{"an approval for a later wave does not cover a tenant's own image", "a1 b1 r1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("b1", "mine")
 			f.change("r1", "")
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "r1")
 			f.finish("r1")
 			f.approve()
@@ -172,6 +176,7 @@ func TestDecide_Order(t *testing.T) {
 				f.want(settling, "")
 				f.wait(time.Minute)
 			}
+			f.overrule()
 			f.want(progressing, "b1")
 		}},
 		{"an approval covers only the changes that it named", "a1 a2 a3", func(f *fleet, a, _ *v1alpha1.RolloutWave) {
@@ -188,7 +193,7 @@ func TestDecide_Order(t *testing.T) {
 			f.approve()
 			f.want(progressing, "a1")
 		}},
-		{"a released change that is edited starts over", "a1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+		{"a change with a go-ahead that is edited starts over", "a1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("a1", "new")
 			f.wait(settle)
 			f.want(progressing, "a1")
@@ -276,6 +281,7 @@ func TestDecide_Failures(t *testing.T) {
 			f.wait(unhealthySlotTime)
 			f.want(progressing, "a2")
 			f.finish("a2")
+			f.overrule()
 			f.want(progressing, "b1")
 			f.wantCounts(counts{Waiting: 1, Updating: 1, Updated: 1, Skipped: 1})
 		}},
@@ -311,7 +317,7 @@ func TestDecide_Failures(t *testing.T) {
 			f.finish("a1")
 			f.wait(day)
 			f.want(approving, "")
-			f.wantMessage("an image that has stopped this rollout")
+			f.wantMessage("a change that has stopped this rollout")
 			f.cinder("a2").Status.Change, f.cinder("a2").Spec.Image.Tag = nil, "old"
 			f.want(approving, "")
 		}},
@@ -346,7 +352,7 @@ func TestDecide_Failures(t *testing.T) {
 			f.change("a1 b1", "bad")
 			f.wait(settle)
 			for range 3 {
-				f.change("a1", "bad")
+				f.change("a1", "")
 				f.begin("a1")
 				f.want(progressing, "")
 				f.wait(50 * time.Minute)
@@ -363,7 +369,7 @@ func TestDecide_Failures(t *testing.T) {
 			f.health("a1", isTrue, isTrue)
 			f.want(idle, "")
 		}},
-		{"a change that began without a release counts", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+		{"a change that began without a go-ahead counts", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("a1 b1", "bad")
 			f.want(settling, "")
 			f.begin("b1")
@@ -398,11 +404,12 @@ func TestDecide_Failures(t *testing.T) {
 
 func TestDecide_Skipping(t *testing.T) {
 	tell(t, []story{
-		{"held upgrades and invalid windows hold nobody", "a1 a2 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+		{"held upgrades and invalid windows are skipped", "a1 a2 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("a1 a2 b1", "new")
 			f.set("a1", v1alpha1.ChangeUpgradeHeld)
 			f.set("a2", v1alpha1.ChangeInvalidWindow)
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "b1")
 			f.wantCounts(counts{Updating: 1, Skipped: 2})
 		}},
@@ -417,6 +424,7 @@ func TestDecide_Skipping(t *testing.T) {
 			f.disconnect("a1")
 			f.want(progressing, "")
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "b1")
 			f.finish("b1")
 			f.wait(day)
@@ -431,7 +439,7 @@ func TestDecide_Skipping(t *testing.T) {
 			f.want(progressing, "a2")
 			f.finish("a2")
 			f.wait(7 * day)
-			f.change("a1", "new")
+			f.change("a1", "")
 			f.set("a1", v1alpha1.ChangeWaitingForWindow)
 			f.want(settling, "")
 			f.wait(day)
@@ -440,7 +448,7 @@ func TestDecide_Skipping(t *testing.T) {
 			f.set("a1", v1alpha1.ChangeWaitingForWave)
 			f.want(progressing, "a1")
 		}},
-		{"a release ends with the window, and with a suspension", "a1 a2", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+		{"a go-ahead ends with the window, and with a suspension", "a1 a2", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("a1 a2", "new")
 			f.wait(settle)
 			f.set("a1", v1alpha1.ChangeWaitingForIdle)
@@ -453,11 +461,12 @@ func TestDecide_Skipping(t *testing.T) {
 			f.want(suspended, "")
 			f.wantCounts(counts{Waiting: 2})
 		}},
-		{"a Cinder that does not use its release comes last", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+		{"a Cinder that does not use its go-ahead comes last", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("a1 b1", "new")
 			f.wait(settle)
 			f.set("a1", v1alpha1.ChangeWaitingForIdle)
 			f.wait(longestWait)
+			f.overrule()
 			f.want(progressing, "b1")
 			f.finish("b1")
 			f.want(idle, "a1")
@@ -481,6 +490,7 @@ func TestDecide_Skipping(t *testing.T) {
 				f.set("a1", v1alpha1.ChangeWaitingForIdle)
 				f.wait(longestWait / 2)
 			}
+			f.overrule()
 			f.want(progressing, "b1")
 		}},
 		{"a Cinder without a TargetCluster is in no wave", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
@@ -488,6 +498,7 @@ func TestDecide_Skipping(t *testing.T) {
 			delete(f.clusters, "a1")
 			f.change("a1 b1", "new")
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "b1")
 			f.finish("b1")
 			f.want(idle, "")
@@ -533,6 +544,7 @@ func TestDecide_Rules(t *testing.T) {
 			a.Namespaces = []string{"staging"}
 			f.change("a1 b1", "new")
 			f.wait(settle)
+			f.overrule()
 			f.want(progressing, "b1")
 		}},
 	})

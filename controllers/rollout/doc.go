@@ -7,11 +7,14 @@
 //
 //  1. gather puts the Cinders into their waves (rule.go), each with its record from the last status (record.go).
 //  2. obeyAnnotations applies an approval and a resume.
-//  3. advance follows each Cinder through its change and its soak (progress.go).
+//  3. advance follows each Cinder through its change and its soak (progress.go), and notes its values (values.go).
 //  4. countFailures stops the rollout, or lets it go on after a repair.
-//  5. release lets changes begin, wave by wave (release.go).
-//  6. report writes the next status (report.go).
+//  5. giveGoAheads lets changes begin, wave by wave (go_ahead.go).
+//  6. report writes the next status (report.go), with the result of a run that has ended (run.go).
+//
+// One rule decides whether a change may begin by itself: doubt in evidence.go. A change without evidence needs
+// the word of an administrator.
 //
 // The controller stores that status with an optimistic lock. The Gate answers from a watch of the stored
-// objects (watch.go), so a Cinder acts only on a release that the next leader finds too.
+// objects (watch.go), so a Cinder acts only on a go-ahead that the next leader finds too.
 package rollout

@@ -5,6 +5,7 @@ package rollout
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -33,8 +34,9 @@ const (
 type fleet struct {
 	*testing.T
 	input
-	ids int
-	due time.Time
+	ids   int
+	specs map[string]specs
+	due   time.Time
 }
 
 func selecting(letter string) v1alpha1.RolloutWave {
@@ -43,7 +45,7 @@ func selecting(letter string) v1alpha1.RolloutWave {
 
 // newFleet returns healthy Cinders with the image "old", and the rollout production with the waves a and b.
 func newFleet(t *testing.T, names string) *fleet {
-	f := &fleet{T: t}
+	f := &fleet{T: t, specs: map[string]specs{}}
 	f.started = time.Unix(1_800_000_000, 0)
 	f.now, f.clusters = f.started.Add(time.Hour), map[string]labels.Set{}
 	f.rollout = f.addRollout("production", v1alpha1.CinderRolloutSpec{Namespaces: []string{"openstack"}, Waves: []v1alpha1.RolloutWave{selecting("a"), selecting("b")}})
@@ -69,7 +71,7 @@ func (f *fleet) addRollout(name string, spec v1alpha1.CinderRolloutSpec) *v1alph
 func (f *fleet) updateOperator() {
 	f.rollout = f.addRollout(v1alpha1.OperatorUpdateRollout, operatorUpdateSpec())
 	for _, c := range f.cinders {
-		f.change(c.Name, "")
+		f.edit(c.Name, "operator=new")
 	}
 }
 
@@ -95,20 +97,56 @@ func (f *fleet) changeOf(c *v1alpha1.Cinder) **v1alpha1.ChangeStatus {
 
 // change gives the Cinders a waiting change: to the image, or of another field if the image is empty.
 func (f *fleet) change(names, image string) {
+	if image == "" {
+		f.edit(names, "other="+fmt.Sprint(f.ids))
+	} else {
+		f.edit(names, "image="+image)
+	}
+}
+
+// edit sets fields of the specs, such as "debug=on image=new". It writes the status as the Cinder controller does.
+func (f *fleet) edit(names, fields string) {
 	for name := range strings.FieldsSeq(names) {
-		c := f.cinder(name)
+		c, s := f.cinder(name), f.specsOf(name)
+		for field := range strings.FieldsSeq(fields) {
+			key, value, _ := strings.Cut(field, "=")
+			s.wanted[key] = value
+		}
 		f.ids++
 		change := &v1alpha1.ChangeStatus{ID: fmt.Sprint(f.ids), State: v1alpha1.ChangeWaitingForWave, Since: metav1.NewTime(f.now)}
-		if image != "" {
-			c.Spec.Image.Tag, change.Changed = image, []string{"spec.image"}
+		for _, key := range slices.Sorted(maps.Keys(s.wanted)) {
+			if s.wanted[key] != s.applied[key] {
+				change.Changed = append(change.Changed, "spec."+key)
+				change.Values = append(change.Values, v1alpha1.ChangedValue{Field: "spec." + key, From: s.applied[key], To: s.wanted[key]})
+			}
+		}
+		if change.Values == nil {
+			change = nil
+		}
+		if strings.Contains(fields, "image=") {
+			c.Spec.Image.Tag = s.wanted["image"]
 		}
 		*f.changeOf(c) = change
 	}
 }
 
+// specs are the fields of a Cinder.
+type specs struct{ wanted, applied map[string]string }
+
+func (f *fleet) specsOf(name string) specs {
+	if _, ok := f.specs[name]; !ok {
+		f.specs[name] = specs{map[string]string{"image": "old"}, map[string]string{"image": "old"}}
+	}
+	return f.specs[name]
+}
+
 func (f *fleet) set(names string, s v1alpha1.ChangeState) {
 	for name := range strings.FieldsSeq(names) {
 		(*f.changeOf(f.cinder(name))).State = s
+		if s == v1alpha1.ChangeInProgress || s == v1alpha1.ChangeApplied {
+			maps.Copy(f.specsOf(name).applied, f.specsOf(name).wanted)
+			f.cinder(name).Status.PreviousChange = nil
+		}
 	}
 }
 
@@ -141,6 +179,13 @@ func (f *fleet) annotate(key, value string) { f.rollout.Annotations[key] = value
 func (f *fleet) approve()                   { f.annotate(v1alpha1.AnnotationApprove, f.rollout.Status.ApprovalID) }
 func (f *fleet) resume()                    { f.annotate(v1alpha1.AnnotationResume, f.rollout.Status.StopID) }
 
+// overrule checks that nothing begins without an approval, and gives it.
+func (f *fleet) overrule() {
+	f.Helper()
+	f.want(v1alpha1.RolloutWaitingForApproval, "")
+	f.approve()
+}
+
 // decide repeats the decision as the events of its writes do, and fails if that does not end.
 func (f *fleet) decide() {
 	f.Helper()
@@ -168,7 +213,7 @@ func (f *fleet) wait(d time.Duration) {
 	}
 }
 
-// want checks the phase, and for which waiting changes the Gate shows a release.
+// want checks the phase, and for which waiting changes the Gate shows a go-ahead.
 func (f *fleet) want(phase v1alpha1.RolloutPhase, names string) {
 	f.Helper()
 	f.decide()

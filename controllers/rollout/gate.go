@@ -6,15 +6,16 @@ package rollout
 import (
 	"context"
 
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// Gate tells the Cinder controller which changes are released. It answers from memory.
+// Gate tells the Cinder controller which changes have a go-ahead. It answers from memory.
 type Gate interface {
-	// Change answers for the change of the specs with this ID. With an empty ID, only Rollout and Unknown count.
+	// Change answers for the change of the specs with this ID. With an empty ID, Released and Message do not count.
 	Change(ctx context.Context, cinder *v1alpha1.Cinder, id string) Verdict
 	// OperatorUpdate answers for the update of the operator with this ID.
 	OperatorUpdate(ctx context.Context, cinder *v1alpha1.Cinder, id string) Verdict
@@ -26,11 +27,16 @@ type Gate interface {
 type Verdict struct {
 	// Rollout is the name of the CinderRollout that the Cinder follows; empty if there is none.
 	Rollout string
+	// UID is the UID of that rollout. It is empty until the rollout has a status.
+	UID types.UID
+	// MayReplace says that a new change may replace a running one at once: the Cinder has failed, or it is in the
+	// first wave, which needs no evidence.
+	MayReplace bool
 	// Unknown says that the operator may not read CinderRollouts, so one may exist although Rollout is empty.
 	Unknown bool
-	// Released says that the change may begin. A change of the specs that follows no rollout is released.
+	// Released says that the change may begin. A change of the specs that follows no rollout may always begin.
 	Released bool
 	// Message says what the change waits for, such as "wave europe of CinderRollout production needs an approval".
-	// The owner of the Cinder reads it, so it says nothing about other Cinders.
+	// The owner of the Cinder reads it, so it names no other Cinder.
 	Message string
 }

@@ -31,32 +31,63 @@ type member struct {
 	recorded bool
 
 	cinder *v1alpha1.Cinder
+	// wave is only a guess if placed is false.
 	wave   *wave
-	// change is the change that this rollout releases, and other is that of the other kind. Both may be nil.
+	placed bool
+	// change is the change that this rollout follows, and other is that of the other kind. Both may be nil.
 	change, other *v1alpha1.ChangeStatus
+	// next is a change that waits while the rollout follows the previous one to its end, or nil.
+	next *v1alpha1.ChangeStatus
+	// values are those of change, and rows are those of all changes of the Cinder in this run.
+	values values
+	rows   []row
+	// hasFailed says that the Cinder has failed with the values failedWith.
+	hasFailed  bool
+	failedWith values
 	// away says why the Cinder cannot change now.
 	away why
 }
 
-func newMember(cinder *v1alpha1.Cinder, operatorUpdate, placed bool) *member {
+func newMember(cinder *v1alpha1.Cinder, operatorUpdate bool, records map[uint64]record) *member {
 	m := &member{cinder: cinder, change: cinder.Status.Change, other: cinder.Status.OperatorUpdate}
-	if operatorUpdate {
+	key := digest(string(cinder.UID))
+	m.record, m.recorded = records[key]
+	m.Cinder = key
+	switch previous := cinder.Status.PreviousChange; {
+	case operatorUpdate:
 		m.change, m.other = m.other, m.change
-	}
-	switch {
-	case cinder.Paused(), cinder.Status.Paused, m.in(v1alpha1.ChangePaused):
-		m.away = whyPaused
-	case cinder.Status.Reason == v1alpha1.ReasonTargetClusterUnavailable, m.in(v1alpha1.ChangeTargetClusterUnavailable):
-		m.away = whyUnreachable
-	case !placed:
-		m.away = whyNoCluster
-	case m.in(v1alpha1.ChangeUpgradeHeld):
-		m.away = whyUpgradeHeld
-	case m.in(v1alpha1.ChangeInvalidWindow):
-		m.away = whyInvalidWindow
+	case previous != nil && m.recorded && m.Change == changeDigest(previous.ID):
+		m.change, m.next = previous, m.change
 	}
 	return m
 }
+
+// follow makes this change the one that the rollout looks at.
+func (m *member) follow(change *v1alpha1.ChangeStatus) {
+	m.change, m.values = change, valuesOf(change)
+	m.away = m.whyAway()
+}
+
+func (m *member) whyAway() why {
+	switch cinder := m.cinder; {
+	case cinder.Paused(), cinder.Status.Paused, m.in(v1alpha1.ChangePaused):
+		return whyPaused
+	case cinder.Status.Reason == v1alpha1.ReasonTargetClusterUnavailable, m.in(v1alpha1.ChangeTargetClusterUnavailable):
+		return whyUnreachable
+	case !m.placed:
+		return whyNoCluster
+	case m.in(v1alpha1.ChangeUpgradeHeld):
+		return whyUpgradeHeld
+	case m.in(v1alpha1.ChangeInvalidWindow):
+		return whyInvalidWindow
+	case m.change.Waits() && m.change.Rollout != nil && m.change.Rollout.State == v1alpha1.RolloutMissing:
+		return whyNoRollout
+	}
+	return whyNone
+}
+
+// isRepair reports whether the change has arrived after a failure of the Cinder.
+func (m *member) isRepair() bool { return m.has(repair) && !m.has(early) }
 
 func (m *member) in(s v1alpha1.ChangeState) bool { return m.change != nil && m.change.State == s }
 
@@ -70,7 +101,7 @@ func (m *member) otherInProgress() bool {
 
 // failing reports whether the Cinder counts against maxFailures.
 func (m *member) failing() bool {
-	return m.recorded && !m.has(accepted) && (m.State == failed || m.has(repair) && m.State != updated && m.State != past)
+	return m.recorded && !m.has(accepted) && m.unrepaired()
 }
 
 // image identifies the image of the spec without the registry and the path, because sites have mirrors.
@@ -93,7 +124,7 @@ func (m *member) runsImage() bool {
 	if s := c.Status.Schema; s != nil && s.Release == c.Status.InstalledRelease && s.Image != c.Spec.Image.Reference() {
 		return false
 	}
-	return m.away == whyNone && m.healthy() && (!m.change.Waits() || !m.setsImage())
+	return m.away == whyNone && m.next == nil && m.healthy() && (!m.change.Waits() || !m.setsImage())
 }
 
 func (m *member) condition(typ string) metav1.Condition {

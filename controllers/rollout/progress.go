@@ -17,24 +17,48 @@ const (
 	unhealthySlotTime = 5 * time.Minute
 )
 
-// advance brings the record of one Cinder up to date with its status. It releases nothing.
+// advance brings the record of one Cinder up to date with its status. It gives no go-ahead.
 func (d *decision) advance(m *member) {
+	d.advanceChange(m)
+	if m.is(failed) {
+		m.hasFailed, m.failedWith = true, m.unprovenValues()
+	}
+	ended := m.is(updated) || m.is(failed) || m.is(past) || m.is(skipped) && m.away == whyNone
+	if m.next != nil && ended {
+		m.follow(m.next)
+		m.next = nil
+		d.advanceChange(m)
+		m.mark(early, m.has(repair))
+	}
+}
+
+func (d *decision) advanceChange(m *member) {
+	arrives := m.hasNewChange()
 	switch {
-	case m.hasNewChange():
+	case arrives:
 		d.startOver(m)
 	case m.change != nil:
 	case !m.has(follows) || m.State == updated || m.State == past:
+		if m.has(begun) {
+			m.keepRows()
+		}
+		m.updateRows()
 		m.record, m.recorded = record{Cinder: m.Cinder}, false
 		return
+	}
+	if m.State != past {
+		m.updateRows()
 	}
 	if m.change.Waits() {
 		d.advanceWaiting(m)
 	} else {
 		d.advanceBegun(m)
 	}
+	// A Cinder that stays skipped has its change from an earlier run.
+	m.wave.changed = m.wave.changed || m.State != past && (arrives || m.State != skipped)
 }
 
-// startOver replaces the record with that of the new change, which has no release and no approval.
+// startOver replaces the record with that of the new change, which has no go-ahead and no approval.
 func (d *decision) startOver(m *member) {
 	old, next := m.record, record{Cinder: m.Cinder, Change: changeDigest(m.change.ID), Since: unix(d.now)}
 	switch {
@@ -51,7 +75,7 @@ func (d *decision) startOver(m *member) {
 		switch {
 		case old.has(begun) && old.State == updating && old.has(follows|unhealthy) && !m.change.Waits():
 			// The first fix gets the whole deadline. Further edits must not put it off for ever.
-			next.State, next.Since, next.Flags = updating, old.Since, next.Flags|begun|released
+			next.State, next.Since, next.Flags = updating, old.Since, next.Flags|begun|goAhead
 		case !old.has(begun):
 			// Edits must not extend the time for which later waves wait.
 			next.Turn = old.Turn
@@ -59,6 +83,15 @@ func (d *decision) startOver(m *member) {
 				next.State, next.Since = old.State, old.Since
 			}
 		}
+	}
+	if m.recorded && old.State != past {
+		unknown := len(m.rows) == 0 || len(m.values) == 0 && old.has(begun)
+		next.mark(valuesLost, old.has(valuesLost) || unknown)
+		// The rollout does not know which values of such a change are bad, so an edit proves nothing.
+		next.Flags |= old.Flags & (suspect | leftOver)
+	}
+	if old.has(begun) {
+		m.keepRows()
 	}
 	m.record, m.recorded = next, true
 }
@@ -81,8 +114,8 @@ func (d *decision) advanceWaiting(m *member) {
 		}
 		m.mark(late, true)
 	}
-	// A release that is not used now must not let the change begin later, beyond the limits.
-	m.mark(released, false)
+	// A go-ahead that is not used now must not let the change begin later, beyond the limits.
+	m.mark(goAhead, false)
 	switch {
 	case m.away != whyNone:
 		m.set(skipped, m.away, d.now)
@@ -100,19 +133,19 @@ func (d *decision) advanceWaiting(m *member) {
 
 func (m *member) turnEnd() time.Time { return time.Unix(int64(m.Turn), 0).Add(longestWait) }
 
-// mayBegin reports whether the Cinder would use a release.
+// mayBegin reports whether the Cinder would use a go-ahead.
 func (m *member) mayBegin() bool {
 	return m.away == whyNone && (m.in(v1alpha1.ChangeWaitingForWave) || m.in(v1alpha1.ChangeWaitingForIdle))
 }
 
 // halts reports whether a stop or a suspension keeps the change from beginning. A stop lets a repair pass.
 func (d *decision) halts(m *member) bool {
-	return m.wave.suspended || d.stopped() && !m.has(repair)
+	return m.wave.suspended || d.stopped() && !m.isRepair()
 }
 
 func (d *decision) advanceBegun(m *member) {
 	if !m.has(begun) {
-		m.Flags = m.Flags&^(late|unsettled|suspect) | begun | released
+		m.Flags = m.Flags&^(late|unsettled|suspect|leftOver|waived|early) | begun | goAhead
 		m.State, m.Why, m.Since = updating, whyNone, unix(d.now)
 	}
 	switch {
@@ -173,6 +206,7 @@ func (d *decision) watchSoak(m *member) {
 	case m.healthy():
 		m.set(updated, whyNone, d.now)
 		d.repaired = d.repaired || m.has(repair)
+		d.forgetFailedValues(m)
 	case !broken && d.reached(m.soakEnd().Add(m.wave.deadline)), d.reached(m.soakEnd().Add(longestWait)):
 		m.set(skipped, whyNoReport, d.now)
 	}
@@ -182,5 +216,6 @@ func (m *member) soakEnd() time.Time { return m.since().Add(m.wave.soak) }
 
 func (d *decision) fail(m *member, w why) {
 	m.set(failed, w, d.now)
+	d.noteFailure(m)
 	d.newFailure = d.newFailure || !m.has(accepted)
 }

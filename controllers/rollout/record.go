@@ -49,8 +49,8 @@ var stateNames = map[state]v1alpha1.RolloutCinderState{
 type flag uint16
 
 const (
-	// released lets the change begin.
-	released flag = 1 << iota
+	// goAhead lets the change begin.
+	goAhead flag = 1 << iota
 	begun
 	// named marks the changes that status.approvalID stands for.
 	named
@@ -63,11 +63,20 @@ const (
 	repair
 	// accepted marks a failure after which an administrator has resumed the rollout.
 	accepted
-	// suspect marks a change to an image that has stopped the rollout.
+	// suspect marks a change that may have the values that have stopped the rollout, although status.values lacks them.
 	suspect
 	unsettled
-	// late marks a Cinder that has not used its release in time.
+	// late marks a Cinder that has not used its go-ahead in time.
 	late
+	// doubted marks a named change that lacks evidence, and waived one that an administrator lets begin without it.
+	doubted
+	waived
+	// early marks a change that has waited before the Cinder failed, so it is no repair.
+	early
+	// valuesLost marks a Cinder that has had several changes in this run, whose values are not all known.
+	valuesLost
+	// leftOver marks a change that had no evidence when its run ended.
+	leftOver
 )
 
 // why says why a Cinder waits, has failed or is skipped.
@@ -97,6 +106,12 @@ const (
 	whyDeadline
 	whySchema
 	whySoak
+	whyOtherRollout
+	whyRival
+	whyEmptyWave
+	whyUnhealthyWave
+	whyNoEvidence
+	whyNoRollout
 )
 
 var reasons = map[why]string{
@@ -106,7 +121,7 @@ var reasons = map[why]string{
 	whyEarlierWave:   "an earlier wave has not ended",
 	whyApproval:      "the change needs an approval",
 	whyImage:         "no earlier wave runs this image, so the change needs an approval",
-	whySuspect:       "this image has stopped the rollout, so the change needs an approval",
+	whySuspect:       "its values have stopped the rollout, so the change needs an approval",
 	whyWindow:        "no maintenance window is open",
 	whySlot:          "the wave has no free slot",
 	whyIdle:          "the change waits for running work",
@@ -116,12 +131,18 @@ var reasons = map[why]string{
 	whyUpgradeHeld:   "its upgrade is held; DatabaseReady says why",
 	whyInvalidWindow: "a maintenance window is invalid",
 	whyLongWindow:    "no maintenance window has let the change begin for 8 days",
-	whyLate:          "the change did not begin after its release, so it comes last",
+	whyLate:          "the change did not begin after its go-ahead, so it comes last",
 	whyUnhealthy:     "the Cinder was unhealthy before its change",
 	whyNoReport:      "its health is unknown",
 	whyDeadline:      "it was not ready, with its services up, within the progress deadline",
 	whySchema:        "the migration of the schema has failed",
 	whySoak:          "it became unhealthy during the soak",
+	whyOtherRollout:  "the change has waited for another rollout, so it needs an approval",
+	whyRival:         "a second rollout names its namespace and would hold it, so the change needs an approval",
+	whyEmptyWave:     "an earlier wave has no Cinder, so the change needs an approval",
+	whyUnhealthyWave: "an earlier wave has no healthy Cinder, so the change needs an approval",
+	whyNoEvidence:    "the change has not succeeded in an earlier wave, so it needs an approval",
+	whyNoRollout:     "the rollout that gave it its wave is missing",
 }
 
 func (r *record) has(f flag) bool { return r.Flags&f != 0 }
@@ -138,6 +159,11 @@ func (r *record) set(s state, w why, now time.Time) {
 		r.State, r.Since = s, unix(now)
 	}
 	r.Why = w
+}
+
+// unrepaired reports whether a change of the Cinder has failed, and no later one has succeeded.
+func (r *record) unrepaired() bool {
+	return r.State == failed || r.has(repair) && r.State != updated && r.State != past
 }
 
 func (r *record) since() time.Time { return time.Unix(int64(r.Since), 0) }

@@ -35,9 +35,10 @@ var listOrder = []v1alpha1.RolloutCinderState{
 func (d *decision) report() {
 	s := &d.status
 	s.ObservedGeneration, s.RolloutCounts, s.Waves, s.Cinders = d.rollout.Generation, v1alpha1.RolloutCounts{}, nil, nil
+	s.Values = d.encodeRows()
 	var records []record
 	for i, w := range d.waves {
-		ws := v1alpha1.RolloutWaveStatus{Name: w.Name, Cinders: int32(len(w.members))}
+		ws := v1alpha1.RolloutWaveStatus{Name: w.Name, Cinders: int32(len(w.members)), Changed: w.changed}
 		for _, m := range w.members {
 			if m.recorded {
 				m.Wave = uint16(i)
@@ -52,6 +53,7 @@ func (d *decision) report() {
 		s.Waves = append(s.Waves, ws)
 	}
 	s.Record = encode(records)
+	d.reportRun()
 	if len(s.Cinders) > maxListed {
 		slices.SortStableFunc(s.Cinders, func(a, b v1alpha1.RolloutCinderStatus) int {
 			return cmp.Compare(slices.Index(listOrder, a.State), slices.Index(listOrder, b.State))
@@ -131,14 +133,14 @@ func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
 	w := d.current
 	switch {
 	case d.invalid != nil:
-		return v1alpha1.RolloutStopped, fmt.Sprintf("no change is released until the spec is corrected: %v", d.invalid)
+		return v1alpha1.RolloutStopped, fmt.Sprintf("no change begins until the spec is corrected: %v", d.invalid)
 	case d.status.StopCause == v1alpha1.StopProgressUnknown:
-		return v1alpha1.RolloutStopped, "changes waited before this rollout was created, and an earlier rollout may have stopped them; " +
+		return v1alpha1.RolloutStopped, "changes have waited for a rollout whose status is lost, and it may have stopped them; " +
 			"check the Cinders that have the change, then run: " + command("resume", d.rollout)
 	case d.stopped():
 		return v1alpha1.RolloutStopped, d.failures()
 	case isSuspended(d.rollout):
-		return v1alpha1.RolloutSuspended, "no change is released; to go on, run: " + command("resume", d.rollout)
+		return v1alpha1.RolloutSuspended, "no change begins; to go on, run: " + command("resume", d.rollout)
 	case w == nil && d.status.Skipped > 0:
 		return v1alpha1.RolloutIdle, "no change waits for its wave, apart from those of skipped Cinders"
 	case w == nil:
@@ -152,14 +154,8 @@ func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
 		return v1alpha1.RolloutSuspended, fmt.Sprintf("CinderRollout %s is suspended; to go on, run: %s", w.source.Name, command("resume", w.source))
 	case has(updating):
 		return v1alpha1.RolloutProgressing, fmt.Sprintf("Cinders of wave %s are changing", w.Name)
-	case d.approving == w && has(waiting, whySuspect):
-		return v1alpha1.RolloutWaitingForApproval, fmt.Sprintf("wave %s would get an image that has stopped this rollout; revert the image, or run: %s",
-			w.Name, command("approve", d.rollout))
-	case d.approving == w && has(waiting, whyImage):
-		return v1alpha1.RolloutWaitingForApproval, fmt.Sprintf("wave %s would get an image that no earlier wave runs; give it to an earlier wave first, or run: %s",
-			w.Name, command("approve", d.rollout))
 	case d.approving == w:
-		return v1alpha1.RolloutWaitingForApproval, fmt.Sprintf("wave %s needs an approval; run: %s", w.Name, command("approve", d.rollout))
+		return v1alpha1.RolloutWaitingForApproval, d.whyApproval(w) + " run: " + command("approve", d.rollout)
 	case has(soaking):
 		d.until(w, func(m *member) bool { return m.is(soaking) }, (*member).soakEnd)
 		return v1alpha1.RolloutSoaking, fmt.Sprintf("the changed Cinders of wave %s must stay healthy", w.Name)
@@ -172,6 +168,37 @@ func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
 		return v1alpha1.RolloutProgressing, fmt.Sprintf("Cinders of wave %s are next", w.Name)
 	}
 	return v1alpha1.RolloutProgressing, fmt.Sprintf("wave %s waits up to settleTime for a cluster that is unavailable or has no TargetCluster", w.Name)
+}
+
+// whyApproval says why a wave needs an approval, and what else would help.
+func (d *decision) whyApproval(w *wave) string {
+	message := fmt.Sprintf("wave %s needs an approval;", w.Name)
+	for _, m := range w.members {
+		if !m.has(named) {
+			continue
+		}
+		switch doubt, earlier := d.doubt(m); {
+		case doubt == whyOtherRollout:
+			return fmt.Sprintf("changes of wave %s have waited for an earlier CinderRollout %s, which may have held them; check them, then",
+				w.Name, m.change.Rollout.Name)
+		case doubt == whyRival:
+			return fmt.Sprintf("CinderRollout %s also names namespace %q, and is suspended, stopped or requires approvals; name the namespace in only one rollout, or",
+				d.rivals[d.claims.key(m.cinder.Namespace)], m.cinder.Namespace)
+		case doubt == whySuspect:
+			return fmt.Sprintf("wave %s would get a change that has stopped this rollout; revert it, or", w.Name)
+		case doubt == whyEmptyWave:
+			return fmt.Sprintf("wave %s has no Cinder that could try the changes of wave %s; correct its selector, or", earlier.Name, w.Name)
+		case doubt == whyUnhealthyWave:
+			return fmt.Sprintf("wave %s has no healthy Cinder that could try the changes of wave %s; repair one, or", earlier.Name, w.Name)
+		case earlier != nil:
+			return fmt.Sprintf("no healthy Cinder of wave %s has taken and kept the changes of wave %s; revert them, give them to that wave, or", earlier.Name, w.Name)
+		case doubt != whyNone:
+			return fmt.Sprintf("changes of wave %s are left from a run in which they did not succeed in an earlier wave; revert them, or", w.Name)
+		case m.Why == whyImage:
+			message = fmt.Sprintf("wave %s would get an image that no earlier wave runs; give it to an earlier wave first, or", w.Name)
+		}
+	}
+	return message
 }
 
 func (d *decision) until(w *wave, f func(*member) bool, end func(*member) time.Time) {
@@ -189,7 +216,7 @@ func (d *decision) failures() string {
 		return "a Cinder has failed, and is not in this rollout any more; to go on, run: " + resume
 	}
 	d.status.Wave = w.Name
-	if d.firstWave(func(m *member) bool { return m.failing() && m.State == failed }) == nil {
+	if d.firstWave(func(m *member) bool { return m.failing() && (m.State == failed || m.has(early)) }) == nil {
 		return "the failed Cinders have got a new change; the rollout goes on by itself when they have stayed healthy through the soak"
 	}
 	var found []string
@@ -198,10 +225,13 @@ func (d *decision) failures() string {
 			continue
 		}
 		reason := "its next change has not succeeded yet"
-		if m.State == failed {
+		switch {
+		case m.State == failed:
 			reason = reasons[m.Why]
+		case m.has(early):
+			reason = "its next change has arrived before the failure, so it is no repair"
 		}
-		found = append(found, fmt.Sprintf("Cinder %s/%s has failed: %s", m.cinder.Namespace, m.cinder.Name, reason))
+		found = append(found, failureOf(m, reason))
 	}
 	return fmt.Sprintf("%s; fix or revert the change, or go on with: %s", some(found), resume)
 }

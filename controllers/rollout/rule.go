@@ -47,7 +47,15 @@ func claimsOf(rollouts []*v1alpha1.CinderRollout) claims {
 	return c
 }
 
-func (c claims) of(namespace string) string { return cmp.Or(c[namespace], c["*"]) }
+// key returns the entry of spec.namespaces by which a namespace follows its rollout.
+func (c claims) key(namespace string) string {
+	if c[namespace] == "" {
+		return "*"
+	}
+	return namespace
+}
+
+func (c claims) of(namespace string) string { return c[c.key(namespace)] }
 
 func isSuspended(r *v1alpha1.CinderRollout) bool {
 	return r.Annotations[v1alpha1.AnnotationSuspended] == "true"
@@ -63,8 +71,15 @@ type wave struct {
 	position               int
 	settle, deadline, soak time.Duration
 	suspended              bool
+	// earlier are the waves before it in the same spec.
+	earlier []*wave
 
 	members []*member
+	// changed says that a member has had a change in this run.
+	changed bool
+	// witnesses are the members that can be evidence, and fields are those that members have changed in this run.
+	witnesses []*member
+	fields    map[uint32]bool
 }
 
 // wavesOf returns the waves of a rollout, with the last one. The error names the first invalid field.
@@ -74,7 +89,7 @@ func wavesOf(r *v1alpha1.CinderRollout) (waves []*wave, invalid error) {
 	}
 	for i, spec := range append(slices.Clone(r.Spec.Waves), v1alpha1.RolloutWave{Name: v1alpha1.RestWave}) {
 		w := &wave{
-			RolloutWave: spec, source: r, position: i, suspended: isSuspended(r), soak: spec.Soak.Or(0),
+			RolloutWave: spec, source: r, position: i, earlier: slices.Clone(waves), suspended: isSuspended(r), soak: spec.Soak.Or(0),
 			settle: r.Spec.SettleTime.Or(defaultSettleTime), deadline: r.Spec.ProgressDeadline.Or(defaultProgressDeadline),
 		}
 		if s := spec.ClusterSelector; s != nil && len(s.MatchLabels)+len(s.MatchExpressions) > 0 {

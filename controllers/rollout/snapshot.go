@@ -28,7 +28,7 @@ type stored struct {
 }
 
 func newStored(r *v1alpha1.CinderRollout) *stored {
-	records, _ := decode(r.Status.Record) // without records, nothing is released
+	records, _ := decode(r.Status.Record) // without records, no change begins
 	return &stored{r, records}
 }
 
@@ -64,14 +64,22 @@ func (s *snapshot) operatorUpdate(cinder *v1alpha1.Cinder, id string) Verdict {
 // verdict obeys a suspension before the status has it.
 func (r *stored) verdict(cinder *v1alpha1.Cinder, id string, suspended bool) Verdict {
 	v := Verdict{Rollout: r.Name}
+	if r.Status.Phase != "" {
+		v.UID = r.UID
+	}
 	rec, ok := r.records[digest(string(cinder.UID))]
+	if ok {
+		first := rec.Wave == 0 && (len(r.Spec.Waves) == 0 || !needsApproval(r.Spec.Waves[0]))
+		halted := suspended || r.Status.Phase == v1alpha1.RolloutStopped
+		v.MayReplace = rec.unrepaired() || first && !halted
+	}
 	switch {
 	case id == "":
 		return v
 	case !ok || rec.Change != changeDigest(id) || int(rec.Wave) >= len(r.Status.Waves):
-		v.Message = fmt.Sprintf("CinderRollout %s has not released it yet", r.Name)
+		v.Message = fmt.Sprintf("CinderRollout %s has not given its go-ahead yet", r.Name)
 		return v
-	case rec.has(released) && (rec.has(begun) || !suspended):
+	case rec.has(goAhead) && (rec.has(begun) || !suspended):
 		v.Released = true
 		return v
 	case suspended:
@@ -81,10 +89,11 @@ func (r *stored) verdict(cinder *v1alpha1.Cinder, id string, suspended bool) Ver
 	switch rec.Why {
 	case whyApproval:
 		v.Message += " needs an approval"
-	case whyStopped, whySuspended, whySettling, whyEarlierWave, whyImage, whySuspect, whySlot, whyNoCluster, whyLate:
-		v.Message += " has not released it: " + reasons[rec.Why]
-	default: // the Cinder was not ready for a release, and its own status is newer
-		v.Message += " has not released it yet"
+	case whyStopped, whySuspended, whySettling, whyEarlierWave, whyImage, whySuspect, whySlot, whyNoCluster, whyLate,
+		whyOtherRollout, whyRival, whyEmptyWave, whyUnhealthyWave, whyNoEvidence:
+		v.Message += " gives no go-ahead: " + reasons[rec.Why]
+	default: // the Cinder was not ready for a go-ahead, and its own status is newer
+		v.Message += " has not given its go-ahead yet"
 	}
 	return v
 }

@@ -24,8 +24,8 @@ import (
 const (
 	// watchTime is the time after which a watch is replaced, so that a dead connection is noticed.
 	watchTime = 10 * time.Minute
-	// goneAfter is how many requests in a row must miss the kind before known rollouts count as deleted,
-	// which releases their changes. An API server that has just started can miss it too.
+	// goneAfter is how many requests in a row must miss the kind before known rollouts count as deleted.
+	// An API server that has just started can miss it too.
 	goneAfter = 60
 )
 
@@ -56,7 +56,7 @@ func (c *controller) follow(ctx context.Context) {
 			logged = ""
 		} else if err.Error() != logged {
 			logged = err.Error()
-			c.log.Error(err, "cannot watch CinderRollouts, so changes that need a release wait; check that the CRDs and the roles are those of this version")
+			c.log.Error(err, "cannot watch CinderRollouts, so changes that need a go-ahead wait; check that the CRDs and the roles are those of this version")
 		}
 		select {
 		case <-ctx.Done():

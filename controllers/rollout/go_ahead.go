@@ -16,8 +16,8 @@ import (
 // settleLimit is the multiple of settleTime after which arriving changes delay a change no longer.
 const settleLimit = 3
 
-// evidence is what the Cinders of this run have shown, and what they are trying.
-type evidence struct {
+// trials are what the Cinders of this run have shown, and what they are trying.
+type trials struct {
 	// proven says that a change has succeeded, and provenImages has the images that did up to this wave.
 	proven       bool
 	provenImages map[string]bool
@@ -30,8 +30,8 @@ type evidence struct {
 	earlierImages map[string]bool
 }
 
-func (d *decision) evidence() *evidence {
-	e := &evidence{provenImages: map[string]bool{}, trying: map[string]bool{}, earlierImages: map[string]bool{}}
+func (d *decision) trials() *trials {
+	e := &trials{provenImages: map[string]bool{}, trying: map[string]bool{}, earlierImages: map[string]bool{}}
 	for _, m := range d.members {
 		switch {
 		case m.is(updating), m.is(soaking):
@@ -47,7 +47,7 @@ func (d *decision) evidence() *evidence {
 
 // allows reports whether the change may begin beside the others. The first one of a run is alone until it
 // has succeeded, and so is the first one with each image.
-func (e *evidence) allows(m *member) bool {
+func (e *trials) allows(m *member) bool {
 	switch {
 	case m.setsImage() && e.provenImages[m.image()]:
 		return true
@@ -57,24 +57,27 @@ func (e *evidence) allows(m *member) bool {
 	return !m.setsImage() || !e.trying[m.image()]
 }
 
-// needsApproval says why a waiting change needs an approval, if it does.
-func (e *evidence) needsApproval(m *member) why {
-	switch {
-	case m.has(repair):
-	case m.has(suspect) && !e.provenImages[m.image()]:
-		return whySuspect
-	case m.has(approved):
+// approvalFor says why a waiting change needs an approval, if it does.
+func (d *decision) approvalFor(m *member, e *trials) why {
+	switch doubt, _ := d.doubt(m); {
+	case doubt != whyNone:
+		return doubt
+	case m.isRepair(), m.has(approved):
 	case m.setsImage() && e.earlier && !e.earlierImages[m.image()]:
 		return whyImage
-	case m.wave.Approval == v1alpha1.ApprovalRequired:
+	case needsApproval(m.wave.RolloutWave):
 		return whyApproval
 	}
 	return whyNone
 }
 
-// release walks through the waves, releases what may begin, and notes why the other changes wait.
-func (d *decision) release() {
-	e := d.evidence()
+// giveGoAheads walks through the waves, lets changes begin, and notes why the other changes wait.
+func (d *decision) giveGoAheads() {
+	for _, w := range d.waves {
+		w.collectEvidence()
+	}
+	d.withdrawGoAheads()
+	e := d.trials()
 	// A Cinder whose wave is unknown may be the canary.
 	if slices.ContainsFunc(d.members, func(m *member) bool { return m.away == whyNoCluster && d.expectedBack(m) }) {
 		d.current = d.waves[0]
@@ -87,7 +90,7 @@ func (d *decision) release() {
 			}
 		}
 		behind := d.current != nil
-		holds, unapproved := d.releaseWave(w, behind, e)
+		holds, unapproved := d.decideWave(w, behind, e)
 		if holds && !behind {
 			d.current = w
 		}
@@ -109,15 +112,30 @@ func (d *decision) release() {
 	if len(toApprove) > 0 {
 		var ids strings.Builder
 		for _, m := range toApprove {
+			doubt, _ := d.doubt(m)
 			m.mark(named, true)
-			fmt.Fprintln(&ids, m.cinder.UID, m.change.ID, m.has(suspect))
+			m.mark(doubted, doubt != whyNone)
+			fmt.Fprintln(&ids, m.cinder.UID, m.change.ID, m.has(doubted))
 		}
 		d.status.ApprovalID = shortID(string(d.rollout.UID) + ids.String())
 	}
 }
 
-// releaseWave reports whether later waves wait for this one, and returns the changes that can be approved now.
-func (d *decision) releaseWave(w *wave, behind bool, e *evidence) (holds bool, unapproved []*member) {
+// withdrawGoAheads takes back the unused go-aheads of the changes that have lost their evidence.
+func (d *decision) withdrawGoAheads() {
+	for _, m := range d.members {
+		if !m.is(updating) || !m.change.Waits() {
+			continue
+		}
+		if doubt, _ := d.doubt(m); doubt != whyNone {
+			m.mark(goAhead, false)
+			m.set(waiting, whyNone, d.now)
+		}
+	}
+}
+
+// decideWave reports whether later waves wait for this one, and returns the changes that can be approved now.
+func (d *decision) decideWave(w *wave, behind bool, e *trials) (holds bool, unapproved []*member) {
 	var candidates, alsoNamed []*member
 	for _, m := range w.members {
 		if !m.recorded {
@@ -134,19 +152,19 @@ func (d *decision) releaseWave(w *wave, behind bool, e *evidence) (holds bool, u
 			switch {
 			case !m.change.Waits():
 			case m.Why != whyLate || !m.mayBegin():
-				if e.needsApproval(m) != whyNone {
+				if d.approvalFor(m, e) != whyNone {
 					alsoNamed = append(alsoNamed, m)
 				}
 			case d.halts(m) || behind:
-			case e.needsApproval(m) != whyNone:
+			case d.approvalFor(m, e) != whyNone:
 				unapproved = append(unapproved, m)
 			case e.quiet:
-				m.mark(released, true)
+				m.mark(goAhead, true)
 				e.quiet = false
 			}
 		case waiting:
-			approval := e.needsApproval(m)
-			m.mark(unsettled, !m.has(repair) && !d.reached(d.settledAt(m)))
+			approval := d.approvalFor(m, e)
+			m.mark(unsettled, !m.isRepair() && !d.reached(d.settledAt(m)))
 			restless := m.has(unsettled) && d.reached(m.since().Add(settleLimit*w.settle))
 			// A tenant who sets an image of his own holds nobody: later waves cannot get that image either.
 			holds = holds || !restless && approval != whyImage && approval != whySuspect
@@ -178,7 +196,7 @@ func (d *decision) obstacle(m *member, behind bool, approval why) why {
 		return whySuspended
 	case m.has(unsettled):
 		return whySettling
-	case behind && !m.has(repair):
+	case behind && !m.isRepair():
 		return whyEarlierWave
 	case approval != whyNone:
 		return approval
@@ -188,17 +206,17 @@ func (d *decision) obstacle(m *member, behind bool, approval why) why {
 	return whyNone
 }
 
-func (d *decision) fillSlots(w *wave, candidates []*member, e *evidence) {
+func (d *decision) fillSlots(w *wave, candidates []*member, e *trials) {
 	// Healthy Cinders go first, because only they can show that the change is good.
 	slices.SortStableFunc(candidates, func(a, b *member) int { return cmp.Compare(a.Flags&unhealthy, b.Flags&unhealthy) })
 	free := w.limit(len(w.members)) - count(w.members, func(m *member) bool { return m.is(updating) })
 	for _, m := range candidates {
-		if !m.has(repair) && (free <= 0 || !e.allows(m) || !d.warm(w)) {
+		if !m.isRepair() && (free <= 0 || !e.allows(m) || !d.warm(w)) {
 			m.Why = whySlot
 			continue
 		}
 		m.set(updating, whyNone, d.now)
-		m.mark(released, true)
+		m.mark(goAhead, true)
 		e.trying[m.image()] = true
 		free--
 	}

@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// beginRun forgets the results of the last run when a change arrives at a rollout that has nothing to do.
+func (d *decision) beginRun() {
+	if d.status.Waiting+d.status.Updating > 0 || d.status.StopID != "" ||
+		!slices.ContainsFunc(d.members, func(m *member) bool { return m.hasNewChange() && !d.endedEarlier(m) }) {
+		return
+	}
+	// The change of a skipped Cinder outlives its run, and must not gain evidence by that.
+	for _, w := range d.waves {
+		w.collectEvidence()
+	}
+	for _, m := range d.members {
+		if m.is(skipped) && m.change.Waits() && !m.hasNewChange() {
+			_, w := d.doubt(m)
+			m.mark(leftOver, m.has(leftOver) || w != nil && w.changed)
+		}
+	}
+	for _, m := range d.members {
+		if m.is(updated) || m.is(failed) && !m.hasNewChange() {
+			m.set(past, whyNone, d.now)
+		}
+		if !m.recorded || m.State == past {
+			m.rows = nil
+		}
+	}
+	for _, w := range d.waves {
+		w.changed = false
+	}
+	d.status.Run = d.newRun()
+}
+
+func (d *decision) newRun() *v1alpha1.RolloutRun {
+	return &v1alpha1.RolloutRun{StartTime: metav1.NewTime(d.now.Truncate(time.Second))}
+}
+
+// noteFailure keeps the first failure of the run.
+func (d *decision) noteFailure(m *member) {
+	if d.status.Run == nil {
+		d.status.Run = d.newRun()
+	}
+	if d.status.Run.FirstFailure == "" {
+		d.status.Run.FirstFailure = failureOf(m, reasons[m.Why])
+	}
+}
+
+func failureOf(m *member, reason string) string {
+	return fmt.Sprintf("Cinder %s/%s has failed: %s", m.cinder.Namespace, m.cinder.Name, reason)
+}
+
+// reportRun needs the counts of the next status.
+func (d *decision) reportRun() {
+	s := &d.status
+	busy := s.Waiting+s.Updating > 0 || s.StopID != ""
+	if busy && s.Run == nil {
+		s.Run = d.newRun() // a skipped Cinder is back
+	}
+	if busy || s.Run == nil {
+		return
+	}
+	s.LastRun, s.Run = s.Run, nil
+	s.LastRun.EndTime = new(metav1.NewTime(d.now.Truncate(time.Second)))
+	s.LastRun.RolloutCounts = s.RolloutCounts
+	switch {
+	case s.LastRun.FirstFailure != "":
+		s.LastRun.Result = v1alpha1.RolloutHadFailures
+	case slices.ContainsFunc(d.members, (*member).keepsAChange):
+		s.LastRun.Result = v1alpha1.RolloutSucceeded
+	default:
+		s.LastRun.Result = v1alpha1.RolloutReverted
+	}
+}
+
+// keepsAChange reports whether the Cinder has had a change in this run, and has not reverted all of it.
+func (m *member) keepsAChange() bool {
+	kept := func(r row) bool { return !r.reverted() }
+	return m.recorded && m.State != past && m.change != nil && (len(m.rows) == 0 || slices.ContainsFunc(m.rows, kept))
+}

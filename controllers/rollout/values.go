@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// The limits of status.values, in rows. With more, etcd could refuse the object.
+const (
+	maxChangedRows = 2000
+	maxFailedRows  = 1000
+)
+
+// value is a ChangedValue as digests. field is the path without the name of a backend, so it is the same in all regions.
+type value struct{ path, field, from, to uint32 }
+
+// values are the values of one change. They are empty if they are unknown.
+type values []value
+
+func valuesOf(change *v1alpha1.ChangeStatus) values {
+	if change == nil {
+		return nil
+	}
+	list := make(values, len(change.Values))
+	for i, v := range change.Values {
+		field := v.Field
+		if kind, rest, _ := strings.Cut(field, "/"); kind == v1alpha1.KindCinderBackend || kind == v1alpha1.KindCinderBackupBackend {
+			_, rest, _ = strings.Cut(rest, ".")
+			field = kind + "." + rest
+		}
+		list[i] = value{path: changeDigest(v.Field), field: changeDigest(field), from: changeDigest(v.From), to: changeDigest(v.To)}
+	}
+	return list
+}
+
+func (list values) hasField(field uint32) bool {
+	return slices.ContainsFunc(list, func(v value) bool { return v.field == field })
+}
+
+func (list values) sets(field, to uint32) bool {
+	return slices.ContainsFunc(list, func(v value) bool { return v.field == field && v.to == to })
+}
+
+// row is a value that a Cinder has changed in this run, or a value that has failed. status.values stores these
+// fields in this order, and the next version of the operator reads them.
+type row struct {
+	// Cinder is a digest of the UID.
+	Cinder      uint64
+	Path, Field uint32
+	// From is the value at the start of the run, Base the one before the current change, and To the newest one.
+	From, Base, To uint32
+	// Edited says that the Cinder has had another value than From and To in this run.
+	Edited bool
+	// Failed marks a value that has stopped the rollout in the wave with the index Wave. Only Field and To count then.
+	Failed bool
+	Wave   uint16
+}
+
+// reverted reports whether the Cinder is back at the value with which it began the run.
+func (r row) reverted() bool { return r.From == r.To }
+
+// decodeRows returns the rows of each Cinder, and the failed values. It returns false if data is no list of rows.
+func decodeRows(data []byte) (byCinder map[uint64][]row, failed []row, ok bool) {
+	list := make([]row, len(data)/binary.Size(row{}))
+	if n, err := binary.Decode(data, binary.BigEndian, list); err != nil || n != len(data) {
+		return nil, nil, false
+	}
+	byCinder = map[uint64][]row{}
+	for _, r := range list {
+		if r.Failed {
+			failed = append(failed, r)
+		} else {
+			byCinder[r.Cinder] = append(byCinder[r.Cinder], r)
+		}
+	}
+	return byCinder, failed, true
+}
+
+// encodeRows leaves out the Cinders that do not fit. Those of the first waves matter most.
+func (d *decision) encodeRows() []byte {
+	var list []row
+	for _, w := range d.waves {
+		for _, m := range w.members {
+			if len(list)+len(m.rows) <= maxChangedRows {
+				list = append(list, m.rows...)
+			} else if m.recorded && slices.ContainsFunc(m.rows, func(r row) bool { return r.Edited }) {
+				m.mark(valuesLost, true)
+			}
+		}
+	}
+	data, _ := binary.Append(nil, binary.BigEndian, append(list, d.failedValues...)) // fails only for a type without a fixed size
+	return data
+}
+
+// keepRows makes the values of a change that has begun the base of the next one.
+func (m *member) keepRows() {
+	for i := range m.rows {
+		m.rows[i].Base = m.rows[i].To
+	}
+}
+
+// updateRows enters the values of the current change. A value that the change has lost is back at its base.
+func (m *member) updateRows() {
+	for i := range m.rows {
+		r := &m.rows[i]
+		to := r.Base
+		if j := slices.IndexFunc(m.values, func(v value) bool { return v.path == r.Path }); j >= 0 {
+			to = m.values[j].to
+		}
+		r.Edited = r.Edited || to != r.To
+		r.To = to
+	}
+	for _, v := range m.values {
+		if !slices.ContainsFunc(m.rows, func(r row) bool { return r.Path == v.path }) {
+			m.rows = append(m.rows, row{Cinder: m.Cinder, Path: v.path, Field: v.field, From: v.from, Base: v.from, To: v.to})
+		}
+	}
+}
+
+// unprovenValues returns the values of the change, and those of a change that it has replaced before its success.
+func (m *member) unprovenValues() values {
+	list := slices.Clone(m.values)
+	for _, r := range m.rows {
+		if m.has(follows) && !r.reverted() {
+			list = append(list, value{field: r.Field, to: r.To})
+		}
+	}
+	return list
+}
+
+func (m *member) hasRow(field uint32) bool {
+	return slices.ContainsFunc(m.rows, func(r row) bool { return r.Field == field })
+}
