@@ -34,6 +34,8 @@ type CinderFacts struct {
 	// WithoutHubWorkloads says that the operator runs no workloads on the hub, so a new Cinder must
 	// name a target cluster.
 	WithoutHubWorkloads bool
+	// Backends are the CinderBackends of the Cinder. They matter only if the release of the spec is not the installed one.
+	Backends []v1alpha1.CinderBackend
 }
 
 // ValidateCinder validates a Cinder on create and on update. old is nil on create.
@@ -49,7 +51,7 @@ func ValidateCinder(obj, old *v1alpha1.Cinder, facts CinderFacts) (warnings []st
 		c.invalid(field.NewPath("metadata", "name"), obj.Name, "the operator names the database user after the Cinder, and MariaDB reserves this name; choose another one")
 	}
 	c.release(obj, old)
-	c.upgrade(obj, old)
+	c.upgrade(obj, old, facts.Backends)
 	c.cinderSpec(obj, old)
 	c.maintenance(&obj.Spec)
 	c.targetCluster(obj, old, facts)

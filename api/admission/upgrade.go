@@ -4,14 +4,13 @@
 package admission
 
 import (
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
 // upgrade warns of a release or an image that the controller will not install. It rejects nothing:
 // users may change the release and the image in two steps, and must be able to undo each.
-func (c *check) upgrade(obj, old *v1alpha1.Cinder) {
+func (c *check) upgrade(obj, old *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) {
 	wanted := obj.Spec.OpenStackRelease
 	if !patternRelease.MatchString(wanted) {
 		return
@@ -23,24 +22,17 @@ func (c *check) upgrade(obj, old *v1alpha1.Cinder) {
 		return
 	}
 	// The former spec does not count: it may have a release that the controller never installed.
-	switch status := old.Status; {
-	case status.InstalledRelease == "", wanted == status.InstalledRelease:
-		// This is the first installation, no upgrade, or the abort of an upgrade.
-	case status.UpgradePhase != "":
-		if wanted != status.TargetRelease {
-			c.warn("spec.openStackRelease: an upgrade from %[1]s to %[2]s is in progress, so the operator does not install %[3]s: set %[2]s to continue, or %[1]s to abort",
-				status.InstalledRelease, status.TargetRelease, wanted)
-		}
+	next := &v1alpha1.Cinder{ObjectMeta: obj.ObjectMeta, Spec: obj.Spec, Status: old.Status}
+	next.Spec.Image = v1alpha1.ImageSpec{} // it has its own warning
+	switch v := upgrade.Of(next, backends); {
+	case v.Action != upgrade.Hold, v.Pending():
+	case v.Reason == v1alpha1.ReasonStaleServices:
+		c.warn("spec.openStackRelease: this upgrade waits until the stale services are gone; the condition Upgradeable names them")
+	case v.Reason == v1alpha1.ReasonDowngradeNotSupported:
+		c.warn("spec.openStackRelease: the operator does not start this downgrade: %s", v.Message)
+	case v.Reason == v1alpha1.ReasonUpgradeTargetChanged, v.Reason == v1alpha1.ReasonImageReleaseMismatch:
+		c.warn("spec.openStackRelease: %s", v.Message)
 	default:
-		switch reason, message := v1alpha1.CheckUpgradePath(status.InstalledRelease, wanted); reason {
-		case v1alpha1.ReasonDowngradeNotSupported:
-			c.warn("spec.openStackRelease: the operator does not start this downgrade: %s", message)
-		case v1alpha1.ReasonUpgradePathInvalid, v1alpha1.ReasonVersionParseError:
-			c.warn("spec.openStackRelease: the operator does not start this upgrade: %s", message)
-		default:
-			if meta.IsStatusConditionFalse(status.Conditions, v1alpha1.ConditionUpgradeable) && obj.Annotations[v1alpha1.AnnotationIgnoreStaleServices] != "true" {
-				c.warn("spec.openStackRelease: this upgrade waits until the stale services are gone; the condition Upgradeable names them")
-			}
-		}
+		c.warn("spec.openStackRelease: the operator does not start this upgrade: %s", v.Message)
 	}
 }

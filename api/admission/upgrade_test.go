@@ -16,6 +16,7 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 	installed := S{InstalledRelease: "2026.2"}
 	running := S{InstalledRelease: "2026.2", TargetRelease: "2027.1", UpgradePhase: v1alpha1.UpgradePhaseMigrating}
 	stale := S{InstalledRelease: "2026.2", Conditions: []metav1.Condition{{Type: v1alpha1.ConditionUpgradeable, Status: metav1.ConditionFalse}}}
+	moved := S{InstalledRelease: "2026.2", Schema: &v1alpha1.SchemaStatus{Database: "old:3306/cinder"}}
 	const (
 		skip      = "does not start this upgrade: release 2026.2 is installed and 2027.2 skips a release: upgrade to 2027.1 first"
 		downgrade = "does not start this downgrade: release 2026.2 is installed"
@@ -41,7 +42,8 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 		"the correction of a downgrade":          {installed, "2026.1", "2026.2", "2026.2", nil},
 		"another change during an upgrade":       {running, "2027.1", "2027.1", "2027.1", nil},
 		"the abort of an upgrade":                {running, "2027.1", "2026.2", "2026.2", nil},
-		"another release during an upgrade":      {running, "2027.1", "2027.2", "2027.2", []string{"set 2027.1 to continue, or 2026.2 to abort"}},
+		"another release during an upgrade":      {running, "2027.1", "2027.2", "2027.2", []string{"set it to 2027.1 to continue, or to 2026.2 to abort"}},
+		"the next release with another database": {moved, "2026.2", "2027.1", "2027.1", []string{"were changed together"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := newCinder()
@@ -56,4 +58,13 @@ func TestUpgrade_WarnsOfWhatTheControllerHolds(t *testing.T) {
 			wantWarnings(t, warnings, tc.warn)
 		})
 	}
+}
+
+func TestUpgrade_WarnsOfTheImageOfABackend(t *testing.T) {
+	obj, old := newCinder(), newCinder()
+	obj.Spec.OpenStackRelease, obj.Spec.Image.Tag, old.Status.InstalledRelease = "2027.1", "2027.1", "2026.2"
+	backend := v1alpha1.CinderBackend{Spec: v1alpha1.CinderBackendSpec{Image: &v1alpha1.ImageSpec{Tag: "2026.2"}}}
+	warnings, errs := ValidateCinder(obj, old, CinderFacts{Backends: []v1alpha1.CinderBackend{backend}})
+	wantErrors(t, errs, nil)
+	wantWarnings(t, warnings, []string{"does not belong to release 2027.1"})
 }

@@ -53,7 +53,6 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	status := pipeline.NewStatusWriter(cr, conditionsOf)
 	p := r.env.NewPass(cr, target)
 	p.Facts.PullPolicy = r.DefaultImagePullPolicy
-	spec := cr.Spec
 	var res ctrl.Result
 	if cr.DeletionTimestamp.IsZero() || cr.Paused() {
 		res, err = r.reconcileNormal(ctx, p, err)
@@ -65,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	}
 	res, err = r.observeAfter(ctx, p, res, err)
 	r.state.Update(ctx, p)
-	cr.Spec = spec // the pass may have run with the spec that was applied last
+	p.EndServe()
 	changes.Observe(ctx, p)
 	return r.finish(ctx, p, status, res, err)
 }

@@ -6,14 +6,11 @@ package cinder
 import (
 	"cmp"
 	"context"
-	"errors"
 	"time"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
@@ -105,32 +102,6 @@ func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass
 		OnError: r.handleStepError,
 		Metrics: metrics,
 	}
-}
-
-// runSteps runs the pipeline inside the records of the release and of the applied specs.
-func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass) (res ctrl.Result, err error) {
-	database.Retain(ctx, p)
-	withdrawErr := backends.WithdrawHostAccess(ctx, p)
-	var appliedErr error
-	recordErr := database.WithReleaseRecord(ctx, p, func() {
-		appliedErr = r.changes.Run(ctx, p, func() { res, err = r.steps.Run(ctx, p) })
-	})
-	if recordErr = cmp.Or(recordErr, appliedErr, withdrawErr); recordErr == nil {
-		if after := p.RequeueAfter(); err == nil && after > 0 && (res.IsZero() || after < res.RequeueAfter) {
-			res.RequeueAfter = after
-		}
-		return res, err
-	}
-	pipeline.LogEarlyEnd(ctx, "", recordErr.Error())
-	res, handled := r.handleStepError(p, "", recordErr)
-	if !handled {
-		p.SetUnknown(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonReconcileError, recordErr.Error())
-		err = errors.Join(err, recordErr)
-	}
-	if err != nil {
-		return ctrl.Result{}, err
-	}
-	return res, nil
 }
 
 // reconcileDatabase applies the NetworkPolicy first, because the first Job needs it, and many passes

@@ -1,5 +1,15 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package change decides whether a change of the specs begins or waits.
+// Package change decides whether a change of the specs begins or waits. All of it is pure.
+//
+// Decide returns the Plan of a pass:
+//
+//  1. It finds the specs with which the services run (applied.go). They come from the Record, if the hub can confirm it (trust.go).
+//  2. If the specs on the hub restart no service, they are the plan.
+//  3. Otherwise the change begins if it is urgent (urgent.go), or if its window, its rollout (rollout.go) and the running work
+//     allow it (wait.go). Until then the plan has the applied specs, so the steps still repair drift and apply rotated credentials.
+//
+// Plan.After then ends the changes that the steps have completed, and decides on an update of the operator (after.go).
+// Between is the same prediction for a dry run.
 package change

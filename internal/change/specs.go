@@ -95,27 +95,51 @@ func unlessEmpty[T any](value T) *T {
 	return &value
 }
 
-// Revision returns a short digest of all that can wait.
-func (s Specs) Revision() string {
+// revisionLength is the length of a revision and of the ID of a change.
+const revisionLength = 10
+
+// Digest returns a digest of all that can wait.
+func (s Specs) Digest() string {
 	text, _ := json.Marshal(s.WithImmediate(&v1alpha1.CinderSpec{})) //nolint:errchkjson // the API server has encoded these types before
-	return render.Digest(string(text))[:10]
+	return render.Digest(string(text))
 }
+
+// Revision returns the start of Digest.
+func (s Specs) Revision() string { return RevisionOf(s.Digest()) }
+
+// RevisionOf returns the revision of the specs with this digest.
+func RevisionOf(digest string) string { return digest[:revisionLength] }
 
 // Changed names the fields of the Cinder and the backends that differ in after, apart from fields that never wait.
 func (s Specs) Changed(after Specs) []string {
-	fields := func(s Specs) map[string]any {
-		// The webhooks add their defaults with the user's next edit.
-		c := &v1alpha1.Cinder{Spec: *s.Cinder.DeepCopy()}
-		admission.DefaultCinder(c)
-		return fieldsOf(Specs{Cinder: c.Spec}.WithImmediate(&v1alpha1.CinderSpec{}).Cinder)
-	}
-	names := differences("spec.", fields(s), fields(after))
+	names := differences("spec.", s.fieldsThatWait(), after.fieldsThatWait())
 	names = append(names, differences(v1alpha1.KindCinderBackend+"/", s.Backends, after.Backends)...)
 	return append(names, differences(v1alpha1.KindCinderBackupBackend+"/", s.BackupBackends, after.BackupBackends)...)
 }
 
+// fieldsThatWait returns the spec of the Cinder as a JSON tree. It has the defaults, which the webhooks add with the
+// user's next edit.
+func (s Specs) fieldsThatWait() map[string]any {
+	c := &v1alpha1.Cinder{Spec: *s.Cinder.DeepCopy()}
+	admission.DefaultCinder(c)
+	return fieldsOf(Specs{Cinder: c.Spec}.WithImmediate(&v1alpha1.CinderSpec{}).Cinder)
+}
+
+// WithImagesOf returns s with the release and the images of from.
+func (s Specs) WithImagesOf(from Specs) Specs {
+	s.Cinder.OpenStackRelease, s.Cinder.Image = from.Cinder.OpenStackRelease, from.Cinder.Image
+	s.Backends = maps.Clone(s.Backends)
+	for name, spec := range s.Backends {
+		if earlier, ok := from.Backends[name]; ok {
+			spec.Image = earlier.Image
+			s.Backends[name] = spec
+		}
+	}
+	return s
+}
+
 func fieldsOf(spec any) (fields map[string]any) {
-	text, _ := json.Marshal(spec) //nolint:errchkjson // see Revision
+	text, _ := json.Marshal(spec) //nolint:errchkjson // see Digest
 	_ = json.Unmarshal(text, &fields)
 	return fields
 }

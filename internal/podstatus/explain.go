@@ -32,6 +32,11 @@ const (
 	SidecarRuns         Kind = "SidecarRuns" // after the container of a Job has ended
 )
 
+// IsFault reports whether a pod fails in a way that a change of its spec can cause, and that no normal start shows.
+func (k Kind) IsFault() bool {
+	return slices.Contains([]Kind{Refused, Unschedulable, ImagePull, MountFailed, CannotStart, Crashed, DatabaseUnreachable}, k)
+}
+
 // Cause says why a workload does not run. The message stays the same while the cause does.
 type Cause struct {
 	Kind    Kind

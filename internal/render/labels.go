@@ -10,6 +10,9 @@ const (
 	LabelComponent = "app.kubernetes.io/component"
 	LabelManagedBy = "app.kubernetes.io/managed-by"
 
+	// LabelAppliedSpecs, on the Deployment of the scheduler, has a digest of the specs that were applied last.
+	LabelAppliedSpecs = "cinder.openstack.c5c3.io/applied-specs"
+
 	// AppName and ManagedBy are the values of LabelName and LabelManagedBy on every child.
 	AppName   = "cinder"
 	ManagedBy = "cinder-operator"

@@ -34,7 +34,7 @@ var (
 )
 
 // api are the rooms that everything above them may read.
-var api = []string{"api/v1alpha1", "api/catalog", "api/admission", "internal/address", "internal/decode"}
+var api = []string{"api/v1alpha1", "api/catalog", "api/admission", "internal/address", "internal/decode", "internal/upgrade"}
 
 // steps is the folder of the parts of the Cinder controller.
 const steps = "controllers/cinder/internal/"
@@ -55,7 +55,8 @@ var rooms = []room{
 	{folder: "api/v1alpha1", may: []string{"internal/decode"}, mayNot: multicluster},
 	{folder: "api/catalog", mayNot: join(clients, multicluster)},
 	{folder: "internal/address", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster)},
-	{folder: "api/admission", may: []string{"api/v1alpha1", "api/catalog"}, mayNot: multicluster},
+	{folder: "internal/upgrade", may: []string{"api/v1alpha1", "internal/address"}, mayNot: join(clients, multicluster)},
+	{folder: "api/admission", may: []string{"api/v1alpha1", "api/catalog", "internal/upgrade"}, mayNot: multicluster},
 
 	{folder: "clusters", may: []string{
 		"api/v1alpha1", "clusters/target", "clusters/internal/remote", "clusters/internal/registration", "clusters/internal/informers",
@@ -98,7 +99,7 @@ var rooms = []room{
 	{folder: steps + "sharing", may: belowSteps},
 	{folder: steps + "probes", may: join(belowSteps, []string{"internal/report"})},
 	{folder: steps + "state", may: join(belowSteps, []string{"internal/report", steps + "jobs", steps + "probes"})},
-	{folder: steps + "changes", may: join(belowSteps, []string{"internal/report", "internal/change", "internal/render/restarts", "controllers/rollout", steps + "database"})},
+	{folder: steps + "changes", may: join(belowSteps, []string{"internal/report", "internal/change", "controllers/rollout", steps + "database"})},
 	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: "controllers/rollout", may: []string{"api/v1alpha1", "controllers/pipeline"}, helper: true},

@@ -149,8 +149,16 @@ func cinder(opts Options) func(_ context.Context, obj, old *v1alpha1.Cinder) ([]
 				return nil, nil, fmt.Errorf("get PriorityClass %s: %w", name, err)
 			}
 		}
+		var unread []string
+		if old != nil && old.Status.InstalledRelease != "" && old.Status.InstalledRelease != obj.Spec.OpenStackRelease && old.Generation != obj.Generation {
+			// The backends decide only a warning, so a failed read refuses nothing.
+			specs, err := opts.readSpecs(ctx, obj)
+			if facts.Backends = specs.Backends; err != nil {
+				unread = append(unread, "cannot say whether the image of a backend holds this upgrade: "+err.Error())
+			}
+		}
 		warnings, errs := admission.ValidateCinder(obj, old, facts)
-		return warnings, errs, nil
+		return append(warnings, unread...), errs, nil
 	}
 }
 

@@ -141,7 +141,7 @@ func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
 	}
 	undecodable := b.DecodeErrors.Spec()
 	var credentials credentialState
-	switch credentials, b.problem = credentialStateOf(b.Status.Conditions); {
+	switch credentials, b.problem = servedCredentials(b.Name, b.Status.Conditions, p.Facts.EarlierBackends); {
 	case b.refusal != "":
 		b.skip(p, b.refusal)
 	case undecodable != nil:

@@ -36,7 +36,7 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 		p.SetFalse(v1alpha1.ConditionBackupBackendReady, v1alpha1.ReasonWaitingForBackupBackend, "%s", missing)
 		return ctrl.Result{RequeueAfter: p.Intervals.SecretPolling}, nil
 	}
-	choice, fault := selectBackupTarget(targets), ""
+	choice, fault := selectBackupTarget(targets, p.Facts.EarlierBackupBackends), ""
 	var projectErr, holdErr error
 	if choice.target != nil {
 		fault, projectErr = applyBackupSecret(ctx, p, choice.target)
@@ -44,7 +44,7 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 	switch {
 	case pass.EndsPass(projectErr):
 		return ctrl.Result{}, projectErr
-	case projectErr != nil, fault != "" && p.Facts.BackupChangeWaits:
+	case projectErr != nil, fault != "" && len(p.Facts.EarlierBackupBackends) > 0:
 		// It keeps its last configuration, as after a failed read of its credentials.
 		choice.unknown = append(choice.unknown, choice.target)
 		holdErr = freezeBackup(ctx, p, []*v1alpha1.CinderBackupBackend{choice.target})
@@ -94,11 +94,11 @@ type backupSelection struct {
 }
 
 // selectBackupTarget returns the only target with usable credentials. With several it selects none.
-func selectBackupTarget(targets []v1alpha1.CinderBackupBackend) backupSelection {
+func selectBackupTarget(targets []v1alpha1.CinderBackupBackend, earlier []string) backupSelection {
 	var c backupSelection
 	for i := range targets {
 		t := &targets[i]
-		state, why := credentialStateOf(t.Status.Conditions)
+		state, why := servedCredentials(t.Name, t.Status.Conditions, earlier)
 		if err := t.DecodeErrors.Spec(); err != nil {
 			state, why = credentialsUnknown, err.Error()
 		}

@@ -68,7 +68,7 @@ func TestBackupBackend_IsTheOnlyReadyOne(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			choice := selectBackupTarget(c.targets)
+			choice := selectBackupTarget(c.targets, nil)
 			if got := choice.target; (got == nil) != (c.chosen == "") || got != nil && got.Name != c.chosen {
 				t.Errorf("chosen is %v, want %q", got, c.chosen)
 			}

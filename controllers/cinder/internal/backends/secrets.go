@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -47,6 +48,15 @@ func credentialStateOf(conds []metav1.Condition) (credentialState, string) {
 		return credentialsWaiting, c.Message
 	}
 	return credentialsUnknown, c.Message
+}
+
+// servedCredentials is credentialStateOf for a backend that may be served with an earlier spec. Its status says nothing
+// about that spec, so the step reads the credentials itself.
+func servedCredentials(name string, conds []metav1.Condition, earlier []string) (credentialState, string) {
+	if slices.Contains(earlier, name) {
+		return credentialsReady, ""
+	}
+	return credentialStateOf(conds)
 }
 
 // CredentialsText returns all that a Cinder reads from the status of a backend.

@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package changes lets a change wait that restarts pods or migrates the schema. Reconciler.Run surrounds the steps
-// of a pass:
+// Package changes does the reads and writes around the decision of package change. A pass calls, in this order:
 //
-//  1. It loads the record of what was applied last (record.go), which lies beside the children and so survives the hub.
-//  2. If the specs on the hub would restart a service, decide in wait.go says whether they may. Otherwise the
-//     steps get the stored specs (specs.go), so they still repair drift and apply rotated credentials.
-//  3. Stored specs do not help against a new operator, which renders them in another way. So each Deployment keeps
-//     its pod template until the update is released, or until its pods must restart anyway (templates.go).
-//  4. It stores the record, and writes the status (status.go).
+//  1. Read reads the backends, the Deployments and the record of what was applied last (record.go). The record lies
+//     beside the children, and so survives the hub.
+//  2. Decide makes the plan.
+//  3. Store stores a record with new specs.
+//  4. Serve gives the specs of the plan to the steps (serve.go). Stored specs do not help against a new operator, which
+//     renders them in another way. So each Deployment keeps its pod template until the update has its go-ahead, or
+//     until its pods must restart anyway (templates.go).
+//  5. Report stores what the steps have completed, and writes the status (status.go).
 package changes

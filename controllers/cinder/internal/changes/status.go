@@ -17,43 +17,50 @@ import (
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/change"
 )
 
 // maxListed limits a list in a message. The status has the whole list.
 const maxListed = 6
 
-// report writes the record to the status.
-func (r *run) report() {
+// show writes the record to the status.
+func (r *Run) show(record *change.Record) {
 	p, status := r.p, &r.p.Cinder.Status
-	if r.Specs != nil {
-		status.AppliedRevision = r.Specs.Revision()
+	if r.digest != "" {
+		status.AppliedRevision, status.AppliedDigest = change.RevisionOf(r.digest), r.digest
 	}
-	for _, c := range []struct {
-		is    *change
-		shown **v1alpha1.ChangeStatus
-	}{{r.Change, &status.Change}, {r.Update, &status.OperatorUpdate}} {
-		was := *c.shown
-		if *c.shown = nil; c.is == nil {
-			continue
-		}
-		*c.shown = c.is.ChangeStatus.DeepCopy()
-		if was.Waits() && was.ID == c.is.ID && !c.is.waits() {
-			p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventChangeReleased, subject(c.is, r.Update)+" begins, and restarts "+list(c.is.Restarts))
-		}
+	announceBegin(p, status.Change, record.Change, subject(record.Change, nil))
+	announceBegin(p, status.OperatorUpdate, record.Update, subject(record.Update, record.Update))
+	if c := record.Previous; c != nil && c.Partial && (status.PreviousChange == nil || status.PreviousChange.ID != c.ID) {
+		p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventChangeReleased, subject(c, nil)+" begins without the upgrade, and restarts "+list(c.Restarts))
 	}
-	setUpToDate(p, r.Change, r.Update)
+	status.Change, status.PreviousChange, status.OperatorUpdate = statusOf(record.Change), statusOf(record.Previous), statusOf(record.Update)
+	setUpToDate(p, record.Change, record.Previous, record.Update)
 }
 
-// setUpToDate describes both changes. The reason is that of the first one that is not applied.
-func setUpToDate(p *pass.Pass, specs, update *change) {
+func statusOf(c *change.Change) *v1alpha1.ChangeStatus {
+	if c == nil {
+		return nil
+	}
+	return c.DeepCopy()
+}
+
+func announceBegin(p *pass.Pass, was *v1alpha1.ChangeStatus, is *change.Change, subject string) {
+	if was.Waits() && is != nil && was.ID == is.ID && !is.Waits() {
+		p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventChangeReleased, subject+" begins, and restarts "+list(is.Restarts))
+	}
+}
+
+// setUpToDate describes the changes. The reason is that of the first one that is not applied.
+func setUpToDate(p *pass.Pass, specs, previous, update *change.Change) {
 	var reason string
 	var messages []string
-	for _, c := range []*change{specs, update} {
+	for _, c := range []*change.Change{specs, previous, update} {
 		switch {
-		case c.inProgress():
+		case c.InProgress():
 			reason = cmp.Or(reason, v1alpha1.ReasonChangeInProgress)
 			messages = append(messages, subject(c, update)+" is in progress, and restarts "+list(c.Restarts))
-		case c.waits():
+		case c.Waits():
 			reason = cmp.Or(reason, string(c.State))
 			messages = append(messages, waitingMessage(p.Cinder, subject(c, update), c))
 		}
@@ -69,23 +76,23 @@ func setUpToDate(p *pass.Pass, specs, update *change) {
 	p.SetTrue(v1alpha1.ConditionUpToDate, v1alpha1.ReasonUpToDate, message)
 }
 
-func subject(c, update *change) string {
+func subject(c, update *change.Change) string {
 	switch {
 	case c == update:
 		return "the update of the operator"
-	case len(c.Changed) > 0:
+	case c != nil && len(c.Changed) > 0:
 		return "the change of " + list(c.Changed)
 	}
 	return "a change of the specs"
 }
 
-func waitingMessage(cr *v1alpha1.Cinder, subject string, c *change) string {
+func waitingMessage(cr *v1alpha1.Cinder, subject string, c *change.Change) string {
 	if len(c.Restarts) > 0 {
 		subject += " will restart " + list(c.Restarts) + ", and"
 	}
 	message := subject + " waits"
-	if c.why != "" {
-		message += ": " + c.why
+	if c.Why != "" {
+		message += ": " + c.Why
 	}
 	switch c.State {
 	case v1alpha1.ChangeUpgradeHeld, v1alpha1.ChangePaused, v1alpha1.ChangeTargetClusterUnavailable:
@@ -121,20 +128,26 @@ func Observe(ctx context.Context, p *pass.Pass) {
 	}
 	switch revision, shown := wantedSpecs(p).Revision(), status.Change; {
 	case revision == status.AppliedRevision && shown.Waits():
-		status.Change = nil
-	case revision == status.AppliedRevision, shown.Waits() && shown.ID == idOf(revision, shown.Since):
+		status.Change, status.PreviousChange = status.PreviousChange, nil
+	case revision == status.AppliedRevision, shown.Waits() && shown.ID == change.ID(revision, shown.Since):
 	default:
 		since := metav1.NewTime(p.Now().Truncate(time.Second))
-		status.Change = &v1alpha1.ChangeStatus{ID: idOf(revision, since), Since: since}
+		status.Change = &v1alpha1.ChangeStatus{ID: change.ID(revision, since), Since: since}
+		switch {
+		case shown.Waits():
+			status.Change.Rollout = shown.Rollout
+		case shown != nil && shown.State == v1alpha1.ChangeInProgress:
+			status.PreviousChange = shown
+		}
 	}
-	var changes [2]*change
-	for i, shown := range []*v1alpha1.ChangeStatus{status.Change, status.OperatorUpdate} {
+	var changes [3]*change.Change
+	for i, shown := range []*v1alpha1.ChangeStatus{status.Change, status.PreviousChange, status.OperatorUpdate} {
 		if shown.Waits() {
 			shown.State, shown.Until = state, nil
 		}
 		if shown != nil {
-			changes[i] = &change{ChangeStatus: *shown, why: why}
+			changes[i] = &change.Change{ChangeStatus: *shown, Why: why}
 		}
 	}
-	setUpToDate(p, changes[0], changes[1])
+	setUpToDate(p, changes[0], changes[1], changes[2])
 }

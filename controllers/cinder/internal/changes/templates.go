@@ -6,7 +6,6 @@ package changes
 import (
 	"context"
 	"encoding/json"
-	"maps"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -16,25 +15,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/controllers/rollout"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
 
-// template is what the operator knows about the pod template of one Deployment.
-type template struct {
-	// Operator is the version of the operator that has compared the template with its own.
-	Operator string `json:"operator"`
-	// Kept is a digest of the template, if that operator would change it.
-	Kept string `json:"kept,omitempty"`
-	// Intent is a digest of the template that it would apply. If this changes, an input has changed.
-	Intent string `json:"intent,omitempty"`
-}
-
 // keepTemplate implements Pass.Keep.
-func (r *run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
-	t, live := r.Templates[intent.Name], &appsv1.Deployment{}
+func (r *Run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
+	t, live := r.templates[intent.Name], &appsv1.Deployment{}
 	if t.Operator == r.Version && t.Kept == "" {
 		return nil, nil
 	}
@@ -43,34 +32,36 @@ func (r *run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*app
 		return nil, err
 	}
 	if !keep {
-		t, live = template{Operator: r.Version}, nil
+		t, live = change.Template{Operator: r.Version}, nil
 	}
-	if r.Templates == nil {
-		r.Templates = map[string]template{}
+	if r.templates == nil {
+		r.templates = map[string]change.Template{}
 	}
-	r.Templates[intent.Name] = t
+	r.templates[intent.Name] = t
 	return live, nil
 }
 
-// mustKeep reports whether the update of the operator is the only reason to restart the pods, and is not released.
+// mustKeep reports whether the update of the operator is the only reason to restart the pods, and has no go-ahead.
 // It reads the Deployment into live, and updates t.
-func (r *run) mustKeep(ctx context.Context, t *template, intent, live *appsv1.Deployment) (bool, error) {
-	p := r.p
-	released := r.Update.inProgress() && r.Update.Revision == r.Version
-	restarts := r.Change.inProgress() && !r.Change.Written && slices.Contains(r.Change.Restarts, intent.Labels[render.LabelComponent])
-	if released || restarts || r.Installing {
+func (r *Run) mustKeep(ctx context.Context, t *change.Template, intent, live *appsv1.Deployment) (bool, error) {
+	p, record := r.p, &r.plan.Record
+	goAhead := record.Update.InProgress() && record.Update.Revision == r.Version
+	running := record.Running()
+	restarts := running != nil && !running.Written && slices.Contains(running.Restarts, intent.Labels[render.LabelComponent])
+	if goAhead || restarts || record.Installing {
 		return false, nil
 	}
 	if err := p.Scope.Get(ctx, intent.Name, live); err != nil || !live.DeletionTimestamp.IsZero() {
 		return false, client.IgnoreNotFound(err)
 	}
 	if t.Operator != r.Version {
-		// A template that the API server refuses waits as well: the first Cinder then shows the error.
-		preview, err := projection.Preview(ctx, p.Scope, intent, live)
-		if pass.EndsPass(err) || err == nil && equality.Semantic.DeepEqual(preview.Spec.Template, live.Spec.Template) {
+		switch preview, err := projection.Preview(ctx, p.Scope, intent, live); {
+		case apierrors.IsInvalid(err):
+			// The API server has accepted the live template, so this one differs. The first Cinder that gets it shows the error.
+		case err != nil, equality.Semantic.DeepEqual(preview.Spec.Template, live.Spec.Template):
 			return false, err
 		}
-		*t = template{Operator: r.Version, Kept: digestOf(live)}
+		*t = change.Template{Operator: r.Version, Kept: digestOf(live)}
 	}
 	// While a step keeps an earlier configuration, the intent differs although no input has changed.
 	if !p.Facts.KeepsOldConfig && !p.Facts.AnyBackend(pass.KeepConfig, pass.Freeze) {
@@ -193,40 +184,4 @@ func sourcesOf(v corev1.Volume) (sources []client.Object) {
 		}
 	}
 	return sources
-}
-
-// decideUpdate decides about the templates that the steps have kept. The next pass applies them, so the record has
-// the release before any pod restarts.
-func (r *run) decideUpdate(ctx context.Context) {
-	p, last := r.p, r.Update
-	maps.DeleteFunc(r.Templates, func(name string, _ template) bool {
-		_, applied := p.Facts.RolledOut[name]
-		return r.services[name] == "" && !applied
-	})
-	var names []string
-	for name, t := range r.Templates {
-		if t.Kept != "" {
-			names = append(names, r.services[name])
-		}
-	}
-	switch {
-	case len(names) == 0 && last.waits():
-		r.Update = nil
-	case len(names) == 0, last.inProgress() && last.Revision == r.Version:
-	default:
-		c := r.next(last, p.Cinder.Status.OperatorUpdate, r.Version)
-		c.Restarts = slices.Sorted(slices.Values(names))
-		verdict := r.followRollout(ctx)
-		switch {
-		case verdict.Message != "":
-		case r.Rollouts != nil:
-			verdict = r.Rollouts.OperatorUpdate(ctx, p.Cinder, c.ID)
-		default:
-			verdict = rollout.Verdict{Released: true}
-		}
-		r.advance(c, last, situation{verdict: verdict})
-		if r.Update = c; !c.waits() {
-			p.PollAfter(p.Intervals.NextPass)
-		}
-	}
 }

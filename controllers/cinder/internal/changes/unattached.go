@@ -11,29 +11,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	pure "c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// noteUnattached records the backends that the steps do not get.
-func (r *run) noteUnattached(served pure.Specs) {
-	r.Unattached = r.released
+// unattached returns the backends that the steps do not get.
+func (r *Run) unattached(served change.Specs) []string {
+	names := r.freed
 	for _, b := range r.p.Backends {
 		if _, ok := served.Backends[b.Name]; !ok && b.DeletionTimestamp.IsZero() {
-			r.Unattached = append(r.Unattached, b.Name)
+			names = append(names, b.Name)
 		}
 	}
+	return names
 }
 
-// releaseUnattached lets a deleted backend go that has never been attached. A detach would first start its
+// freeUnattached lets a deleted backend go that has never been attached. A detach would first start its
 // volume service, and restart the backup service for it.
-func (r *run) releaseUnattached(ctx context.Context) error {
+func (r *Run) freeUnattached(ctx context.Context) error {
 	p := r.p
 	var others []v1alpha1.CinderBackend
 	// The service in the database then belongs to the other Cinder.
 	neverStarted := p.Cinder.Status.InstalledRelease == "" && p.HadReason(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseInUse)
 	for _, b := range p.Backends {
-		if b.DeletionTimestamp.IsZero() || !neverStarted && !slices.Contains(r.Unattached, b.Name) || r.services[render.VolumeName(p.Cinder.Name, b.Name)] != "" {
+		if b.DeletionTimestamp.IsZero() || !neverStarted && !slices.Contains(r.in.Record.Unattached, b.Name) || r.in.Services[render.VolumeName(p.Cinder.Name, b.Name)] != "" {
 			others = append(others, b)
 			continue
 		}
@@ -42,7 +43,7 @@ func (r *run) releaseUnattached(ctx context.Context) error {
 		if client.IgnoreNotFound(err) != nil {
 			return err
 		}
-		r.released = append(r.released, b.Name)
+		r.freed = append(r.freed, b.Name)
 	}
 	p.Backends = others
 	return nil

@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
 // Reconciler has the steps of this package.
@@ -52,14 +53,15 @@ func (r *Reconciler) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "there is no valid configuration yet; SecretsReady says why")
 		return wait, nil
 	}
-	switch d := decideUpgrade(upgradeStateOf(p.Cinder)); d.action {
-	case actionHold:
-		return holdUpgrade(p, d), nil
-	case actionStart:
-		return startUnlessHeld(p), nil
-	case actionContinue:
+	switch verdict := upgrade.Of(p.Cinder, p.Backends); verdict.Action {
+	case upgrade.Hold:
+		reportHold(p, verdict)
+		return upgradeWait(p), nil
+	case upgrade.Start:
+		return startUpgrade(p), nil
+	case upgrade.Continue:
 		return runUpgrade(ctx, p)
-	case actionAbort:
+	case upgrade.Abort:
 		return abortUpgrade(ctx, p)
 	}
 	return r.syncDatabase(ctx, p)
@@ -144,4 +146,5 @@ func setInstalledRelease(p *pass.Pass) {
 func setWaiting(p *pass.Pass, reason string, d jobs.Description) {
 	p.SetFalse(v1alpha1.ConditionDatabaseReady, reason, "%s", d.Message)
 	p.SetCause(v1alpha1.ConditionDatabaseReady, d.Cause)
+	p.NoteFault(d.Fault)
 }

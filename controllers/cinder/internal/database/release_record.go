@@ -18,18 +18,25 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// WithReleaseRecord runs the steps between the read and the write of the record. The steps know only
-// the status. The error is that of the record.
-func WithReleaseRecord(ctx context.Context, p *pass.Pass, steps func()) error {
+// ReleaseRecord is the state of the release with which a pass has begun. The steps know only the status.
+type ReleaseRecord struct{ before releaseState }
+
+// LoadRelease reads the record into the status.
+func LoadRelease(ctx context.Context, p *pass.Pass) (ReleaseRecord, error) {
 	before, err := loadReleaseState(ctx, p)
 	if err != nil {
-		return fmt.Errorf("find the installed release: %w", err)
+		return ReleaseRecord{}, fmt.Errorf("find the installed release: %w", err)
 	}
-	status := &p.Cinder.Status
-	before.copyTo(status)
-	steps()
+	before.copyTo(&p.Cinder.Status)
+	return ReleaseRecord{before}, nil
+}
+
+// Store writes the record from the status that the steps have left.
+func (r ReleaseRecord) Store(ctx context.Context, p *pass.Pass) error {
+	before, status := r.before, &p.Cinder.Status
 	after := releaseStateOf(status)
-	if err = recordReleaseState(ctx, p, after); err == nil {
+	err := recordReleaseState(ctx, p, after)
+	if err == nil {
 		p.Facts.ReleaseStateChanged = !after.equal(before)
 		return nil
 	}

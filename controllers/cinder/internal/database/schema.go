@@ -9,6 +9,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
 // schemaUpToDateMessage describes the schema if no migration is due; else it returns nothing. It
@@ -31,14 +32,17 @@ func schemaUpToDateMessage(cr *v1alpha1.Cinder) string {
 
 // hasNothingToMigrate reports whether a Cinder is installed, and its spec needs no Job on the schema.
 func hasNothingToMigrate(cr *v1alpha1.Cinder) bool {
-	return cr.Status.InstalledRelease != "" && decideUpgrade(upgradeStateOf(cr)).action == actionSync && schemaUpToDateMessage(cr) != ""
+	return cr.Status.InstalledRelease != "" && upgrade.Of(cr, nil).Action == upgrade.Sync && schemaUpToDateMessage(cr) != ""
 }
 
 func schemaReleaseMessage(release string) string { return "the schema is at release " + release }
 
 // databaseChanged reports whether the spec names another database than the one that was migrated
 // last.
-func databaseChanged(cr *v1alpha1.Cinder) bool { return upgradeStateOf(cr).databaseChanged() }
+func databaseChanged(cr *v1alpha1.Cinder) bool {
+	from, to := upgrade.DatabaseChange(cr)
+	return from != to
+}
 
 // isNewerRelease reports whether release a comes after release b. It returns false if it cannot
 // parse one of them.
@@ -68,14 +72,14 @@ func recordSchemaRelease(cr *v1alpha1.Cinder, release string) {
 // warnOfDatabaseChange warns once when the spec names another database. It returns a suffix for the
 // message that says which database the services use until then; empty without a change.
 func warnOfDatabaseChange(p *pass.Pass) string {
-	s := upgradeStateOf(p.Cinder)
-	if !s.databaseChanged() {
+	from, to := upgrade.DatabaseChange(p.Cinder)
+	if from == to {
 		p.Warn(pass.Warning{Reason: v1alpha1.EventDatabaseChanged})
 		return ""
 	}
-	stays := fmt.Sprintf("; the services stay on the database %s until the schema of %s is migrated", s.migratedDatabase, s.database)
+	stays := fmt.Sprintf("; the services stay on the database %s until the schema of %s is migrated", from, to)
 	note := fmt.Sprintf("spec.database names %s instead of %s. The operator copies no data. "+
-		"If you have not copied the database yourself, set spec.database back now: otherwise Cinder starts with an empty database and does not know its volumes", s.database, s.migratedDatabase)
+		"If you have not copied the database yourself, set spec.database back now: otherwise Cinder starts with an empty database and does not know its volumes", to, from)
 	p.Warn(pass.Warning{Reason: v1alpha1.EventDatabaseChanged, Note: note})
 	return stays
 }

@@ -15,9 +15,9 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
 // jobPhase is a phase of an upgrade that consists of one Job.
@@ -49,32 +49,17 @@ var jobPhases = map[v1alpha1.UpgradePhase]jobPhase{
 	},
 }
 
-func upgradeStateOf(cr *v1alpha1.Cinder) upgradeState {
-	s := upgradeState{
-		installed: cr.Status.InstalledRelease, wanted: cr.Spec.OpenStackRelease,
-		phase: cr.Status.UpgradePhase, target: cr.Status.TargetRelease,
-		mismatch: cr.Spec.Image.ReleaseMismatch(cr.Spec.OpenStackRelease),
-	}
-	if s.database, _ = address.DatabaseID(cr); cr.Status.Schema != nil {
-		s.migratedDatabase = cr.Status.Schema.Database
-	}
-	return s
-}
-
-// holdUpgrade reports what the user has to change in the spec. It records an event when the message
-// is new, except for a mismatched image.
-func holdUpgrade(p *pass.Pass, d upgradeDecision) ctrl.Result {
-	typ := v1alpha1.ConditionDatabaseReady
-	p.SetFalse(typ, d.reason, "%s", d.message)
-	if d.reason != v1alpha1.ReasonImageReleaseMismatch && p.ConditionChanged(typ) {
-		p.QueueEvent(corev1.EventTypeWarning, d.reason, d.message)
-	}
-	return upgradeWait(p)
-}
-
 // startUpgrade starts the first phase and ends the pass. The status must name the upgrade before
 // its first Job runs, so that the user can abort it.
 func startUpgrade(p *pass.Pass) ctrl.Result {
+	if !upgrade.StaleServicesChecked(p.Cinder) {
+		_, why := upgrade.Upgradeable(p.Cinder)
+		if !p.Cinder.Spec.ReporterEnabled() {
+			why = "spec.reporter.enabled is false"
+		}
+		p.QueueEvent(corev1.EventTypeWarning, v1alpha1.EventStaleServicesUnknown, fmt.Sprintf(
+			`the upgrade begins without a check for stale services (%s); look for services that are down with "openstack volume service list"`, why))
+	}
 	status := &p.Cinder.Status
 	status.UpgradePhase, status.TargetRelease = v1alpha1.UpgradePhaseExpanding, p.Cinder.Spec.OpenStackRelease
 	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonExpandInProgress, "%s begins", upgradeName(p))

@@ -81,18 +81,22 @@ func isNew(e *pass.Env, job *batchv1.Job) bool {
 type Description struct {
 	Message string
 	Cause   v1alpha1.Cause
+	// Fault says that the Job has failed, or that its pod cannot run.
+	Fault bool
 }
 
 // Within returns the description with its message between two texts.
 func (d Description) Within(before, after string) Description {
-	return Description{before + d.Message + after, d.Cause}
+	d.Message = before + d.Message + after
+	return d
 }
 
 func describe(c podstatus.Cause) Description {
+	d := Description{Message: c.Message, Fault: c.Kind.IsFault()}
 	if c.Kind == podstatus.DatabaseUnreachable {
-		return Description{c.Message, v1alpha1.CauseDatabaseUnreachable}
+		d.Cause = v1alpha1.CauseDatabaseUnreachable
 	}
-	return Description{Message: c.Message}
+	return d
 }
 
 // Progress describes a Job that has not ended, and why it has no running pod. A quota or a missing
@@ -128,7 +132,9 @@ func Failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) Description {
 	}
 	c := condition(job, batchv1.JobFailed)
 	why.Message = pass.WithNote(c.Reason+": "+c.Message, why.Message)
-	return describe(why)
+	failure := describe(why)
+	failure.Fault = true
+	return failure
 }
 
 // problem says why a Job has no running pod, or that only a sidecar keeps it running.

@@ -95,14 +95,7 @@ func (p *Pass) recordCluster(ctx context.Context) error {
 	if !p.SetCluster() {
 		return nil
 	}
-	// The conditions are not final before the end of the pass, so patch nothing else of the status.
-	changed, before := p.Cinder.DeepCopy(), p.Cinder.DeepCopy()
-	before.Status.TargetCluster = nil
-	if err := p.Hub.Status().Patch(ctx, changed, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
-		return patchError(p.Cinder, "the target cluster in the status", err)
-	}
-	p.Cinder.SetResourceVersion(changed.GetResourceVersion())
-	return nil
+	return p.PatchStatus(ctx, "the target cluster in the status", func(was *v1alpha1.CinderStatus) { was.TargetCluster = nil })
 }
 
 // SetCluster writes the cluster of the children to the status in memory, and reports whether that

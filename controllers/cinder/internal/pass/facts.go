@@ -30,8 +30,9 @@ type Facts struct {
 	BackendsUnknown bool
 	// VolumeBackends are the CinderBackends that are not detached yet, sorted by name.
 	VolumeBackends []Backend
-	// BackupChangeWaits says that the backup target is served with an earlier spec, so its service must not stop.
-	BackupChangeWaits bool
+	// EarlierBackends and EarlierBackupBackends name the backends that are served with an earlier spec. Their
+	// status describes the spec on the hub, and their services must not stop.
+	EarlierBackends, EarlierBackupBackends []string
 	// FrozenBackup says that a read or a write failed, so the backup Deployment stays as it is.
 	FrozenBackup bool
 
@@ -42,8 +43,8 @@ type Facts struct {
 
 	// ReleaseStateChanged says that this pass has recorded another release, phase or schema.
 	ReleaseStateChanged bool
-	// UpgradeHeld says that the upgrade of the spec must not start.
-	UpgradeHeld bool
+	// Fault says that the pods of a service or of a schema Job fail. Pass.NoteFault writes it.
+	Fault bool
 	// RolledOut has the names of the Deployments whose rollout is complete.
 	RolledOut map[string]bool
 	// ReporterError says why the objects of the reporter could not be applied.

@@ -71,6 +71,18 @@ func (p *Pass) PatchMetadata(ctx context.Context, obj client.Object, what string
 	return nil
 }
 
+// PatchStatus stores some fields of the status before the end of the pass. reset must clear these fields in its copy.
+// The conditions are not final yet, so nothing else is stored.
+func (p *Pass) PatchStatus(ctx context.Context, what string, reset func(*v1alpha1.CinderStatus)) error {
+	changed, before := p.Cinder.DeepCopy(), p.Cinder.DeepCopy()
+	reset(&before.Status)
+	if err := p.Hub.Status().Patch(ctx, changed, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+		return patchError(p.Cinder, what, err)
+	}
+	p.Cinder.SetResourceVersion(changed.GetResourceVersion())
+	return nil
+}
+
 // Annotate changes the annotations of the Cinder. It writes nothing if they stay the same.
 func (p *Pass) Annotate(ctx context.Context, change func(map[string]string)) error {
 	annotations := map[string]string{}

@@ -41,8 +41,8 @@ type Intervals struct {
 // Pass is the state of one reconcile of one Cinder.
 type Pass struct {
 	*Env
-	// Cinder is the working copy, and Backends and BackupBackends are its backends, sorted by name. While a
-	// change waits, they have the specs that were applied last; see package changes. Steps change no spec.
+	// Cinder is the working copy, and Backends and BackupBackends are its backends, sorted by name. The steps
+	// get copies with the specs of the plan; see package changes. Steps change no spec.
 	Cinder         *v1alpha1.Cinder
 	Backends       []v1alpha1.CinderBackend
 	BackupBackends []v1alpha1.CinderBackupBackend
@@ -56,7 +56,9 @@ type Pass struct {
 	// Stored are the conditions at the start of the pass.
 	Stored []metav1.Condition
 
-	events *eventBuffer
+	// fromHub is the Cinder with the spec of the hub, between Serve and EndServe.
+	fromHub *v1alpha1.Cinder
+	events  *eventBuffer
 	// reported has the types of the conditions that this pass has set, and causes their causes.
 	reported, causes *sync.Map
 	// requeue is the shortest requeue interval that a step asked for; zero for none.
@@ -69,6 +71,20 @@ func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
 		Env: e, Cinder: cr, Target: target, Stored: slices.Clone(cr.Status.Conditions),
 		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{},
 		Keep: func(context.Context, *appsv1.Deployment) (*appsv1.Deployment, error) { return nil, nil },
+	}
+}
+
+// Serve gives the steps a copy of the Cinder with this spec.
+func (p *Pass) Serve(spec v1alpha1.CinderSpec) {
+	p.fromHub = p.Cinder
+	p.Cinder = &v1alpha1.Cinder{TypeMeta: p.fromHub.TypeMeta, ObjectMeta: p.fromHub.ObjectMeta, Spec: spec, Status: p.fromHub.Status}
+}
+
+// EndServe returns to the Cinder from the hub, which takes over the metadata and the status of the copy.
+func (p *Pass) EndServe() {
+	if p.fromHub != nil {
+		p.fromHub.ObjectMeta, p.fromHub.Status = p.Cinder.ObjectMeta, p.Cinder.Status
+		p.Cinder, p.fromHub = p.fromHub, nil
 	}
 }
 

@@ -46,6 +46,9 @@ func (p *Pass) WaitForRollout() ctrl.Result {
 	return ctrl.Result{}
 }
 
+// NoteFault notes whether the pods of a service or of a schema Job fail.
+func (p *Pass) NoteFault(fault bool) { p.Facts.Fault = p.Facts.Fault || fault }
+
 // AppliedRollout is Rollout for the result of an apply. It also records whether the rollout is
 // complete.
 func (p *Pass) AppliedRollout(ctx context.Context, live *appsv1.Deployment, err error) (podstatus.Cause, error) {
@@ -59,7 +62,9 @@ func (p *Pass) AppliedRollout(ctx context.Context, live *appsv1.Deployment, err 
 		p.Facts.RolledOut = map[string]bool{}
 	}
 	p.Facts.RolledOut[live.Name] = podstatus.RolloutOf(live, p.Now()).Complete
-	return p.Rollout(ctx, live), nil
+	cause := p.Rollout(ctx, live)
+	p.NoteFault(cause.Kind.IsFault())
+	return cause, nil
 }
 
 // Rollout says what a workload waits for before its step can report it ready; the message is empty if

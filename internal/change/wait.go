@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package changes
+package change
 
 import (
 	"fmt"
@@ -9,11 +9,10 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/rollout"
 	"c5c3.io/cinder-operator/internal/report"
 )
 
-// situation is all that decide needs to know.
+// situation is all that decideWait needs to know.
 type situation struct {
 	now time.Time
 	// held says why the change cannot be installed. checking says that this will be known in seconds.
@@ -22,7 +21,9 @@ type situation struct {
 	// urgent says that the change waits for nothing else.
 	urgent      bool
 	maintenance *v1alpha1.MaintenanceSpec
-	verdict     rollout.Verdict
+	// hasRollout says that a rollout holds the change, and whyNot why it gives no goAhead.
+	hasRollout, goAhead bool
+	whyNot              string
 	// idleSince is the start of the wait for running work; zero if it has not begun.
 	idleSince time.Time
 	// report is the last report, or nil.
@@ -36,8 +37,8 @@ type decision struct {
 	until, idleSince time.Time
 }
 
-// decide checks running work last, so that the answer is recent when the pods stop.
-func decide(s situation) decision {
+// decideWait checks running work last, so that the answer is recent when the pods stop.
+func decideWait(s situation) decision {
 	opens, errs := admission.NextWindow(s.maintenance, s.now)
 	switch {
 	case s.held != "" && !s.checking:
@@ -46,9 +47,9 @@ func decide(s situation) decision {
 	case len(errs) > 0:
 		return decision{state: v1alpha1.ChangeInvalidWindow, why: errs[0].Error()}
 	case opens.After(s.now):
-		return decision{state: v1alpha1.ChangeWaitingForWindow, why: "the next maintenance window opens at " + format(opens), until: opens}
-	case !s.verdict.Released:
-		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.verdict.Message}
+		return decision{state: v1alpha1.ChangeWaitingForWindow, why: "the next maintenance window opens at " + admission.FormatTime(opens), until: opens}
+	case !s.goAhead:
+		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.whyNot}
 	case s.maintenance != nil:
 		since := s.idleSince
 		if since.IsZero() || since.Before(opens) {
@@ -56,14 +57,15 @@ func decide(s situation) decision {
 		}
 		until := since.Add(s.maintenance.WaitForIdle.Or(0))
 		if why := runningWork(s.report, since, s.now); why != "" && s.now.Before(until) {
-			if why += "; this wait ends at " + format(until); !opens.IsZero() {
+			why += "; this wait ends at " + admission.FormatTime(until.In(opens.Location()))
+			if !opens.IsZero() {
 				why += ", or begins again in the next window"
 			}
 			return decision{v1alpha1.ChangeWaitingForIdle, why, until, since}
 		}
 	}
 	switch {
-	case s.held != "" && s.verdict.Rollout != "":
+	case s.held != "" && s.hasRollout:
 		// A rollout would skip a held Cinder, and go on without its canary.
 		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.held}
 	case s.held != "":
@@ -89,5 +91,3 @@ func runningWork(r *report.Report, since, now time.Time) string {
 	}
 	return ""
 }
-
-func format(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }

@@ -1,18 +1,17 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package changes
+package change
 
 import (
 	"testing"
 	"time"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/rollout"
 	"c5c3.io/cinder-operator/internal/report"
 )
 
-func TestDecide(t *testing.T) {
+func TestDecideWait(t *testing.T) {
 	now := time.Date(2026, 7, 4, 3, 0, 0, 0, time.UTC)
 	ago := func(minutes int) time.Time { return now.Add(-time.Duration(minutes) * time.Minute) }
 	window := func(schedule string) func(*situation) {
@@ -29,7 +28,7 @@ func TestDecide(t *testing.T) {
 		}
 	}
 	closed, backup := window("0 5 * * *"), report.State{Kind: "backup", State: "creating", Count: 1}
-	unreleased := func(s *situation) { s.verdict.Released = false }
+	noGoAhead := func(s *situation) { s.goAhead = false }
 	urgent := func(s *situation) { s.urgent = true }
 	held := func(s *situation) { s.held = "stale services" }
 	checking := func(s *situation) { s.held, s.checking = "no report yet", true }
@@ -41,16 +40,16 @@ func TestDecide(t *testing.T) {
 	}{
 		"nothing asks it to wait":                {nil, v1alpha1.ChangeInProgress, time.Time{}},
 		"the window is open":                     {steps{window("0 2 * * *")}, v1alpha1.ChangeInProgress, time.Time{}},
-		"the window comes before the wave":       {steps{closed, unreleased}, v1alpha1.ChangeWaitingForWindow, ago(-120)},
+		"the window comes before the wave":       {steps{closed, noGoAhead}, v1alpha1.ChangeWaitingForWindow, ago(-120)},
 		"the window is invalid":                  {steps{window("at night")}, v1alpha1.ChangeInvalidWindow, time.Time{}},
-		"the wave comes before running work":     {steps{unreleased, idleSince(1)}, v1alpha1.ChangeWaitingForWave, time.Time{}},
-		"an urgent change waits for nothing":     {steps{closed, unreleased, idleSince(1), urgent}, v1alpha1.ChangeInProgress, time.Time{}},
+		"the wave comes before running work":     {steps{noGoAhead, idleSince(1)}, v1alpha1.ChangeWaitingForWave, time.Time{}},
+		"an urgent change waits for nothing":     {steps{closed, noGoAhead, idleSince(1), urgent}, v1alpha1.ChangeInProgress, time.Time{}},
 		"a hold shows before the window":         {steps{closed, held}, v1alpha1.ChangeUpgradeHeld, time.Time{}},
 		"an urgent change is held too":           {steps{urgent, held}, v1alpha1.ChangeUpgradeHeld, time.Time{}},
 		"a running check shows after the window": {steps{closed, checking}, v1alpha1.ChangeWaitingForWindow, ago(-120)},
 		"a running check holds the start":        {steps{urgent, checking}, v1alpha1.ChangeUpgradeHeld, time.Time{}},
 		"a running check keeps its place in a wave": {
-			steps{checking, func(s *situation) { s.verdict.Rollout = "production" }}, v1alpha1.ChangeWaitingForWave, time.Time{},
+			steps{checking, func(s *situation) { s.hasRollout = true }}, v1alpha1.ChangeWaitingForWave, time.Time{},
 		},
 		"a backup runs": {steps{idleSince(10), work(ago(1), backup)}, v1alpha1.ChangeWaitingForIdle, ago(-170)},
 		"no work runs":  {steps{idleSince(10), work(ago(1))}, v1alpha1.ChangeInProgress, time.Time{}},
@@ -66,11 +65,11 @@ func TestDecide(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := situation{now: now, maintenance: &v1alpha1.MaintenanceSpec{}, verdict: rollout.Verdict{Released: true}}
+			s := situation{now: now, maintenance: &v1alpha1.MaintenanceSpec{}, goAhead: true}
 			for _, change := range c.given {
 				change(&s)
 			}
-			if got := decide(s); got.state != c.want || !got.until.Equal(c.until) {
+			if got := decideWait(s); got.state != c.want || !got.until.Equal(c.until) {
 				t.Errorf("got %s until %v (%s), want %s until %v", got.state, got.until, got.why, c.want, c.until)
 			}
 		})

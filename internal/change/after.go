@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package change
+
+import (
+	"maps"
+	"slices"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// Outcome is what the steps of a pass have seen.
+type Outcome struct {
+	// Written says that the schema is migrated and that all Deployments are applied.
+	Written bool
+	// Works says that all services are available with their current configuration.
+	Works bool
+	// Fault says that the pods of a service or of a schema Job fail.
+	Fault bool
+	// RolledOut says for each applied Deployment whether its rollout is complete.
+	RolledOut map[string]bool
+	// Templates are those of the record, after this Version of the operator has compared them with its own.
+	Templates map[string]Template
+	Version   string
+}
+
+// Rolling reports whether a Deployment still replaces its pods.
+func (o Outcome) Rolling() bool {
+	return slices.Contains(slices.Collect(maps.Values(o.RolledOut)), false)
+}
+
+// After returns the record at the end of the pass. An update of the operator that begins here is applied by the next
+// pass, so the record has its go-ahead before any pod restarts.
+func (p Plan) After(in *Input, o Outcome) Record {
+	next := p.Record.clone()
+	next.Templates = maps.Clone(o.Templates)
+	next.Installing = next.Installing && (!o.Written || !o.Works)
+	if running := next.Running(); running != nil {
+		running.Fault = o.Fault
+	}
+	for _, c := range []*Change{next.Running(), next.Update} {
+		if !c.InProgress() || !o.Written {
+			continue
+		}
+		c.Written = true
+		if !o.Rolling() && (o.Works || !c.WasAvailable) {
+			c.State, c.WasAvailable, c.Fault = v1alpha1.ChangeApplied, false, false
+		}
+	}
+	if !p.Incomplete {
+		in.decideUpdate(&next, o)
+	}
+	return next
+}
+
+// decideUpdate decides on the templates that the steps have kept.
+func (in *Input) decideUpdate(next *Record, o Outcome) {
+	maps.DeleteFunc(next.Templates, func(name string, _ Template) bool {
+		_, applied := o.RolledOut[name]
+		return in.Services[name] == "" && !applied
+	})
+	var names []string
+	for name, t := range next.Templates {
+		if t.Kept != "" {
+			names = append(names, in.Services[name])
+		}
+	}
+	last, shown := next.Update, in.Cinder.Status.OperatorUpdate
+	if len(names) == 0 && last.Waits() {
+		next.Update = nil
+	}
+	if len(names) == 0 || last.InProgress() && last.Revision == o.Version {
+		return
+	}
+	c := in.nextChange(last, shown, o.Version)
+	c.Restarts = slices.Sorted(slices.Values(names))
+	c.Values = []v1alpha1.ChangedValue{{Field: "operator", From: valueDigest(""), To: valueDigest(o.Version)}}
+	c.Rollout = in.unlessForgotten(in.heldBy(next, last, shown), c.ID)
+	// Another version may be the repair of an update that has not ended.
+	repairs := last.InProgress() && last.WasAvailable
+	s := situation{urgent: next.Installing || repairs || in.upgrading() && c.Rollout == nil || in.annotated(v1alpha1.AnnotationApplyNow, c.ID)}
+	s.goAhead, s.whyNot = in.goAheadFor(c, in.UpdateGoAhead)
+	in.advance(c, last, s)
+	next.Update = c
+}

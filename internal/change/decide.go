@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package change
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/restarts"
+	"c5c3.io/cinder-operator/internal/report"
+	"c5c3.io/cinder-operator/internal/upgrade"
+)
+
+// Input is all that a pass has read. Decide changes none of it.
+type Input struct {
+	Now time.Time
+	// Cinder and Backends are the objects on the hub, also those that are being deleted. Wanted are their specs.
+	Cinder   *v1alpha1.Cinder
+	Backends []v1alpha1.CinderBackend
+	Wanted   Specs
+	// Upgrade is the verdict on the wanted release.
+	Upgrade upgrade.Verdict
+
+	// Record has only specs that Proof trusts. HasRecord is false if the cluster has none that counts.
+	Record    Record
+	HasRecord bool
+	Proof     Proof
+	// Services are the components of the existing Deployments, by their names.
+	Services map[string]string
+	// InstalledImage is the image that has migrated the schema and runs, or nil.
+	InstalledImage *v1alpha1.ImageSpec
+	// Gone has the renamed Secrets and ConfigMaps of the record that do not exist.
+	Gone map[Reference]bool
+
+	Rollout Rollout
+	// ChangeGoAhead and UpdateGoAhead are nil if nothing gives go-aheads.
+	ChangeGoAhead, UpdateGoAhead GoAhead
+	// Report is the last report of the Cinder, or nil.
+	Report *report.Report
+}
+
+// Reference names a Secret, or else a ConfigMap.
+type Reference struct {
+	Secret bool
+	Name   string
+}
+
+// Plan says how a pass goes on.
+type Plan struct {
+	// Specs are the specs for the steps. They are nil if a change waits and the applied specs are unknown.
+	Specs *Specs
+	// Record is the next record.
+	Record Record
+	// Incomplete says that the steps will end early. The stored record must stay as it is then.
+	Incomplete bool
+	// CanWait says that a window or a rollout can hold changes. New specs must then be stored before they are applied:
+	// after a crash, the next pass would take the pods back to the earlier ones.
+	CanWait bool
+}
+
+// Decide chooses between the specs on the hub and those that were applied last.
+func Decide(in *Input) Plan {
+	plan := Plan{Record: in.Record.clone()}
+	next, shown := &plan.Record, in.Cinder.Status.Change
+	in.noteRollout(next)
+	held := in.heldBy(next, next.Change, shown)
+	plan.CanWait = in.Cinder.Spec.Maintenance != nil || held != nil
+	// Children that are lost together with their record do not end the wait for a rollout.
+	next.Installing = next.Installing || !in.HasRecord && len(in.Services) == 0 && (!shown.Waits() || shown.Rollout == nil)
+
+	applied, known := in.appliedSpecs(plan.CanWait)
+	if in.lacksBackends(applied) {
+		if len(in.Wanted.BackupBackends) == 0 {
+			applied.BackupBackends = nil // its step says that the resource is missing
+		}
+		plan.Specs, plan.Incomplete = &applied, true
+		return plan
+	}
+	revision := in.Wanted.Revision()
+	var names []string
+	var invalid error
+	if revision != applied.Revision() {
+		names, invalid = restarts.Of(applied.Objects(in.Cinder), in.Wanted.Objects(in.Cinder))
+	}
+	unknown := invalid != nil || !known || !plan.CanWait && in.changedUnseen()
+	if unknown {
+		names = slices.Sorted(maps.Values(in.Services))
+	}
+	if !in.Held() && (next.Installing || len(names) == 0 && (known || held == nil)) {
+		if next.Change.Waits() {
+			next.Change, next.Previous = next.Previous, nil // it was reverted
+		}
+		return plan.serve(in.Wanted)
+	}
+
+	c := in.nextChange(next.Change, shown, revision)
+	c.Restarts, c.Rollout = names, in.unlessForgotten(held, c.ID)
+	c.describe(applied, in.Wanted, known)
+	in.advance(c, next.Running(), in.situationOf(c, next.Installing || in.urgent(c, applied)))
+	next.replaceChange(c)
+	switch {
+	case !c.Waits():
+		if next.RolloutOf != in.Cinder.UID {
+			next.forgetRollout()
+		}
+		return plan.serve(in.Wanted)
+	case !known && c.State == v1alpha1.ChangeUpgradeHeld:
+		// The step of the database holds the upgrade itself.
+		plan.Specs, plan.Incomplete = new(in.Wanted), true
+		return plan
+	case !known:
+		c.Why += "; the specs that were applied last are unknown, so the operator repairs nothing until then"
+		return plan
+	case invalid != nil:
+		c.Why += "; the specs cannot be rendered: " + invalid.Error()
+	case in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID):
+		applied = in.applyWithoutUpgrade(next, applied)
+	}
+	applied = applied.WithHarmlessBackends(in.Cinder, in.Wanted)
+	c.describe(applied, in.Wanted, true)
+	return plan.serve(applied)
+}
+
+func (p Plan) serve(specs Specs) Plan {
+	p.Specs, p.Record.Specs = &specs, &specs
+	return p
+}
+
+// describe notes what the change does. Its values stay unknown if from is only a guess.
+func (c *Change) describe(from, to Specs, known bool) {
+	c.Changed = from.Changed(to)
+	if known {
+		c.Values = from.Values(to)
+	}
+}
+
+// replaceChange keeps a running change beside one that waits.
+func (r *Record) replaceChange(c *Change) {
+	switch {
+	case !c.Waits():
+		r.Previous = nil
+	case r.Change.InProgress():
+		r.Previous = r.Change
+	}
+	r.Change = c
+}
+
+func (in *Input) situationOf(c *Change, urgent bool) situation {
+	s := situation{urgent: urgent || in.onlyWithoutUpgrade(c), hasRollout: c.Rollout != nil, goAhead: true}
+	if in.Held() {
+		s.held, s.checking = in.Upgrade.Message, in.Upgrade.Pending()
+	}
+	if c.Rollout != nil {
+		s.goAhead, s.whyNot = in.goAheadFor(c, in.ChangeGoAhead)
+	}
+	return s
+}
+
+// onlyWithoutUpgrade reports whether the user has asked for the change without its upgrade, and it has none.
+func (in *Input) onlyWithoutUpgrade(c *Change) bool {
+	return in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID) && in.Record.Specs != nil &&
+		in.Wanted.WithImagesOf(*in.Record.Specs).Revision() == c.Revision
+}
+
+// applyWithoutUpgrade begins all of the waiting change but its release and its images, and returns these specs.
+func (in *Input) applyWithoutUpgrade(next *Record, applied Specs) Specs {
+	part := in.Wanted.WithImagesOf(applied)
+	names, err := restarts.Of(applied.Objects(in.Cinder), part.Objects(in.Cinder))
+	if err != nil {
+		next.Change.Why += "; without the upgrade, the specs cannot be rendered: " + err.Error()
+		return applied
+	}
+	if len(names) > 0 {
+		c := in.nextChange(nil, nil, part.Revision())
+		c.Restarts, c.Partial = names, true
+		c.describe(applied, part, true)
+		in.advance(c, next.Running(), situation{urgent: true})
+		next.Previous = c
+	}
+	return part
+}
+
+// advance sets the state of a change that has not begun. running is the change that it would replace, or nil.
+func (in *Input) advance(c, running *Change, s situation) {
+	s.now, s.maintenance, s.idleSince, s.report = in.Now, in.Cinder.Spec.Maintenance, c.IdleSince.Time, in.Report
+	d := decideWait(s)
+	c.State, c.Why, c.IdleSince = d.state, d.why, metav1.NewTime(d.idleSince.Truncate(time.Second))
+	if !d.until.IsZero() {
+		c.Until = new(metav1.NewTime(d.until.Truncate(time.Second)))
+	}
+	if c.InProgress() {
+		c.WasAvailable = running.InProgress() && running.WasAvailable || Available(in.Cinder.Status.Conditions)
+	}
+}
+
+// Available reports whether all backends are served, and all services are available.
+func Available(conditions []metav1.Condition) bool {
+	return !slices.ContainsFunc([]string{
+		v1alpha1.ConditionBackendsReady, v1alpha1.ConditionBackupBackendReady, v1alpha1.ConditionSchedulerReady,
+		v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionBackupServiceReady, v1alpha1.ConditionDeploymentReady,
+	}, func(typ string) bool { return !meta.IsStatusConditionTrue(conditions, typ) })
+}

@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package change
+
+import (
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// rolloutMemory is how long a Cinder on a rebuilt hub expects its CinderRollout, while no change waits.
+const rolloutMemory = 24 * time.Hour
+
+// Rollout is the CinderRollout that a Cinder follows.
+type Rollout struct {
+	// Name is empty if there is none. UID is empty until the rollout has a status.
+	Name string
+	UID  types.UID
+	// Unknown says that the operator cannot read CinderRollouts, so one may exist although Name is empty.
+	Unknown bool
+	// MayReplace says that the rollout lets a new change replace a running one at once.
+	MayReplace bool
+}
+
+// GoAhead looks up whether the change with an ID may begin, and otherwise says what it waits for.
+type GoAhead func(id string) (given bool, why string)
+
+// rebuiltHub reports whether the record has followed a rollout for an earlier Cinder of this name.
+func (in *Input) rebuiltHub() bool {
+	return in.Record.Rollout != "" && in.Record.RolloutOf != in.Cinder.UID
+}
+
+// noteRollout writes the rollout of the Cinder into the next record. A rebuilt hub may get its Cinders first, so
+// they expect their earlier rollout.
+func (in *Input) noteRollout(next *Record) {
+	expected := in.rebuiltHub() && (in.Record.Change.Waits() || in.Now.Sub(in.Cinder.CreationTimestamp.Time) < rolloutMemory)
+	switch {
+	case in.Rollout.Name != "":
+		next.Rollout, next.RolloutUID, next.RolloutOf = in.Rollout.Name, in.Rollout.UID, in.Cinder.UID
+	case !in.Rollout.Unknown && !expected:
+		next.forgetRollout()
+	}
+}
+
+func (r *Record) forgetRollout() { r.Rollout, r.RolloutUID, r.RolloutOf = "", "", "" }
+
+// heldBy returns the rollout for which a change waits, or nil. last and shown are the change that it replaces, in the
+// record and in the status. An edit does not free a change from its rollout.
+func (in *Input) heldBy(next *Record, last *Change, shown *v1alpha1.ChangeStatus) *v1alpha1.ChangeRollout {
+	var held v1alpha1.ChangeRollout
+	switch {
+	case last.Waits() && last.Rollout != nil:
+		held = *last.Rollout
+	case shown.Waits() && shown.Rollout != nil:
+		held = *shown.Rollout
+	case (last.Waits() || shown.Waits()) && in.Record.Rollout != "":
+		held = v1alpha1.ChangeRollout{Name: in.Record.Rollout, UID: in.Record.RolloutUID}
+	case next.Rollout != "":
+		held = v1alpha1.ChangeRollout{Name: next.Rollout, UID: next.RolloutUID}
+	default:
+		return nil
+	}
+	switch now := in.Rollout; {
+	case now.Name == "" && now.Unknown:
+	case now.Name == "":
+		held.State = v1alpha1.RolloutMissing
+	case now.Name == held.Name && in.rebuiltHub():
+		// The new rollout stops by itself, because the change is older than the hub.
+		held.UID, held.State = now.UID, ""
+	case now.Name != held.Name, held.State != "", now.UID != "" && held.UID != "" && now.UID != held.UID:
+		held.State = v1alpha1.RolloutReplaced
+	case held.UID == "":
+		held.UID = now.UID
+	}
+	return &held
+}
+
+// unlessForgotten returns nil if an administrator has freed the change from its missing rollout.
+func (in *Input) unlessForgotten(held *v1alpha1.ChangeRollout, id string) *v1alpha1.ChangeRollout {
+	if held != nil && held.State == v1alpha1.RolloutMissing && in.annotated(v1alpha1.AnnotationForgetRollout, id) {
+		return nil
+	}
+	return held
+}
+
+// goAheadFor asks the rollout, unless the one that holds the change cannot answer.
+func (in *Input) goAheadFor(c *Change, ask GoAhead) (given bool, why string) {
+	switch {
+	case c.Rollout != nil && c.Rollout.State == v1alpha1.RolloutMissing:
+		return false, fmt.Sprintf("this Cinder has followed CinderRollout %[1]s, which is missing or does not name its namespace; "+
+			"an administrator must restore it, or run: kubectl cinder rollout forget %[1]s", c.Rollout.Name)
+	case c.Rollout != nil && in.Rollout.Name == "":
+		return false, fmt.Sprintf("the operator cannot read CinderRollout %s; an administrator must update its permissions", c.Rollout.Name)
+	case ask == nil:
+		return true, ""
+	}
+	return ask(c.ID)
+}

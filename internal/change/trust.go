@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package change
+
+import (
+	"strings"
+
+	"c5c3.io/cinder-operator/api/admission"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// labelLength is the length of the digest in a label, whose value has at most 63 characters.
+const labelLength = 40
+
+// Label returns the value with which the scheduler's Deployment confirms the specs with this digest.
+func Label(digest string) string { return digest[:labelLength] }
+
+// Proof is what the operator knows about the applied specs without the record. Whoever may write Secrets on the
+// target cluster can edit the record, so its specs count only with a proof.
+type Proof struct {
+	// Revision and Digest are those of the status. They differ while the operator replaces the record, and after an
+	// operator without digests has run. Then each of them counts.
+	Revision, Digest string
+	// HasScheduler says that the scheduler's Deployment exists, and Label is its label. It counts if the hub has no status:
+	// whoever may edit a Deployment needs no record to run a pod.
+	HasScheduler bool
+	Label        string
+}
+
+func (p Proof) exists() bool { return p.Revision != "" || p.Label != "" }
+
+func (p Proof) confirms(digest string) bool {
+	if p.Revision == "" {
+		return p.Label == Label(digest)
+	}
+	return digest == p.Digest || !strings.HasPrefix(p.Digest, p.Revision) && strings.HasPrefix(digest, p.Revision)
+}
+
+// Trusts reports whether a hub has admitted the specs of a record, which have this digest.
+func (p Proof) Trusts(digest string, recorded, wanted Specs, c *v1alpha1.Cinder) bool {
+	if p.confirms(digest) || digest == wanted.Digest() {
+		return true
+	}
+	// The hub is new, and an operator without the label has served the Cinder last.
+	return !p.exists() && p.HasScheduler && valid(recorded.WithImmediate(&c.Spec).Objects(c))
+}
+
+func valid(s admission.Specs) bool {
+	_, errs := admission.ValidateCinder(s.Cinder, nil, admission.CinderFacts{})
+	for i := range s.Backends {
+		_, more := admission.ValidateCinderBackend(&s.Backends[i], nil, admission.CinderBackendFacts{})
+		errs = append(errs, more...)
+	}
+	for i := range s.BackupBackends {
+		_, more := admission.ValidateCinderBackupBackend(&s.BackupBackends[i], nil, admission.CinderBackupBackendFacts{})
+		errs = append(errs, more...)
+	}
+	return len(errs) == 0
+}
+
+// RecordFromStatus returns what the status knows of a record that is lost: the changes of the specs that have begun.
+func RecordFromStatus(status *v1alpha1.CinderStatus) Record {
+	begun := func(shown *v1alpha1.ChangeStatus) *Change {
+		if shown == nil || shown.Waits() {
+			return nil
+		}
+		return &Change{ChangeStatus: *shown.DeepCopy()}
+	}
+	if status.Change.Waits() {
+		return Record{Change: begun(status.PreviousChange)}
+	}
+	return Record{Change: begun(status.Change)}
+}

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package change
+
+import (
+	"slices"
+	"strings"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/upgrade"
+)
+
+// annotated reports whether an annotation lists the ID of a change.
+func (in *Input) annotated(key, id string) bool {
+	return slices.ContainsFunc(strings.Split(in.Cinder.Annotations[key], ","), func(item string) bool { return strings.TrimSpace(item) == id })
+}
+
+func (in *Input) upgrading() bool { return in.Cinder.Status.UpgradePhase != "" }
+
+// urgent reports whether a change of the specs waits for no window, no rollout and no running work.
+func (in *Input) urgent(c *Change, applied Specs) bool {
+	if in.annotated(v1alpha1.AnnotationApplyNow, c.ID) || in.aborts(applied) || c.Rollout == nil && in.upgrading() {
+		return true
+	}
+	// A change that has waited before a failure is no answer to it.
+	isNew := !in.Record.Change.Waits() || in.Record.Change.Revision != c.Revision
+	running := in.Record.Running()
+	switch {
+	case !isNew, running == nil, !running.WasAvailable && !in.upgrading():
+		return false
+	case reverts(c, running):
+		return true
+	case running.Partial:
+		return false // it would bring the upgrade that was left out
+	}
+	return c.Rollout == nil || running.Fault || in.Rollout.MayReplace && c.Rollout.State == ""
+}
+
+// aborts reports whether the change takes an upgrade back. A user who does that in two steps leaves specs in the
+// record that cannot be served.
+func (in *Input) aborts(applied Specs) bool {
+	if in.Upgrade.Action == upgrade.Abort {
+		return true
+	}
+	if in.Record.Specs == nil || !in.atRest() || in.installs(applied) {
+		return false
+	}
+	return in.installs(in.Wanted) || applied.Cinder.Image.ReleaseMismatch(applied.Cinder.OpenStackRelease) != ""
+}
