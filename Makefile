@@ -182,7 +182,7 @@ suite: lab-assets e2e-operator ## The tests of some packages of any tier (PACKAG
 
 # With CINDER_SOAK, these tests try more cases, and compare durations and memory.
 # Parts of their names are enough.
-SOAK_TESTS := KilledAtAnyWrite|UpdatesFromTheRelease
+SOAK_TESTS := RandomDays|KilledAtAnyWrite|UpdatesFromTheRelease
 
 # The 50 lifecycles with kills at random writes would take too long with the race detector.
 .PHONY: soak
@@ -191,7 +191,7 @@ soak: lab-assets e2e-operator build ## Kills at random writes and at every write
 	@export KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV); \
 	  CINDER_E2E_OPERATOR="$(BIN)/cinder-operator" $(GOTEST) -count=1 -v -timeout $(SOAK_TIMEOUT) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults; \
 	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters ./test/image; \
-	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) -run '$(SOAK_TESTS)' $(TESTFLAGS) ./test/e2e/faults ./test/e2e/lifecycle
+	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) -run '$(SOAK_TESTS)' $(TESTFLAGS) ./controllers/rollout ./test/e2e/faults ./test/e2e/lifecycle
 
 # How long each fuzz target runs.
 FUZZTIME ?= 60s

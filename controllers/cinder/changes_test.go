@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -135,26 +136,6 @@ func TestChange_WaitsForItsWindowWhileTheCinderIsServed(t *testing.T) {
 	f.awaitEvent(v1alpha1.EventChangeReleased)
 }
 
-func TestChange_AnUpgradeThatHasBegunNeedsNoWindow(t *testing.T) {
-	f := withClosedWindow(t)
-	before := f.generations()
-	f.bump()
-	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
-	f.applyNow("other, " + f.get().Status.Change.ID)
-	f.awaitPhase(v1alpha1.UpgradePhaseExpanding)
-	f.endJob("cinder-db-expand", true)
-	f.awaitPhase(v1alpha1.UpgradePhaseMigrating)
-
-	f.update(toRelease("2026.1"))
-	f.awaitEvent(v1alpha1.EventUpgradeAborted)
-	f.awaitUpToDate()
-	f.expectUntouched(before)
-
-	// The annotation is still there, and does not count for the same change again.
-	f.bump()
-	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
-}
-
 func TestChange_AnAbortInTwoStepsDoesNotWait(t *testing.T) {
 	f := withClosedWindow(t)
 	f.bump()
@@ -166,21 +147,6 @@ func TestChange_AnAbortInTwoStepsDoesNotWait(t *testing.T) {
 	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonUpgradeHeld)
 	f.update(toRelease("2026.1"))
 	f.awaitImage("cinder-scheduler", oldImage)
-}
-
-func TestChange_TheRepairOfAFailedChangeDoesNotWait(t *testing.T) {
-	f := withClosedWindow(t)
-	f.update(labelled("bad"))
-	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
-	f.applyNow(f.get().Status.Change.ID)
-	f.awaitPodLabel("cinder-backup", "bad")
-	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonChangeInProgress)
-
-	f.update(labelled("good"))
-	f.awaitPodLabel("cinder-backup", "good")
-	f.awaitUpToDate()
-	f.update(labelled("next"))
-	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
 }
 
 func TestChange_OfBackendsWaits(t *testing.T) {
@@ -276,18 +242,6 @@ func TestChange_WaitsForRunningWork(t *testing.T) {
 	f.awaitPodLabel("cinder-backup", "a")
 }
 
-func TestChange_WaitsForAnInvalidWindow(t *testing.T) {
-	f := withClosedWindow(t)
-	before := f.generations()
-	f.update(func(cr *v1alpha1.Cinder) {
-		labelled("a")(cr)
-		openWindow(cr)
-		cr.Spec.Maintenance.Windows[0].TimeZone = "Europe/Bonn"
-	})
-	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonInvalidWindow, "spec.maintenance.windows[0].timeZone")
-	f.expectUntouched(before)
-}
-
 func TestChange_StillWaitsOnARebuiltHub(t *testing.T) {
 	f := withClosedWindow(t)
 	before := f.generations()
@@ -317,12 +271,54 @@ func TestChange_StillWaitsWithoutTheRecord(t *testing.T) {
 	f.update(func(cr *v1alpha1.Cinder) { labelled("a")(cr); toRelease("2026.2")(cr) })
 	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonPaused)
 	f.resume()
-	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
-	f.passes()
+	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow, "applied last are unknown")
+	f.awaitEvent(v1alpha1.EventAppliedSpecsLost)
+
+	// The status confirms the specs that differ only in the upgrade.
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.PodLabels = nil })
+	f.awaitReady()
 	f.absent(&batchv1.Job{}, "cinder-db-expand")
 	// The reporter never waits.
 	before["cinder-reporter"] = f.generations()["cinder-reporter"]
 	f.expectUntouched(before)
+}
+
+// editRecord gives the recorded specs another service account.
+func (f *fixture) editRecord() {
+	f.Helper()
+	record := &corev1.Secret{}
+	f.awaitChild(record, appliedRecord)
+	record.Data["applied.json"] = bytes.Replace(record.Data["applied.json"], []byte(`"cinder":{`), []byte(`"cinder":{"serviceAccountName":"other",`), 1)
+	if err := f.children.Update(f.Context(), record); err != nil {
+		f.Fatal(err)
+	}
+}
+
+func TestChange_AnEditedRecordIsNotServed(t *testing.T) {
+	f := withClosedWindow(t)
+	before := f.generations()
+	f.editRecord()
+	f.awaitEvent(v1alpha1.EventAppliedSpecsLost)
+	f.expectUntouched(before)
+
+	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: f.ns, Name: name} }
+	f.loseHub(&v1alpha1.CinderBackend{ObjectMeta: named("nfs-a")}, &v1alpha1.CinderBackupBackend{ObjectMeta: named("nfs-b")})
+	f.editRecord()
+	f.cinder(closedWindow)
+	f.backend("nfs-a")
+	f.backupBackend("nfs-b")
+	f.awaitUpToDate()
+	f.expectUntouched(before)
+}
+
+func TestChange_SpecsThatDoNotFitTheRecordHaveAnEvent(t *testing.T) {
+	f := withClosedWindow(t)
+	// JSON needs six bytes for this character.
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.PodAnnotations = map[string]string{"large": strings.Repeat("<", 160<<10)}
+		openWindow(cr)
+	})
+	f.awaitEvent(v1alpha1.EventAppliedSpecsTooLarge)
 }
 
 // createdByAnEarlierOperator changes the children of a paused Cinder as if an operator with other scripts had created them.

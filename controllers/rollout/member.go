@@ -86,6 +86,12 @@ func (m *member) whyAway() why {
 	return whyNone
 }
 
+// recovered reports whether the change before the waiting one has ended, and the Cinder is healthy.
+func (m *member) recovered() bool {
+	previous := m.cinder.Status.PreviousChange
+	return m.healthy() && (previous == nil || previous.State == v1alpha1.ChangeApplied)
+}
+
 // isRepair reports whether the change has arrived after a failure of the Cinder.
 func (m *member) isRepair() bool { return m.has(repair) && !m.has(early) }
 

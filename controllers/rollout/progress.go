@@ -72,6 +72,8 @@ func (d *decision) startOver(m *member) {
 		next.Flags = old.Flags & (unhealthy | follows | repair | accepted | late)
 		next.mark(follows, old.has(follows) || old.has(begun) && !old.has(unhealthy))
 		next.mark(repair, old.has(repair) || old.State == failed)
+		// A Cinder that has recovered needs no repair, so an edit does not let its waiting change go.
+		next.mark(early, old.has(early) && m.recovered())
 		switch {
 		case old.has(begun) && old.State == updating && old.has(follows|unhealthy) && !m.change.Waits():
 			// The first fix gets the whole deadline. Further edits must not put it off for ever.

@@ -48,6 +48,7 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 	if err := r.freeUnattached(ctx); err != nil {
 		return nil, err
 	}
+	r.ignoreUndecodable()
 	r.in.Backends, r.in.Upgrade = p.Backends, upgrade.Of(&cr, p.Backends)
 	if r.in.NeedsInstalledImage() {
 		if image, known := database.InstalledImage(ctx, p); known {
@@ -57,6 +58,25 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 	r.readRenamedInputs(ctx)
 	r.readRollout(ctx)
 	return r, nil
+}
+
+// ignoreUndecodable takes the recorded spec of a backend that lacks a value which could not be decoded. The record must
+// not get the incomplete one.
+func (r *Run) ignoreUndecodable() {
+	recorded := r.in.Record.Specs
+	if recorded == nil {
+		return
+	}
+	for _, b := range r.p.Backends {
+		if spec, ok := recorded.Backends[b.Name]; ok && b.DecodeErrors.Spec() != nil && b.DeletionTimestamp.IsZero() {
+			r.in.Wanted.Backends[b.Name] = spec
+		}
+	}
+	for _, b := range r.p.BackupBackends {
+		if spec, ok := recorded.BackupBackends[b.Name]; ok && b.DecodeErrors.Spec() != nil {
+			r.in.Wanted.BackupBackends[b.Name] = spec
+		}
+	}
 }
 
 // readRenamedInputs looks for the Secrets and ConfigMaps that a waiting change replaces.

@@ -1,0 +1,321 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"c5c3.io/cinder-operator/api/admission"
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/test/testutil/soak"
+)
+
+// TestRandomDays_AChangeBeginsOnlyOnEvidenceOrOnAWord couples the decisions of the Cinders with that of the rollout.
+// A model stands for the pods: they fail with a label whose value begins with "bad".
+func TestRandomDays_AChangeBeginsOnlyOnEvidenceOrOnAWord(t *testing.T) {
+	reasons := map[string]int{}
+	seeds := uint64(20)
+	if soak.On() {
+		seeds = 500
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			w := newWorld(t, seed, reasons)
+			for range 50 {
+				w.step()
+				w.settle()
+			}
+		})
+	}
+	for _, reason := range []string{"evidence", "word", "repair", "no rollout"} {
+		if reasons[reason] == 0 {
+			t.Errorf("no change has begun by %s, so the test shows nothing about it", reason)
+		}
+	}
+}
+
+type world struct {
+	*fleet
+	random  *rand.Rand
+	sites   []*site
+	history []string
+	reasons map[string]int
+}
+
+// site is a Cinder with its record, and with what the test knows about it.
+type site struct {
+	*v1alpha1.Cinder
+	record change.Record
+	// runs are the labels of the pods, before those of the last change, and had all values that the spec has had.
+	runs, before map[string]string
+	had          map[string]bool
+	away, busy   bool
+	busySince    time.Time
+	// broken says that no change has succeeded since one has failed.
+	broken bool
+	// heldBy are the rollouts that the waiting change has followed, and word is the ID that an administrator has let go.
+	heldBy map[types.UID]bool
+	word   string
+}
+
+func newWorld(t *testing.T, seed uint64, reasons map[string]int) *world {
+	w := &world{fleet: newFleet(t, "a1 a2 b1 r1"), random: rand.New(rand.NewPCG(seed, 0)), reasons: reasons}
+	w.rollout.Spec.Waves[0].Soak = "10m"
+	for _, c := range w.cinders {
+		c.Spec = rendertest.Cinder().Spec
+		c.Spec.TargetClusterRef, c.Annotations = &v1alpha1.TargetClusterRefSpec{Name: c.Name}, map[string]string{}
+		for _, typ := range v1alpha1.CinderSubConditions() {
+			c.Status.Conditions = append(c.Status.Conditions, metav1.Condition{Type: typ, Status: isTrue})
+		}
+		w.sites = append(w.sites, &site{Cinder: c, had: map[string]bool{}, heldBy: map[types.UID]bool{}})
+	}
+	w.settle()
+	return w
+}
+
+func (w *world) note(format string, args ...any) {
+	w.history = append(w.history, fmt.Sprintf(format, args...))
+}
+
+func (w *world) step() {
+	s := w.sites[w.random.IntN(len(w.sites))]
+	switch n := w.random.IntN(100); {
+	case n < 18:
+		w.editSome()
+	case n < 26:
+		w.note("revert %s", s.Name)
+		s.Spec.PodLabels = s.before
+		if s.Status.Change.Waits() {
+			s.Spec.PodLabels = s.runs
+		}
+	case n < 50:
+		w.note("the pods start")
+		for _, s := range w.sites {
+			s.busy = false
+		}
+	case n < 78:
+		d := []time.Duration{time.Minute, 11 * time.Minute, 2 * time.Hour}[w.random.IntN(3)]
+		w.note("wait %s", d)
+		w.now = w.now.Add(d)
+	case n < 84:
+		s.away = !s.away && n < 82
+		w.note("%s is away: %t", s.Name, s.away)
+	case n < 92:
+		w.editRollout()
+	default:
+		w.giveWord(s)
+	}
+}
+
+// editSome gives a new value to all Cinders, or to some.
+func (w *world) editSome() {
+	w.ids++
+	key, value, all := fmt.Sprint("key", w.random.IntN(2)), fmt.Sprint("good", w.ids), w.random.IntN(3) > 0
+	if w.random.IntN(4) == 0 {
+		value = fmt.Sprint("bad", w.ids)
+	}
+	for _, s := range w.sites {
+		if all || w.random.IntN(2) == 0 {
+			w.note("%s gets %s=%s", s.Name, key, value)
+			labels := map[string]string{}
+			maps.Copy(labels, s.Spec.PodLabels)
+			labels[key], s.had[value] = value, true
+			s.Spec.PodLabels = labels
+		}
+	}
+}
+
+func (w *world) editRollout() {
+	w.ids++
+	create := func(name string) {
+		w.rollout = w.addRollout(name, *w.rollout.Spec.DeepCopy())
+		w.rollout.UID, w.rollout.CreationTimestamp = types.UID(fmt.Sprint(w.ids)), metav1.NewTime(w.now)
+	}
+	switch n := w.random.IntN(6); {
+	case n == 0 || len(w.rollouts) == 0:
+		w.note("replace the rollouts")
+		w.rollouts = nil
+		create("production")
+	case n == 1:
+		w.note("delete the rollouts")
+		w.rollouts = nil
+	case n == 2 && len(w.rollouts) == 1:
+		w.note("add a second rollout")
+		create("hotfix")
+	case n == 3:
+		w.note("suspend")
+		w.annotate(v1alpha1.AnnotationSuspended, "true")
+	default:
+		label := []string{"a", "a", "typo"}[w.random.IntN(3)]
+		w.note("the canary wave selects %s", label)
+		w.rollout.Spec.Waves[0].ClusterSelector = selecting(label).ClusterSelector
+	}
+}
+
+func (w *world) giveWord(one *site) {
+	status := w.rollout.Status
+	for _, s := range w.sites {
+		named := slices.ContainsFunc(status.Cinders, func(c v1alpha1.RolloutCinderStatus) bool { return c.Name == s.Name && c.NeedsApproval })
+		switch c := s.Status.Change; {
+		case !c.Waits():
+		case len(w.rollouts) == 0 && s == one:
+			s.word, s.Annotations[v1alpha1.AnnotationForgetRollout] = c.ID, c.ID
+		case len(w.rollouts) > 0 && (named || status.StopID != ""):
+			s.word = c.ID
+		}
+	}
+	w.note("approve, resume, or forget for %s", one.Name)
+	delete(w.rollout.Annotations, v1alpha1.AnnotationSuspended)
+	w.approve()
+	w.resume()
+}
+
+// settle lets the Cinders and the rollout answer each other.
+func (w *world) settle() {
+	for range 3 {
+		byName := map[string]*stored{}
+		for _, r := range w.rollouts {
+			byName[r.Name] = newStored(r)
+		}
+		for _, s := range w.sites {
+			w.reconcile(s, newSnapshot(byName))
+		}
+		followed := w.rollout
+		for _, w.rollout = range w.rollouts {
+			w.decide()
+		}
+		w.rollout = followed
+	}
+}
+
+func isBad(labels map[string]string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(labels)), func(v string) bool { return strings.HasPrefix(v, "bad") })
+}
+
+func (s *site) works() bool { return !s.away && !s.busy && !isBad(s.runs) }
+
+func (w *world) reconcile(s *site, gate *snapshot) {
+	if s.away {
+		w.disconnect(s.Name)
+		return
+	}
+	v := gate.change(s.Cinder, "")
+	in := &change.Input{
+		Now: w.now, Cinder: s.Cinder, Wanted: change.SpecsOf(admission.Specs{Cinder: s.Cinder}), Record: s.record, HasRecord: true,
+		Services: map[string]string{s.Name: "api"}, Rollout: change.Rollout{Name: v.Rollout, UID: v.UID, MayReplace: v.MayReplace},
+		ChangeGoAhead: func(id string) (bool, string) {
+			answer := gate.change(s.Cinder, id)
+			return answer.Released, answer.Message
+		},
+	}
+	plan := change.Decide(in)
+	if len(w.rollouts) > 0 {
+		s.heldBy[w.rollout.UID] = true
+	}
+	if labels := plan.Specs.Cinder.PodLabels; !maps.Equal(labels, s.runs) {
+		w.note("%s begins %v", s.Name, labels)
+		reason := w.whyItMayBegin(s, plan.Record.Change.ID)
+		if reason == "" {
+			w.Fatalf("the change has begun without evidence and without a word:\n%s", strings.Join(w.history, "\n"))
+		}
+		w.reasons[reason]++
+		if !s.busy {
+			s.busySince = w.now
+		}
+		s.before, s.runs, s.busy = s.runs, labels, true
+	}
+	s.record = plan.After(in, change.Outcome{Written: !s.busy, Works: s.works(), Fault: !s.busy && isBad(s.runs)})
+	s.Status.Change, s.Status.PreviousChange = statusOf(s.record.Change), statusOf(s.record.Previous)
+	if !s.Status.Change.Waits() {
+		clear(s.heldBy)
+	} else if s.record.Change.Why == "" {
+		w.Fatalf("the change of %s waits without a message", s.Name)
+	}
+	health := isFalse
+	if s.works() {
+		health = isTrue
+	}
+	w.health(s.Name, health, health)
+	state := w.stateOf(s)
+	s.broken = !s.busy && isBad(s.runs) || state == v1alpha1.RolloutCinderFailed || s.broken && state != v1alpha1.RolloutCinderUpdated
+}
+
+func (w *world) stateOf(s *site) v1alpha1.RolloutCinderState {
+	for _, c := range w.rollout.Status.Cinders {
+		if c.Name == s.Name {
+			return c.State
+		}
+	}
+	return ""
+}
+
+func statusOf(c *change.Change) *v1alpha1.ChangeStatus {
+	if c == nil {
+		return nil
+	}
+	return c.DeepCopy()
+}
+
+// whyItMayBegin is the rule, from what the test knows. It returns an empty text if the rule is broken.
+func (w *world) whyItMayBegin(s *site, id string) string {
+	failed := w.stateOf(s) == v1alpha1.RolloutCinderFailed || s.broken || s.busy && w.now.Sub(s.busySince) >= defaultProgressDeadline
+	halted := slices.ContainsFunc(w.rollouts, func(r *v1alpha1.CinderRollout) bool { return isSuspended(r) || r.Status.StopID != "" })
+	switch {
+	case len(s.heldBy) == 0:
+		return "no rollout"
+	case failed, s.record.Running() != nil && onlyTakesBack(s):
+		return "repair"
+	case s.word == id:
+		return "word"
+	case len(w.rollouts) == 0, len(s.heldBy) > 1, halted && (w.rollout == w.rollouts[len(w.rollouts)-1] || s.record.Running() == nil):
+		return ""
+	}
+	for _, wave := range w.rollout.Spec.Waves {
+		letter := wave.ClusterSelector.MatchLabels["wave"]
+		if letter == s.Name[:1] {
+			break
+		}
+		if !w.hasTried(letter, s) {
+			return ""
+		}
+	}
+	return "evidence"
+}
+
+func onlyTakesBack(s *site) bool {
+	for _, key := range []string{"key0", "key1"} {
+		if value := s.Spec.PodLabels[key]; value != s.runs[key] && value != s.before[key] {
+			return false
+		}
+	}
+	return true
+}
+
+// hasTried reports whether a wave has a healthy Cinder, and whether each new value that it has got still works there.
+// A Cinder that has never had the value may stand in with a value of its own.
+func (w *world) hasTried(letter string, s *site) bool {
+	wave := slices.DeleteFunc(slices.Clone(w.sites), func(other *site) bool { return other.Name[:1] != letter })
+	for key, value := range s.Spec.PodLabels {
+		got := func(other *site) bool { return other.had[value] }
+		keeps := func(other *site) bool {
+			return other.works() && (other.runs[key] == value || !got(other) && other.runs[key] != "")
+		}
+		isNew := value != s.runs[key] && value != s.before[key]
+		if isNew && slices.ContainsFunc(wave, got) && !slices.ContainsFunc(wave, keeps) {
+			return false
+		}
+	}
+	return slices.ContainsFunc(wave, (*site).works)
+}

@@ -1,0 +1,290 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package change
+
+import (
+	"strings"
+	"testing"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+const (
+	forWindow = v1alpha1.ChangeWaitingForWindow
+	forWave   = v1alpha1.ChangeWaitingForWave
+	runs      = v1alpha1.ChangeInProgress
+	isHeld    = v1alpha1.ChangeUpgradeHeld
+)
+
+var done = Outcome{Written: true, Works: true}
+
+func tell(t *testing.T, stories map[string]func(*site)) {
+	for name, story := range stories {
+		t.Run(name, func(t *testing.T) { story(newSite(t)) })
+	}
+}
+
+func (s *site) wantWhy(part string) {
+	s.Helper()
+	if why := s.Record.Change.Why; !strings.Contains(why, part) {
+		s.Fatalf("the change waits because %q, want %q in it", why, part)
+	}
+}
+
+func TestDecide_WithoutARollout(t *testing.T) {
+	tell(t, map[string]func(*site){
+		"a change waits for its window, and a revert ends it": func(s *site) {
+			s.closeWindow()
+			s.label("a")
+			s.want(forWindow, "2026.1/")
+			s.wantWhy("22:00 Asia/Tokyo")
+			s.label("")
+			s.want("", "2026.1/")
+		},
+		"an invalid window holds it": func(s *site) {
+			s.closeWindow()
+			s.Cinder.Spec.Maintenance.Windows[0].TimeZone = "Europe/Bonn"
+			s.label("a")
+			s.want(v1alpha1.ChangeInvalidWindow, "2026.1/")
+			s.wantWhy("spec.maintenance.windows[0].timeZone")
+		},
+		"the next change may be a repair until the first has ended": func(s *site) {
+			s.closeWindow()
+			s.label("bad")
+			s.begin()
+			s.label("good")
+			s.want(runs, "2026.1/good")
+			s.pass(done)
+			s.label("next")
+			s.want(forWindow, "2026.1/good")
+		},
+		"a change during an upgrade does not wait": func(s *site) {
+			s.closeWindow()
+			s.beginUpgrade()
+			s.label("a")
+			s.want(runs, "2026.2/a")
+		},
+		"an annotation does not count for the same change again": func(s *site) {
+			s.closeWindow()
+			s.beginUpgrade()
+			s.release("2026.1")
+			s.want(runs, "2026.1/")
+			s.Cinder.Status.UpgradePhase = ""
+			s.pass(done)
+			s.release("2026.2")
+			s.want(forWindow, "2026.1/")
+		},
+		"a held upgrade holds the other fields": func(s *site) {
+			s.release("2027.1")
+			s.label("a")
+			s.want(isHeld, "2026.1/")
+		},
+	})
+}
+
+func TestDecide_BehindARunningChange(t *testing.T) {
+	tell(t, map[string]func(*site){
+		"a later image waits, and the upgrade goes on": func(s *site) {
+			s.follow()
+			s.beginUpgrade()
+			s.Cinder.Spec.Image.Tag = "2026.2-untested"
+			s.want(forWave, "2026.2/")
+			s.pass(Outcome{Fault: true})
+			s.want(forWave, "2026.2/")
+			s.pass(done)
+			if previous := s.Record.Previous; previous == nil || previous.State != v1alpha1.ChangeApplied {
+				s.Fatalf("the previous change is %+v", previous)
+			}
+			s.goAhead = s.Record.Change.ID
+			s.want(runs, "2026.2-untested/")
+		},
+		"an abort acts at once": func(s *site) {
+			s.follow()
+			s.beginUpgrade()
+			s.Cinder.Spec.OpenStackRelease = "2026.1"
+			s.label("a")
+			s.want(runs, "2026.2/a")
+			s.Cinder.Status.UpgradePhase, s.InstalledImage = "", nil
+			s.want(isHeld, "2026.2/a")
+			s.release("2026.1")
+			s.want(runs, "2026.1/a")
+		},
+		"a revert acts at once": func(s *site) {
+			s.follow()
+			s.label("a")
+			s.begin()
+			s.label("")
+			s.want(runs, "2026.1/")
+		},
+		"the repair of failing pods acts at once": func(s *site) {
+			s.follow()
+			s.closeWindow()
+			s.label("bad")
+			s.begin()
+			s.pass(Outcome{Fault: true})
+			s.label("good")
+			s.want(runs, "2026.1/good")
+		},
+		"the rollout can let it replace the running one": func(s *site) {
+			s.follow()
+			s.label("a")
+			s.begin()
+			s.Rollout.MayReplace = true
+			s.label("b")
+			s.want(runs, "2026.1/b")
+		},
+	})
+}
+
+func TestDecide_WhenTheRolloutChanges(t *testing.T) {
+	waiting := func(s *site) {
+		s.follow()
+		s.label("a")
+		s.want(forWave, "2026.1/")
+	}
+	wantState := func(s *site, want v1alpha1.ChangeRolloutState) {
+		s.Helper()
+		s.want(forWave, "2026.1/")
+		if held := s.Record.Change.Rollout; held.Name != "production" || held.State != want {
+			s.Fatalf("the change waits for %+v, want the state %q", held, want)
+		}
+	}
+	tell(t, map[string]func(*site){
+		"a missing rollout holds the change through an edit, until it is forgotten": func(s *site) {
+			waiting(s)
+			s.Rollout = Rollout{}
+			wantState(s, v1alpha1.RolloutMissing)
+			s.wantWhy("kubectl cinder rollout forget production")
+			s.label("b")
+			wantState(s, v1alpha1.RolloutMissing)
+			s.closeWindow()
+			s.annotate(v1alpha1.AnnotationForgetRollout)
+			s.want(forWindow, "2026.1/")
+			s.Cinder.Spec.Maintenance = nil
+			s.want(runs, "2026.1/b")
+		},
+		"a change after the deletion does not wait": func(s *site) {
+			s.follow()
+			s.Rollout = Rollout{}
+			s.label("a")
+			s.want(runs, "2026.1/a")
+		},
+		"a rollout that cannot be read is not missing": func(s *site) {
+			waiting(s)
+			s.Rollout = Rollout{Unknown: true}
+			s.annotate(v1alpha1.AnnotationForgetRollout)
+			wantState(s, "")
+		},
+		"a new rollout of the same name is another one": func(s *site) {
+			waiting(s)
+			s.Rollout.UID = "2"
+			wantState(s, v1alpha1.RolloutReplaced)
+		},
+		"a rebuilt hub adopts the rollout of the same name": func(s *site) {
+			waiting(s)
+			s.Cinder.UID, s.Cinder.Status.Change, s.Rollout = "second", nil, Rollout{}
+			wantState(s, v1alpha1.RolloutMissing)
+			s.Rollout = Rollout{Name: "production", UID: "2"}
+			wantState(s, "")
+		},
+		"a record of the first format names the rollout": func(s *site) {
+			waiting(s)
+			s.Record.Change.Rollout, s.Record.RolloutUID, s.Cinder.Status.Change.Rollout, s.Rollout = nil, "", nil, Rollout{}
+			wantState(s, v1alpha1.RolloutMissing)
+		},
+	})
+}
+
+func TestDecide_WithoutTheUpgrade(t *testing.T) {
+	tell(t, map[string]func(*site){
+		"the upgrade goes on waiting, also after the next edit": func(s *site) {
+			s.closeWindow()
+			s.release("2026.2")
+			s.label("fix")
+			s.want(forWindow, "2026.1/")
+			id := s.Record.Change.ID
+			s.annotate(v1alpha1.AnnotationApplyNowWithoutUpgrade)
+			s.want(forWindow, "2026.1/fix")
+			if s.Record.Change.ID != id || !s.Record.Previous.InProgress() {
+				s.Fatalf("the changes are %+v and %+v", s.Record.Change, s.Record.Previous)
+			}
+			s.label("better")
+			s.want(forWindow, "2026.1/fix")
+		},
+		"a change that has none begins": func(s *site) {
+			s.follow()
+			s.label("fix")
+			s.pass(Outcome{})
+			s.annotate(v1alpha1.AnnotationApplyNowWithoutUpgrade)
+			s.want(runs, "2026.1/fix")
+		},
+	})
+}
+
+func TestDecide_WithoutTheRecord(t *testing.T) {
+	tell(t, map[string]func(*site){
+		"the status confirms unchanged specs": func(s *site) {
+			s.follow()
+			s.loseRecord()
+			s.want("", "2026.1/")
+		},
+		"a waiting upgrade is served with the installed image": func(s *site) {
+			s.follow()
+			s.release("2026.2")
+			s.loseRecord()
+			s.want(forWave, "2026.1/")
+		},
+		"another waiting change keeps its ID, and nothing is served": func(s *site) {
+			s.follow()
+			s.label("a")
+			s.pass(Outcome{})
+			s.goAhead = s.Record.Change.ID
+			s.loseRecord()
+			s.Rollout = Rollout{}
+			s.want(forWave, "nothing")
+			s.Rollout = Rollout{Name: "production", UID: "1"}
+			s.want(runs, "2026.1/a")
+		},
+		"lost children do not end the wait for a rollout": func(s *site) {
+			s.follow()
+			s.label("a")
+			s.pass(Outcome{})
+			s.loseRecord()
+			s.Services = nil
+			s.want(forWave, "nothing")
+		},
+	})
+}
+
+func TestProof_Trusts(t *testing.T) {
+	s := newSite(t)
+	applied := s.Wanted
+	edited, wanted, invalid := applied, applied, applied
+	edited.Cinder.ServiceAccountName, wanted.Cinder.Region, invalid.Cinder.OpenStackRelease = "other", "two", "none"
+	status, label := Proof{Revision: applied.Revision(), Digest: applied.Digest()}, Proof{HasScheduler: true, Label: Label(applied.Digest())}
+	announced := Proof{Revision: applied.Revision(), Digest: edited.Digest()}
+	for name, c := range map[string]struct {
+		proof    Proof
+		recorded Specs
+		want     bool
+	}{
+		"the status has the digest":                  {status, applied, true},
+		"the status has another digest":              {status, edited, false},
+		"only the start of the digest is the same":   {Proof{Revision: applied.Revision(), Digest: applied.Revision() + "0"}, applied, false},
+		"the specs are those on the hub":             {status, wanted, true},
+		"an earlier operator has written the status": {Proof{Revision: applied.Revision()}, applied, true},
+		"a crash before the record was replaced":     {announced, applied, true},
+		"a crash after it":                           {announced, edited, true},
+		"a label does not overrule the status":       {Proof{Revision: status.Revision, Digest: status.Digest, Label: Label(edited.Digest())}, edited, false},
+		"a rebuilt hub finds the label":              {label, applied, true},
+		"a rebuilt hub finds another label":          {label, edited, false},
+		"a rebuilt hub finds no label":               {Proof{HasScheduler: true}, edited, true},
+		"no label, and invalid specs":                {Proof{HasScheduler: true}, invalid, false},
+		"a record for a Cinder that has never run":   {Proof{}, edited, false},
+	} {
+		if got := c.proof.Trusts(c.recorded.Digest(), c.recorded, wanted, s.Cinder); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
