@@ -27,7 +27,7 @@ import (
 func TestRandomDays_AChangeBeginsOnlyOnEvidenceOrOnAWord(t *testing.T) {
 	reasons := map[string]int{}
 	seeds := uint64(20)
-	if soak.On() {
+	if soak.Enabled() {
 		seeds = 500
 	}
 	for seed := range seeds {
