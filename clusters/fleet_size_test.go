@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"reflect"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -302,6 +303,23 @@ func TestList_ByTheIndexedLabelStaysInItsNamespace(t *testing.T) {
 		err := f.connected("edge").Client().List(t.Context(), list, client.InNamespace(namespace), client.MatchingLabels{label: "a"})
 		if err != nil || len(list.Items) != want {
 			t.Errorf("namespace %q has %d children of a, want %d (%v)", namespace, len(list.Items), want, err)
+		}
+	}
+}
+
+func TestClient_CopiesChildrenUnlessTheCallerDeclines(t *testing.T) {
+	key := client.ObjectKeyFromObject(child(t, newNamespace(t, targetAdmin), "child"))
+	f := newFleet(t, longTimeouts)
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	c := f.connected("edge").Client()
+	for _, shared := range []bool{false, true} {
+		got, list, option := &corev1.ConfigMap{}, &corev1.ConfigMapList{}, client.UnsafeDisableDeepCopyOption(shared)
+		err := errors.Join(c.Get(t.Context(), key, got, option), c.List(t.Context(), list, client.InNamespace(key.Namespace), option))
+		if err != nil || len(list.Items) != 1 {
+			t.Fatalf("%d children: %v", len(list.Items), err)
+		}
+		if same := reflect.ValueOf(got.Labels).Pointer() == reflect.ValueOf(list.Items[0].Labels).Pointer(); same != shared {
+			t.Errorf("with UnsafeDisableDeepCopy %t, two reads share their labels: %t", shared, same)
 		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
@@ -75,15 +76,20 @@ func (c childClient) informersFor(obj runtime.Object, namespace string) (found [
 	return found, nil
 }
 
-// copyOf returns a copy of a stored object, with its kind.
-func (i *informer) copyOf(obj *cached) runtime.Object {
+// read returns a copy of a stored object, with its kind. With client.UnsafeDisableDeepCopy it returns
+// the stored object itself.
+func (i *informer) read(obj *cached, disableDeepCopy *bool) runtime.Object {
+	if ptr.Deref(disableDeepCopy, false) {
+		return obj.Object
+	}
 	out := obj.DeepCopyObject()
 	out.GetObjectKind().SetGroupVersionKind(i.gvk)
 	return out
 }
 
 // Get implements client.Reader.
-func (c childClient) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+func (c childClient) Get(_ context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	o := (&client.GetOptions{}).ApplyOptions(opts)
 	from, err := c.informersFor(obj, key.Namespace)
 	if err != nil {
 		return err
@@ -93,7 +99,7 @@ func (c childClient) Get(_ context.Context, key client.ObjectKey, obj client.Obj
 	if found == nil {
 		return apierrors.NewNotFound(schema.GroupResource{Group: i.gvk.Group, Resource: i.gvk.Kind}, key.Name)
 	}
-	reflect.ValueOf(obj).Elem().Set(reflect.ValueOf(i.copyOf(found)).Elem())
+	reflect.ValueOf(obj).Elem().Set(reflect.ValueOf(i.read(found, o.UnsafeDisableDeepCopy)).Elem())
 	return nil
 }
 
@@ -123,7 +129,7 @@ func (c childClient) List(_ context.Context, list client.ObjectList, opts ...cli
 			has := labels.Set(obj.GetLabels())
 			selected := (o.Namespace == "" || obj.GetNamespace() == o.Namespace) && (!indexed || has[c.opts.IndexedLabel] == value) && o.LabelSelector.Matches(has)
 			if selected && (o.Limit <= 0 || int64(len(items)) < o.Limit) {
-				items = append(items, i.copyOf(obj))
+				items = append(items, i.read(obj, o.UnsafeDisableDeepCopy))
 			}
 		}
 	}
