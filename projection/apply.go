@@ -244,16 +244,6 @@ func (s *Scope) checkSpace(in *intent, before int) error {
 	return s.target.CheckSpace(in.ref.Namespace)
 }
 
-// encodedSize returns the length of an encoded object. That is at least the length of the intent
-// that was applied last, because the API server only adds fields.
-func encodedSize(obj client.Object) int {
-	data, err := encode(obj)
-	if err != nil {
-		return 0
-	}
-	return len(data)
-}
-
 func (s *Scope) patch(ctx context.Context, in *intent, uid types.UID, opts ...client.PatchOption) (client.Object, error) {
 	patch, err := in.patch(uid)
 	if err != nil {

@@ -28,6 +28,9 @@ func DigestKeyName(owner string) string { return owner + "-digest-key" }
 // The key is random. It is stored in a Secret on the target, so every operator that serves this
 // owner computes the same digest. Digest creates the Secret if it does not exist.
 func (s *Scope) Digest(ctx context.Context, text []byte) (string, error) {
+	if key := s.digestKey.Load(); key != nil && s.cacheShows(ctx, key) {
+		return keyedDigest(key, text), nil
+	}
 	render := func(live *corev1.Secret) *corev1.Secret {
 		var key []byte
 		if live != nil {
@@ -53,13 +56,21 @@ func (s *Scope) Digest(ctx context.Context, text []byte) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	s.digestKey.Store(secret)
 	return keyedDigest(secret, text), nil
+}
+
+// cacheShows reports whether the cache has a Secret in this version.
+func (s *Scope) cacheShows(ctx context.Context, secret *corev1.Secret) bool {
+	cached := &corev1.Secret{}
+	err := s.GetShared(ctx, secret.Name, cached)
+	return err == nil && cached.UID == secret.UID && cached.ResourceVersion == secret.ResourceVersion
 }
 
 // ReadDigest is Digest without a write. It returns a NotFound error if the key does not exist.
 func (s *Scope) ReadDigest(ctx context.Context, text []byte) (string, error) {
 	secret := &corev1.Secret{}
-	if err := s.Get(ctx, DigestKeyName(s.owner.Name), secret); err != nil {
+	if err := s.GetShared(ctx, DigestKeyName(s.owner.Name), secret); err != nil {
 		return "", err
 	}
 	return keyedDigest(secret, text), nil

@@ -101,29 +101,6 @@ func (s *Scope) newIntent(obj client.Object) (*intent, error) {
 	return in, nil
 }
 
-// hashOf returns a hash of an object and of its ownership, and the length of the encoded object.
-func (in *intent) hashOf(obj client.Object) (sum [sha256.Size]byte, size int, err error) {
-	data, err := encode(obj)
-	if err != nil {
-		return sum, 0, err
-	}
-	hash := sha256.New() // an append to data would copy it
-	_, _ = hash.Write(data)
-	fmt.Fprint(hash, in.ref, in.labels) // fmt sorts maps
-	if in.owner != nil {
-		fmt.Fprint(hash, in.owner.UID)
-	}
-	return [sha256.Size]byte(hash.Sum(nil)), len(data), nil
-}
-
-// encode returns an encoding that is equal for equal objects. The built-in kinds have a fast one.
-func encode(obj client.Object) ([]byte, error) {
-	if o, ok := obj.(interface{ Marshal() ([]byte, error) }); ok {
-		return o.Marshal()
-	}
-	return json.Marshal(obj)
-}
-
 // payload returns the apply configuration: the fields that the caller set, the ownership labels
 // and, on the hub, the owner reference.
 func (in *intent) payload() (map[string]any, error) {

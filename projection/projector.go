@@ -8,10 +8,12 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+	"sync/atomic"
 	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -121,6 +123,8 @@ type Scope struct {
 	labels map[string]string
 	// ownerDeleted is true while the owner is being deleted.
 	ownerDeleted bool
+	// digestKey is the Secret that Digest has applied last. A pass needs many digests.
+	digestKey atomic.Pointer[corev1.Secret]
 }
 
 // ownerID identifies the owner in the labels and owner references of its children.

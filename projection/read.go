@@ -23,13 +23,23 @@ import (
 // Get reads a child of the scope's owner from the cache. It returns a NotFound error if the object
 // does not exist or belongs to another owner.
 func (s *Scope) Get(ctx context.Context, name string, into client.Object) error {
+	return s.get(ctx, name, into)
+}
+
+// GetShared is Get without the deep copy. The object shares its maps and slices with the cache, so the
+// caller must not change it, nor read another object into it. It may lack its kind.
+func (s *Scope) GetShared(ctx context.Context, name string, into client.Object) error {
+	return s.get(ctx, name, into, client.UnsafeDisableDeepCopy)
+}
+
+func (s *Scope) get(ctx context.Context, name string, into client.Object, opts ...client.GetOption) error {
 	ref, err := s.refOf(into, name)
 	if err != nil {
 		return err
 	}
 	// Read into a copy. A caller that ignores NotFound must not get the object of another owner.
 	live, _ := into.DeepCopyObject().(client.Object)
-	found, err := s.readCached(ctx, ref, live)
+	found, err := s.readCached(ctx, ref, live, opts...)
 	if err != nil {
 		return s.wrap("get", ref, err)
 	}
@@ -43,10 +53,17 @@ func (s *Scope) Get(ctx context.Context, name string, into client.Object) error 
 // List reads the children of the scope's owner from the cache. sel limits the result to children
 // with these labels; nil returns all.
 func (s *Scope) List(ctx context.Context, list client.ObjectList, sel labels.Set) error {
-	opts := []client.ListOption{
-		client.InNamespace(s.owner.Namespace),
-		client.MatchingLabels(merged(sel, s.labels)),
-	}
+	return s.list(ctx, list, sel)
+}
+
+// ListShared is List without the deep copies. The caller may sort and filter the items, but must treat
+// each one like a result of GetShared.
+func (s *Scope) ListShared(ctx context.Context, list client.ObjectList, sel labels.Set) error {
+	return s.list(ctx, list, sel, client.UnsafeDisableDeepCopy)
+}
+
+func (s *Scope) list(ctx context.Context, list client.ObjectList, sel labels.Set, opts ...client.ListOption) error {
+	opts = append(opts, client.InNamespace(s.owner.Namespace), client.MatchingLabels(merged(sel, s.labels)))
 	err := s.target.Client().List(ctx, list, opts...)
 	if notCached(err) {
 		err = s.target.APIReader().List(ctx, list, opts...)
@@ -63,8 +80,8 @@ func (s *Scope) List(ctx context.Context, list client.ObjectList, sel labels.Set
 
 // readCached reads from the child cache. It reads live if the kind has no informer, because its CRD
 // is new or the account may not watch it.
-func (s *Scope) readCached(ctx context.Context, ref Ref, into client.Object) (bool, error) {
-	err := s.target.Client().Get(ctx, types.NamespacedName{Namespace: ref.Namespace, Name: ref.Name}, into)
+func (s *Scope) readCached(ctx context.Context, ref Ref, into client.Object, opts ...client.GetOption) (bool, error) {
+	err := s.target.Client().Get(ctx, types.NamespacedName{Namespace: ref.Namespace, Name: ref.Name}, into, opts...)
 	if notCached(err) {
 		return s.readLive(ctx, ref, into)
 	}

@@ -239,7 +239,7 @@ func version(o client.Object) uint64 {
 }
 
 // cachedRevisions returns the revisions of a base, or of all bases if base is empty, from the
-// cache.
+// cache. The caller must not change them.
 func (s *Scope) cachedRevisions(ctx context.Context, kind client.Object, base string) ([]client.Object, Ref, error) {
 	ref, err := s.refOf(kind, base)
 	if err != nil {
@@ -258,7 +258,7 @@ func (s *Scope) cachedRevisions(ctx context.Context, kind client.Object, base st
 	if base != "" {
 		sel = labels.Set{LabelRevisionBase: baseLabel(base)}
 	}
-	if err := s.List(ctx, list, sel); err != nil {
+	if err := s.ListShared(ctx, list, sel); err != nil {
 		return nil, ref, err
 	}
 	items, err := meta.ExtractList(list)

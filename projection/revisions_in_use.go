@@ -74,7 +74,7 @@ func (s *Scope) workloadState(ctx context.Context, candidates []client.Object) (
 		digest(h, o)
 	}
 	for _, list := range []client.ObjectList{&appsv1.DeploymentList{}, &batchv1.CronJobList{}, &batchv1.JobList{}} {
-		if err := s.List(ctx, list, nil); err != nil {
+		if err := s.ListShared(ctx, list, nil); err != nil {
 			return [32]byte{}, err
 		}
 		items, err := meta.ExtractList(list)
