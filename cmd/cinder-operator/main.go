@@ -15,7 +15,6 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 )
 
 // These are the exit codes. exitUsage means an invalid command line, exitFailed an operator that
@@ -55,7 +54,7 @@ func command(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	}
 
 	o.Zap.DestWriter = stderr
-	log := zap.New(zap.UseFlagOptions(&o.Zap))
+	log := newLogger(&o.Zap)
 	ctrl.SetLogger(log)
 	// client-go logs through klog. With this logger, all lines of the process have the same format.
 	klog.SetLogger(log.WithName("client-go"))
