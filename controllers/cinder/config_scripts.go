@@ -85,7 +85,7 @@ func applyScripts(ctx context.Context, p *pass.Pass) error {
 // scriptConfigMaps reads the ConfigMaps with scripts from the cache. current is empty if it does not exist.
 func scriptConfigMaps(ctx context.Context, p *pass.Pass) (current *corev1.ConfigMap, revisions []*corev1.ConfigMap, err error) {
 	var list corev1.ConfigMapList
-	if err := p.Scope.List(ctx, &list, nil); err != nil {
+	if err := p.Scope.ListShared(ctx, &list, nil); err != nil {
 		return nil, nil, err
 	}
 	current = &corev1.ConfigMap{}

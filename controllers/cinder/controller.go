@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/lru"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -182,7 +183,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 // clusterForKey returns the name of the cluster that has the children of a Cinder.
 func (r *Reconciler) clusterForKey(key types.NamespacedName) (string, bool) {
 	cr := &v1alpha1.Cinder{}
-	err := r.env.Hub.Get(context.Background(), key, cr) // reads the cache
+	err := r.env.Hub.Get(context.Background(), key, cr, client.UnsafeDisableDeepCopy) // reads the cache
 	return pass.ClusterName(cr), err == nil
 }
 

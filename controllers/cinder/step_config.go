@@ -95,7 +95,7 @@ func sharedConfig(ctx context.Context, p *pass.Pass) (_ assembly.Config, err err
 func (r *Reconciler) keepMountedConfig(ctx context.Context, p *pass.Pass) error {
 	p.Facts.KeepsOldConfig = true
 	var live appsv1.Deployment
-	if err := p.Scope.Get(ctx, p.Cinder.Name, &live); err != nil {
+	if err := p.Scope.GetShared(ctx, p.Cinder.Name, &live); err != nil {
 		if apierrors.IsNotFound(err) {
 			return nil
 		}

@@ -104,7 +104,7 @@ func unpublishBeforeAuthIsOff(ctx context.Context, p *pass.Pass) error {
 		return nil
 	}
 	var live appsv1.Deployment
-	if err := p.Scope.Get(ctx, p.Cinder.Name, &live); err != nil {
+	if err := p.Scope.GetShared(ctx, p.Cinder.Name, &live); err != nil {
 		return client.IgnoreNotFound(err)
 	}
 	if !workload.AsksKeystone(live.Spec.Template) {

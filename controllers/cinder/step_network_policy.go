@@ -184,7 +184,7 @@ func mayHaveOldPods(ctx context.Context, p *pass.Pass) (bool, error) {
 		return false, err
 	}
 	var jobList batchv1.JobList
-	if err := p.Scope.List(ctx, &jobList, nil); err != nil {
+	if err := p.Scope.ListShared(ctx, &jobList, nil); err != nil {
 		return false, err
 	}
 	return slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return !p.Facts.RolledOut[d.Name] }) ||

@@ -114,7 +114,7 @@ func (r *Reconciler) owningCinder(ctx context.Context, ev clusters.Event) []reco
 	}
 	// Labels can be wrong or stale, so check that the Cinder exists and uses this cluster.
 	var cr v1alpha1.Cinder
-	if err := r.env.Hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, &cr); err != nil || pass.ClusterName(&cr) != ev.Cluster {
+	if err := r.env.Hub.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, &cr, client.UnsafeDisableDeepCopy); err != nil || pass.ClusterName(&cr) != ev.Cluster {
 		return nil
 	}
 	return []reconcile.Request{request(namespace, name)}

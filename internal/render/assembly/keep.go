@@ -16,7 +16,7 @@ import (
 )
 
 // Children reads the children of a Cinder by name. Each method returns nil for an object that does not exist.
-// A ConfigMap or a Secret that is being deleted counts as such.
+// A ConfigMap or a Secret that is being deleted counts as such. The caller must not change the results.
 type Children interface {
 	// Deployment returns a Deployment.
 	Deployment(name string) (*appsv1.Deployment, error)

@@ -200,7 +200,7 @@ func cleanUpDetachJobs(ctx context.Context, p *pass.Pass) error {
 		uids[string(b.UID)], keys[jobs.Annotation(removalKind(b.Name))] = true, true
 	}
 	var list batchv1.JobList
-	if err := p.Scope.List(ctx, &list, render.Labels(p.Cinder.Name, render.ComponentJob)); err != nil {
+	if err := p.Scope.ListShared(ctx, &list, render.Labels(p.Cinder.Name, render.ComponentJob)); err != nil {
 		return err
 	}
 	for i := range list.Items {

@@ -43,7 +43,7 @@ func (r *Reconciler) Purge(ctx context.Context, p *pass.Pass) (ctrl.Result, erro
 // ReportPurgeRuns sets DBPurgeReady from the latest run of the CronJob that has ended.
 func (r *Reconciler) ReportPurgeRuns(ctx context.Context, p *pass.Pass, cron *batchv1.CronJob) error {
 	var list batchv1.JobList
-	if err := p.Scope.List(ctx, &list, render.CommonLabels(p.Cinder.Name)); err != nil {
+	if err := p.Scope.ListShared(ctx, &list, render.CommonLabels(p.Cinder.Name)); err != nil {
 		return err
 	}
 	runs := runsOf(cron, list.Items)

@@ -53,7 +53,7 @@ func (p *Pass) ApplyService(ctx context.Context, intent *appsv1.Deployment) (*ap
 		return p.ApplyKept(ctx, intent, kept)
 	}
 	live := &appsv1.Deployment{}
-	if err := p.Scope.Get(ctx, intent.Name, live); client.IgnoreNotFound(err) != nil {
+	if err := p.Scope.GetShared(ctx, intent.Name, live); client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
 	workload.RecordImage(intent, live)
@@ -155,10 +155,11 @@ func KindOf(obj client.Object) string {
 	return cmp.Or(obj.GetObjectKind().GroupVersionKind().Kind, reflect.TypeOf(obj).Elem().Name())
 }
 
-// Deployments lists the Deployments of the Cinder, sorted by name.
+// Deployments lists the Deployments of the Cinder, sorted by name. They share their maps and slices with
+// the cache: copy one before you change it.
 func (p *Pass) Deployments(ctx context.Context) ([]appsv1.Deployment, error) {
 	var list appsv1.DeploymentList
-	err := p.Scope.List(ctx, &list, nil)
+	err := p.Scope.ListShared(ctx, &list, nil)
 	return SortedByName(list.Items), err
 }
 

@@ -29,7 +29,7 @@ type cachedChildren struct {
 // Deployment implements assembly.Children.
 func (c cachedChildren) Deployment(name string) (*appsv1.Deployment, error) {
 	live := &appsv1.Deployment{}
-	if err := c.p.Scope.Get(c.ctx, name, live); err != nil {
+	if err := c.p.Scope.GetShared(c.ctx, name, live); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
 	return live, nil
