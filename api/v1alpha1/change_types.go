@@ -138,7 +138,7 @@ type ChangeStatus struct {
 
 	// values are the single values that the change sets or removes. A CinderRollout
 	// compares them, to tell a fix or a revert from the change that failed. The list is
-	// empty if the values are unknown, or more than 64.
+	// empty if the values are unknown or more than 64, or if one of them is a credential.
 	// +optional
 	// +listType=atomic
 	Values []ChangedValue `json:"values,omitempty"`
@@ -153,17 +153,17 @@ type ChangeStatus struct {
 type ChangedValue struct {
 	// field is the path of the value, such as spec.image.tag or
 	// CinderBackend/nfs-a.nfs.path. A list is one value.
-	// +required
-	Field string `json:"field"`
+	// +optional
+	Field string `json:"field,omitempty"`
 
 	// from is a digest of the earlier value.
-	// +required
-	From string `json:"from"`
+	// +optional
+	From string `json:"from,omitempty"`
 
 	// to is a digest of the new value. It is the same for each Cinder that gets this
 	// value, whatever the names of its backends are.
-	// +required
-	To string `json:"to"`
+	// +optional
+	To string `json:"to,omitempty"`
 }
 
 // ChangeRolloutState says what has happened to the CinderRollout of a waiting change.
@@ -180,8 +180,8 @@ const (
 // ChangeRollout is the CinderRollout of a change.
 type ChangeRollout struct {
 	// name is the name of the CinderRollout.
-	// +required
-	Name string `json:"name"`
+	// +optional
+	Name string `json:"name,omitempty"`
 
 	// uid is the UID of the CinderRollout.
 	// +optional

@@ -235,6 +235,16 @@ func TestDecide_AChangeBehindARunningOne(t *testing.T) {
 			f.edit("b1", "image=old")
 			f.want(stopped, "b1")
 		}},
+		{"does not become a repair by an edit after the Cinder has recovered", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			running(f)
+			f.apply("a1")
+			f.wait(defaultProgressDeadline)
+			f.cinder("b1").Status.PreviousChange.State = v1alpha1.ChangeApplied
+			f.health("b1", isTrue, isTrue)
+			f.edit("b1", "debug=on")
+			f.wait(day)
+			f.want(stopped, "")
+		}},
 	})
 }
 

@@ -15,10 +15,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/change"
-	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
@@ -74,8 +72,9 @@ func newWorld(t *testing.T, seed uint64, reasons map[string]int) *world {
 	w := &world{fleet: newFleet(t, "a1 a2 b1 r1"), random: rand.New(rand.NewPCG(seed, 0)), reasons: reasons}
 	w.rollout.Spec.Waves[0].Soak = "10m"
 	for _, c := range w.cinders {
-		c.Spec = rendertest.Cinder().Spec
-		c.Spec.TargetClusterRef, c.Annotations = &v1alpha1.TargetClusterRefSpec{Name: c.Name}, map[string]string{}
+		c.Annotations, c.Spec.OpenStackRelease = map[string]string{}, c.Status.InstalledRelease
+		c.Spec.Database = v1alpha1.DatabaseSpec{Host: "db.example.org", Database: "cinder", SecretRef: v1alpha1.SecretRefSpec{Name: "db"}}
+		c.Spec.Cache.Servers, c.Spec.Messaging.SecretRef = []string{"cache.example.org:11211"}, &v1alpha1.SecretRefSpec{Name: "bus"}
 		for _, typ := range v1alpha1.CinderSubConditions() {
 			c.Status.Conditions = append(c.Status.Conditions, metav1.Condition{Type: typ, Status: isTrue})
 		}
@@ -213,7 +212,7 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 	}
 	v := gate.change(s.Cinder, "")
 	in := &change.Input{
-		Now: w.now, Cinder: s.Cinder, Wanted: change.SpecsOf(admission.Specs{Cinder: s.Cinder}), Record: s.record, HasRecord: true,
+		Now: w.now, Cinder: s.Cinder, Wanted: change.Specs{Cinder: s.Spec}, Record: s.record, HasRecord: true,
 		Services: map[string]string{s.Name: "api"}, Rollout: change.Rollout{Name: v.Rollout, UID: v.UID, MayReplace: v.MayReplace},
 		ChangeGoAhead: func(id string) (bool, string) {
 			answer := gate.change(s.Cinder, id)

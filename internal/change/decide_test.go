@@ -262,7 +262,7 @@ func TestProof_Trusts(t *testing.T) {
 	applied := s.Wanted
 	edited, wanted, invalid := applied, applied, applied
 	edited.Cinder.ServiceAccountName, wanted.Cinder.Region, invalid.Cinder.OpenStackRelease = "other", "two", "none"
-	status, label := Proof{Revision: applied.Revision(), Digest: applied.Digest()}, Proof{HasScheduler: true, Label: Label(applied.Digest())}
+	status, label := Proof{Revision: applied.Revision(), Digest: applied.Digest()}, Proof{HasScheduler: true, Label: Proof{}.LabelFor(applied.Digest())}
 	announced := Proof{Revision: applied.Revision(), Digest: edited.Digest()}
 	for name, c := range map[string]struct {
 		proof    Proof
@@ -276,7 +276,7 @@ func TestProof_Trusts(t *testing.T) {
 		"an earlier operator has written the status": {Proof{Revision: applied.Revision()}, applied, true},
 		"a crash before the record was replaced":     {announced, applied, true},
 		"a crash after it":                           {announced, edited, true},
-		"a label does not overrule the status":       {Proof{Revision: status.Revision, Digest: status.Digest, Label: Label(edited.Digest())}, edited, false},
+		"a label does not overrule the status":       {Proof{Revision: status.Revision, Digest: status.Digest, Label: Proof{}.LabelFor(edited.Digest())}, edited, false},
 		"a rebuilt hub finds the label":              {label, applied, true},
 		"a rebuilt hub finds another label":          {label, edited, false},
 		"a rebuilt hub finds no label":               {Proof{HasScheduler: true}, edited, true},

@@ -8,13 +8,11 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 // labelLength is the length of the digest in a label, whose value has at most 63 characters.
 const labelLength = 40
-
-// Label returns the value with which the scheduler's Deployment confirms the specs with this digest.
-func Label(digest string) string { return digest[:labelLength] }
 
 // Proof is what the operator knows about the applied specs without the record. Whoever may write Secrets on the
 // target cluster can edit the record, so its specs count only with a proof.
@@ -26,13 +24,19 @@ type Proof struct {
 	// whoever may edit a Deployment needs no record to run a pod.
 	HasScheduler bool
 	Label        string
+	// Key is a secret of the Cinder on its cluster, so that nobody can compare the label with guesses. It is empty
+	// if the scheduler or that secret is missing.
+	Key string
 }
+
+// LabelFor returns the label that confirms the specs with this digest.
+func (p Proof) LabelFor(digest string) string { return render.Digest(p.Key, digest)[:labelLength] }
 
 func (p Proof) exists() bool { return p.Revision != "" || p.Label != "" }
 
 func (p Proof) confirms(digest string) bool {
 	if p.Revision == "" {
-		return p.Label == Label(digest)
+		return p.Label == p.LabelFor(digest)
 	}
 	return digest == p.Digest || !strings.HasPrefix(p.Digest, p.Revision) && strings.HasPrefix(digest, p.Revision)
 }

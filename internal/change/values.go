@@ -6,7 +6,9 @@ package change
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
+	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
@@ -17,11 +19,14 @@ const (
 	maxFieldLength = 512
 )
 
-// Values returns the single values that differ in after, or nil if the status cannot hold them.
+// Values returns the single values that differ in after, or nil if the status cannot or must not hold them.
 func (s Specs) Values(after Specs) []v1alpha1.ChangedValue {
 	was, is := s.leaves(), after.leaves()
 	fields := differences("", was, is)
-	if len(fields) > maxValues || slices.ContainsFunc(fields, func(field string) bool { return len(field) > maxFieldLength }) {
+	unfit := func(field string) bool {
+		return len(field) > maxFieldLength || isCredential(field, was[field]) || isCredential(field, is[field])
+	}
+	if len(fields) > maxValues || slices.ContainsFunc(fields, unfit) {
 		return nil
 	}
 	var values []v1alpha1.ChangedValue
@@ -29,6 +34,20 @@ func (s Specs) Values(after Specs) []v1alpha1.ChangedValue {
 		values = append(values, v1alpha1.ChangedValue{Field: field, From: valueDigest(was[field]), To: valueDigest(is[field])})
 	}
 	return values
+}
+
+// isCredential reports whether a field is an option with a credential. Its digest could be compared with guesses.
+func isCredential(field, text string) bool {
+	var value string
+	if json.Unmarshal([]byte(text), &value) != nil {
+		return false
+	}
+	if option, ok := strings.CutPrefix(field, "spec.extraConfig."); ok {
+		section, name, _ := strings.Cut(option, ".")
+		return catalog.IsCredential(section, name, value)
+	}
+	_, name, ok := strings.Cut(field, ".extraOptions.")
+	return ok && catalog.IsDriverCredential(name, value)
 }
 
 func valueDigest(text string) string { return render.Digest(text)[:revisionLength] }

@@ -16,7 +16,7 @@ import (
 var eventReasons = []*regexp.Regexp{
 	regexp.MustCompile(`(?m)^\s*[eE]vent[A-Z]\w+\s+= "([A-Z]\w+)"`),
 	regexp.MustCompile(`failed: v1alpha1\.Reason(\w+)`),
-	regexp.MustCompile(`actionHold, v1alpha1\.Reason(\w+)`),
+	regexp.MustCompile(`hold\(v1alpha1\.Reason(Upgrade\w+),`),
 	regexp.MustCompile(`return (?:v1alpha1\.)?Reason((?:Version|Downgrade|Upgrade)\w+), `),
 }
 
@@ -30,7 +30,7 @@ func TestTheReferenceNamesEveryEvent(t *testing.T) {
 		t.Fatal(err)
 	}
 	given := map[string]bool{}
-	for _, folder := range []string{"controllers", "clusters", "api/v1alpha1"} {
+	for _, folder := range []string{"controllers", "clusters", "api/v1alpha1", "internal/upgrade"} {
 		err := filepath.WalkDir(filepath.Join(root, folder), func(path string, entry fs.DirEntry, err error) error {
 			if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err

@@ -5876,8 +5876,6 @@ spec:
                       uid:
                         description: uid is the UID of the CinderRollout.
                         type: string
-                    required:
-                    - name
                     type: object
                   since:
                     description: since is the time at which the operator saw the change
@@ -5902,7 +5900,7 @@ spec:
                     description: |-
                       values are the single values that the change sets or removes. A CinderRollout
                       compares them, to tell a fix or a revert from the change that failed. The list is
-                      empty if the values are unknown, or more than 64.
+                      empty if the values are unknown or more than 64, or if one of them is a credential.
                     items:
                       description: ChangedValue is one value that a change sets or
                         removes.
@@ -5920,10 +5918,6 @@ spec:
                             to is a digest of the new value. It is the same for each Cinder that gets this
                             value, whatever the names of its backends are.
                           type: string
-                      required:
-                      - field
-                      - from
-                      - to
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
@@ -6107,8 +6101,6 @@ spec:
                       uid:
                         description: uid is the UID of the CinderRollout.
                         type: string
-                    required:
-                    - name
                     type: object
                   since:
                     description: since is the time at which the operator saw the change
@@ -6133,7 +6125,7 @@ spec:
                     description: |-
                       values are the single values that the change sets or removes. A CinderRollout
                       compares them, to tell a fix or a revert from the change that failed. The list is
-                      empty if the values are unknown, or more than 64.
+                      empty if the values are unknown or more than 64, or if one of them is a credential.
                     items:
                       description: ChangedValue is one value that a change sets or
                         removes.
@@ -6151,10 +6143,6 @@ spec:
                             to is a digest of the new value. It is the same for each Cinder that gets this
                             value, whatever the names of its backends are.
                           type: string
-                      required:
-                      - field
-                      - from
-                      - to
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
@@ -6207,8 +6195,6 @@ spec:
                       uid:
                         description: uid is the UID of the CinderRollout.
                         type: string
-                    required:
-                    - name
                     type: object
                   since:
                     description: since is the time at which the operator saw the change
@@ -6233,7 +6219,7 @@ spec:
                     description: |-
                       values are the single values that the change sets or removes. A CinderRollout
                       compares them, to tell a fix or a revert from the change that failed. The list is
-                      empty if the values are unknown, or more than 64.
+                      empty if the values are unknown or more than 64, or if one of them is a credential.
                     items:
                       description: ChangedValue is one value that a change sets or
                         removes.
@@ -6251,10 +6237,6 @@ spec:
                             to is a digest of the new value. It is the same for each Cinder that gets this
                             value, whatever the names of its backends are.
                           type: string
-                      required:
-                      - field
-                      - from
-                      - to
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic

@@ -42,6 +42,11 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 			r.in.Proof.HasScheduler, r.in.Proof.Label = true, d.Labels[render.LabelAppliedSpecs]
 		}
 	}
+	if r.in.Proof.HasScheduler {
+		if r.in.Proof.Key, err = p.Scope.ReadDigest(ctx, []byte(render.LabelAppliedSpecs)); client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+	}
 	if err := r.load(ctx, deployments); err != nil {
 		return nil, err
 	}

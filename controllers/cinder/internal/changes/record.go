@@ -163,12 +163,12 @@ func (r *Run) announceDigest(ctx context.Context) error {
 
 // labelScheduler leaves the digest of the specs where a rebuilt hub finds it. A label restarts no pod.
 func (r *Run) labelScheduler(ctx context.Context) error {
-	if r.digest == "" || r.plan.Incomplete || !r.in.Proof.HasScheduler || r.in.Proof.Label == change.Label(r.digest) {
+	if r.digest == "" || r.plan.Incomplete || r.in.Proof.Key == "" || r.in.Proof.Label == r.in.Proof.LabelFor(r.digest) {
 		return nil
 	}
 	scheduler := &appsv1.Deployment{}
 	scheduler.Namespace, scheduler.Name = r.p.Cinder.Namespace, render.SchedulerName(r.p.Cinder.Name)
-	patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q}}}`, render.LabelAppliedSpecs, change.Label(r.digest))
+	patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q}}}`, render.LabelAppliedSpecs, r.in.Proof.LabelFor(r.digest))
 	if err := r.p.Target.Client().Patch(ctx, scheduler, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(labelManager)); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("label Deployment %s/%s on %s: %w", scheduler.Namespace, scheduler.Name, r.p.Target, err)
 	}
