@@ -95,6 +95,7 @@ func TestApplyNow_WithAnUpgrade(t *testing.T) {
 		}
 		c.Annotations = nil
 	})
+	setStatus(t, cinder, func(s *v1alpha1.CinderStatus) { s.Change.State = v1alpha1.ChangeUpgradeHeld })
 	got := answer(t, cinder, v1alpha1.AnnotationApplyNowWithoutUpgrade, "change-1", func() {
 		setStatus(t, cinder, func(s *v1alpha1.CinderStatus) { s.AppliedRevision = "new" })
 	}, applyNow("--without-upgrade")...)

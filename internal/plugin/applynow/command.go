@@ -40,7 +40,7 @@ begun. Later changes wait again.
 
 The change has all edits that wait. If it would begin an upgrade to another OpenStack
 release, the command warns. With --without-upgrade, the OpenStack release and all images
-go on waiting, and the other edits begin.
+go on waiting, and the other edits begin. That also works while the upgrade is held.
 
 An update of the operator may wait too, and may restart more services. It begins only
 with --operator-update. But a service that restarts for your change also gets the update.
@@ -202,7 +202,7 @@ func (o *options) choose(cinder *v1alpha1.Cinder) (chosen, others []inspect.Chan
 			nothing = fmt.Sprintf("its %s has begun already", change.Kind)
 		case !wanted[change.Kind]:
 			others = append(others, change)
-		case !change.Deferred():
+		case !change.Deferred() && (!o.partly(change) || change.State != v1alpha1.ChangeUpgradeHeld):
 			return nil, nil, blocked(cinder, change)
 		case o.partly(change) && change.OnlyUpgrades():
 			return nil, nil, fmt.Errorf("nothing to apply for Cinder %s without the upgrade: only its OpenStack release or its images wait", o.key)

@@ -102,8 +102,14 @@ func (f *recipeFleet) createASecondRollout(t *testing.T, recipe func()) {
 }
 
 func (f *recipeFleet) failAnUpgrade(t *testing.T, recipe func()) {
-	lab.Run(t, "job-end", "edge-1", "--namespace", recipesNamespace, "--job", "canary-db-expand*", "--exit-code", "1", "--message", "the migration fails")
+	lab.Run(t, "job-end", "edge-1", "--namespace", recipesNamespace, "--job", "canary-db-expand*", "--hold")
 	f.changeBoth(t, upgrade)
+	// A deadline fails the Job at once. Failing pods would take minutes, because of the back-off.
+	edge, job := lab.Targets["edge-1"], &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: recipesNamespace, Name: "canary-db-expand"}}
+	harness.Eventually(t, harness.RolloutTimeout, "the upgrade has its first Job", func(ctx context.Context) error {
+		return edge.Client.Get(ctx, client.ObjectKeyFromObject(job), job)
+	})
+	harness.Change(t, edge, job, func(j *batchv1.Job) { j.Spec.ActiveDeadlineSeconds = new(int64(1)) })
 	f.waitPhase(t, v1alpha1.RolloutStopped)
 	recipe()
 	harness.Eventually(t, harness.RolloutTimeout, "the fix has restarted pods of the region", func(context.Context) error {
