@@ -101,7 +101,8 @@ func (d *decision) gather() bool {
 	var bySource map[string][]*wave
 	d.waves, bySource, d.invalid = plan(d.input)
 	for _, w := range d.waves {
-		w.changed = slices.ContainsFunc(d.status.Waves, func(s v1alpha1.RolloutWaveStatus) bool { return s.Name == w.Name && s.Changed })
+		// Nobody reverts an update of the operator for one Cinder. It disappears when another restart has applied it.
+		w.changed = !d.operatorUpdate() && slices.ContainsFunc(d.status.Waves, func(s v1alpha1.RolloutWaveStatus) bool { return s.Name == w.Name && s.Changed })
 	}
 	for _, cinder := range d.cinders {
 		source := d.claims.of(cinder.Namespace)

@@ -38,14 +38,26 @@ func (m *member) waitedElsewhere() bool {
 	return held != nil && (held.State != "" || held.UID != "" && held.UID != m.wave.source.UID)
 }
 
+// endWaivers follows bad news from a wave. What an administrator has said before does not cover it.
+func (d *decision) endWaivers(w *wave) {
+	for _, later := range d.waves {
+		if slices.Contains(later.earlier, w) {
+			for _, m := range later.members {
+				m.mark(waived, false)
+			}
+		}
+	}
+}
+
 // collectEvidence notes which Cinders of the wave can be evidence for later waves.
 func (w *wave) collectEvidence() {
-	w.witnesses, w.fields = nil, map[uint32]bool{}
+	w.witnesses, w.fields, w.untried = nil, map[uint32]bool{}, false
 	for _, m := range w.members {
 		for _, r := range m.rows {
 			w.fields[r.Field] = true
 		}
-		succeeded := m.is(updated) && m.change != nil && !m.has(unhealthy|valuesLost)
+		succeeded := m.is(updated) && m.change != nil && !m.has(unhealthy)
+		w.untried = w.untried || m.recorded && m.State != past && !succeeded && len(m.values) == 0
 		if m.away == whyNone && m.healthy() && (succeeded || !w.changed) {
 			w.witnesses = append(w.witnesses, m)
 		}
@@ -61,13 +73,13 @@ func (w *wave) lacksEvidence(change values) why {
 		return whyUnhealthyWave
 	case !w.changed:
 		return whyNone
-	case !slices.ContainsFunc(w.witnesses, func(m *member) bool { return m.supports(change) }):
+	case w.untried && len(change) == 0, !slices.ContainsFunc(w.witnesses, func(m *member) bool { return m.supports(change) }):
 		return whyNoEvidence
 	}
 	// The success of one Cinder says nothing about a field that only another one was to try.
 	for _, v := range change {
 		tried := func(m *member) bool { return m.hasRow(v.field) && m.supports(change) }
-		if w.fields[v.field] && !slices.ContainsFunc(w.witnesses, tried) {
+		if (w.untried || w.fields[v.field]) && !slices.ContainsFunc(w.witnesses, tried) {
 			return whyNoEvidence
 		}
 	}
@@ -78,7 +90,7 @@ func (w *wave) lacksEvidence(change values) why {
 // values of their own, so another value in the same field counts, unless the Cinder has needed a second try for it.
 func (m *member) supports(change values) bool {
 	mended := m.has(follows | repair)
-	if mended && len(m.values) == 0 {
+	if mended && len(m.values) == 0 || m.has(valuesLost) && !m.values.cover(change) {
 		return false
 	}
 	relevant := len(m.rows) == 0
@@ -89,8 +101,8 @@ func (m *member) supports(change values) bool {
 		case r.Edited && (len(change) == 0 || change.hasField(r.Field)):
 			return false // the Cinder has had this change, and has not kept it
 		case r.reverted():
-		case change.sets(r.Field, r.From):
-			return false // the Cinder has left this value
+		case change.sets(r.Field, r.From) && !m.values.sets(r.Field, r.From):
+			return false // the Cinder has left this value, also in its other backends
 		case mended && r.Base != r.To:
 			return false // the change lacks the fix
 		}

@@ -28,6 +28,12 @@ func (f *fleet) failWith(names, fields string) {
 	f.want(stopped, "")
 }
 
+// pauseUnread shows the change of a paused Cinder, whose values the operator does not compare.
+func (f *fleet) pauseUnread(name string) {
+	f.set(name, v1alpha1.ChangePaused)
+	f.cinder(name).Status.Change.Values = nil
+}
+
 // editRunning gives a Cinder a change that waits behind its running one.
 func (f *fleet) editRunning(name, fields string) {
 	running := f.cinder(name).Status.Change
@@ -137,6 +143,76 @@ func TestDecide_Evidence(t *testing.T) {
 			f.wait(settle)
 			f.want(progressing, "b1")
 		}},
+		{"nor if the values of the paused canary are unknown", "a1 a2 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.edit("a1 b1", "debug=on")
+			f.pauseUnread("a1")
+			f.edit("a2", "host=a")
+			f.wait(settle)
+			f.apply("a2")
+			f.want(approving, "")
+		}},
+		{"a canary that was edited twice in a pause is evidence for exactly its values", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			for _, fields := range []string{"release=next", "image=next"} {
+				f.edit("a1 b1", fields)
+				f.pauseUnread("a1")
+				f.decide()
+			}
+			f.edit("a1", "")
+			f.wait(settle)
+			f.apply("a1")
+			f.want(progressing, "b1")
+		}},
+		{"a resume does not cover a later revert", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.edit("a1 b1", "debug=on")
+			f.decide()
+			f.rollout.Status.Record = nil
+			f.want(stopped, "")
+			f.resume()
+			f.wait(settle)
+			f.begin("a1")
+			f.edit("a1", "debug=")
+			f.apply("a1")
+			f.want(approving, "")
+		}},
+		{"a Cinder that has recovered from a tolerated failure needs evidence again", "a1 b1", func(f *fleet, _, b *v1alpha1.RolloutWave) {
+			b.MaxFailures = 1
+			f.edit("b1", "debug=on")
+			f.wait(settle)
+			f.begin("b1")
+			f.wait(day)
+			f.finish("b1")
+			f.change("b1", "new")
+			f.wait(settle)
+			f.want(approving, "")
+		}},
+		{"regions may replace their backends", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.edit("a1 b1", "backends=replaced")
+			for _, c := range f.cinders {
+				c.Status.Change.Values = []v1alpha1.ChangedValue{
+					{Field: "CinderBackend/new.nfs.server", To: "new-" + c.Name}, {Field: "CinderBackend/old.nfs.server", From: "old-" + c.Name},
+				}
+			}
+			f.wait(settle)
+			f.apply("a1")
+			f.want(progressing, "b1")
+		}},
+		{"a canary that has got the update with another restart is not reverted", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.updateOperator()
+			f.decide()
+			f.cinder("a1").Status.OperatorUpdate = nil
+			f.wait(settle)
+			f.want(progressing, "b1")
+		}},
+		{"a skipped Cinder gains no evidence by an edit", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.edit("a1 b1", "debug=on")
+			f.set("b1", v1alpha1.ChangePaused)
+			f.decide()
+			f.edit("a1", "debug=")
+			f.want(idle, "")
+			f.edit("b1", "host=b")
+			f.wait(settle)
+			f.want(approving, "")
+		}},
 		{"a skipped Cinder gains no evidence by a later run", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.edit("a1 b1", "debug=on")
 			f.set("b1", v1alpha1.ChangePaused)
@@ -234,6 +310,13 @@ func TestDecide_AChangeBehindARunningOne(t *testing.T) {
 			f.wantMessage("it is no repair")
 			f.edit("b1", "image=old")
 			f.want(stopped, "b1")
+		}},
+		{"is a repair if the running one is a repair that has not helped", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.failWith("a1 b1", "debug=on")
+			f.edit("a1", "debug=wrong")
+			f.begin("a1")
+			f.editRunning("a1", "debug=")
+			f.want(stopped, "a1")
 		}},
 		{"does not become a repair by an edit after the Cinder has recovered", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			running(f)

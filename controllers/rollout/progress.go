@@ -24,11 +24,13 @@ func (d *decision) advance(m *member) {
 		m.hasFailed, m.failedWith = true, m.unprovenValues()
 	}
 	ended := m.is(updated) || m.is(failed) || m.is(past) || m.is(skipped) && m.away == whyNone
-	if m.next != nil && ended {
+	// A repair that has not helped yet does not delay the next one.
+	repairs := m.isRepair() && m.unrepaired() && !m.is(failed)
+	if m.next != nil && (ended || repairs) {
 		m.follow(m.next)
 		m.next = nil
 		d.advanceChange(m)
-		m.mark(early, m.has(repair))
+		m.mark(early, m.has(repair) && !repairs)
 	}
 }
 
@@ -42,20 +44,26 @@ func (d *decision) advanceChange(m *member) {
 		if m.has(begun) {
 			m.keepRows()
 		}
-		m.updateRows()
+		d.noteValues(m)
 		m.record, m.recorded = record{Cinder: m.Cinder}, false
 		return
 	}
 	if m.State != past {
-		m.updateRows()
+		d.noteValues(m)
 	}
 	if m.change.Waits() {
 		d.advanceWaiting(m)
 	} else {
 		d.advanceBegun(m)
 	}
-	// A Cinder that stays skipped has its change from an earlier run.
-	m.wave.changed = m.wave.changed || m.State != past && (arrives || m.State != skipped)
+	// A Cinder that stays skipped has its change from an earlier run. An update of the operator is the same in each run.
+	m.wave.changed = m.wave.changed || m.State != past && (arrives || m.State != skipped || d.operatorUpdate())
+}
+
+func (d *decision) noteValues(m *member) {
+	if takenBack := m.updateRows(); takenBack && !d.operatorUpdate() {
+		d.endWaivers(m.wave)
+	}
 }
 
 // startOver replaces the record with that of the new change, which has no go-ahead and no approval.
@@ -94,6 +102,9 @@ func (d *decision) startOver(m *member) {
 	}
 	if old.has(begun) {
 		m.keepRows()
+	}
+	if next.has(follows) && !old.has(follows) {
+		d.endWaivers(m.wave)
 	}
 	m.record, m.recorded = next, true
 }
@@ -219,5 +230,8 @@ func (m *member) soakEnd() time.Time { return m.since().Add(m.wave.soak) }
 func (d *decision) fail(m *member, w why) {
 	m.set(failed, w, d.now)
 	d.noteFailure(m)
+	if !m.has(accepted) {
+		d.endWaivers(m.wave)
+	}
 	d.newFailure = d.newFailure || !m.has(accepted)
 }

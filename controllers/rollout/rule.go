@@ -80,6 +80,8 @@ type wave struct {
 	// witnesses are the members that can be evidence, and fields are those that members have changed in this run.
 	witnesses []*member
 	fields    map[uint32]bool
+	// untried says that a member has not succeeded with a change whose fields are unknown, as those of a paused Cinder are.
+	untried bool
 }
 
 // wavesOf returns the waves of a rollout, with the last one. The error names the first invalid field.

@@ -24,13 +24,13 @@ func (d *decision) beginRun() {
 		w.collectEvidence()
 	}
 	for _, m := range d.members {
-		if m.is(skipped) && m.change.Waits() && !m.hasNewChange() {
+		if m.is(skipped) && m.change.Waits() {
 			_, w := d.doubt(m)
 			m.mark(leftOver, m.has(leftOver) || w != nil && w.changed)
 		}
 	}
 	for _, m := range d.members {
-		if m.is(updated) || m.is(failed) && !m.hasNewChange() {
+		if m.is(updated) || m.is(failed) && (!m.hasNewChange() || m.change.Waits() && m.recovered()) {
 			m.set(past, whyNone, d.now)
 		}
 		if !m.recorded || m.State == past {

@@ -47,6 +47,11 @@ func (list values) sets(field, to uint32) bool {
 	return slices.ContainsFunc(list, func(v value) bool { return v.field == field && v.to == to })
 }
 
+// cover reports whether the list has all values of another one, which are known.
+func (list values) cover(other values) bool {
+	return len(other) > 0 && !slices.ContainsFunc(other, func(v value) bool { return !list.sets(v.field, v.to) })
+}
+
 // row is a value that a Cinder has changed in this run, or a value that has failed. status.values stores these
 // fields in this order, and the next version of the operator reads them.
 type row struct {
@@ -105,14 +110,16 @@ func (m *member) keepRows() {
 	}
 }
 
-// updateRows enters the values of the current change. A value that the change has lost is back at its base.
-func (m *member) updateRows() {
+// updateRows enters the values of the current change. A value that the change has lost is back at its base. It
+// reports whether it has replaced a value.
+func (m *member) updateRows() (replaced bool) {
 	for i := range m.rows {
 		r := &m.rows[i]
 		to := r.Base
 		if j := slices.IndexFunc(m.values, func(v value) bool { return v.path == r.Path }); j >= 0 {
 			to = m.values[j].to
 		}
+		replaced = replaced || to != r.To
 		r.Edited = r.Edited || to != r.To
 		r.To = to
 	}
@@ -121,6 +128,7 @@ func (m *member) updateRows() {
 			m.rows = append(m.rows, row{Cinder: m.Cinder, Path: v.path, Field: v.field, From: v.from, Base: v.from, To: v.to})
 		}
 	}
+	return replaced
 }
 
 // unprovenValues returns the values of the change, and those of a change that it has replaced before its success.

@@ -119,7 +119,7 @@ func Decide(in *Input) Plan {
 		return plan
 	case invalid != nil:
 		c.Why += "; the specs cannot be rendered: " + invalid.Error()
-	case in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID):
+	case in.urgentWithoutUpgrade(c, applied):
 		applied = in.applyWithoutUpgrade(next, applied)
 	}
 	applied = applied.WithHarmlessBackends(in.Cinder, in.Wanted)
@@ -136,7 +136,7 @@ func (p Plan) serve(specs Specs) Plan {
 func (c *Change) describe(from, to Specs, known bool) {
 	c.Changed = from.Changed(to)
 	if known {
-		c.Values = from.Values(to)
+		c.From, c.Values = from.Revision(), from.Values(to)
 	}
 }
 
@@ -152,7 +152,7 @@ func (r *Record) replaceChange(c *Change) {
 }
 
 func (in *Input) situationOf(c *Change, urgent bool) situation {
-	s := situation{urgent: urgent || in.onlyWithoutUpgrade(c), hasRollout: c.Rollout != nil, goAhead: true}
+	s := situation{urgent: urgent, hasRollout: c.Rollout != nil, goAhead: true}
 	if in.Held() {
 		s.held, s.checking = in.Upgrade.Message, in.Upgrade.Pending()
 	}
@@ -160,12 +160,6 @@ func (in *Input) situationOf(c *Change, urgent bool) situation {
 		s.goAhead, s.whyNot = in.goAheadFor(c, in.ChangeGoAhead)
 	}
 	return s
-}
-
-// onlyWithoutUpgrade reports whether the user has asked for the change without its upgrade, and it has none.
-func (in *Input) onlyWithoutUpgrade(c *Change) bool {
-	return in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID) && in.Record.Specs != nil &&
-		in.Wanted.WithImagesOf(*in.Record.Specs).Revision() == c.Revision
 }
 
 // applyWithoutUpgrade begins all of the waiting change but its release and its images, and returns these specs.

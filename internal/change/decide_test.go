@@ -117,6 +117,14 @@ func TestDecide_BehindARunningChange(t *testing.T) {
 			s.label("")
 			s.want(runs, "2026.1/")
 		},
+		"also if the values are unknown": func(s *site) {
+			s.follow()
+			s.label("a")
+			s.begin()
+			s.Record.Change.Values = nil
+			s.label("")
+			s.want(runs, "2026.1/")
+		},
 		"the repair of failing pods acts at once": func(s *site) {
 			s.follow()
 			s.closeWindow()
@@ -198,7 +206,7 @@ func TestDecide_WhenTheRolloutChanges(t *testing.T) {
 
 func TestDecide_WithoutTheUpgrade(t *testing.T) {
 	tell(t, map[string]func(*site){
-		"the upgrade goes on waiting, also after the next edit": func(s *site) {
+		"the upgrade goes on waiting through an edit, a repair and a revert": func(s *site) {
 			s.closeWindow()
 			s.release("2026.2")
 			s.label("fix")
@@ -210,6 +218,11 @@ func TestDecide_WithoutTheUpgrade(t *testing.T) {
 				s.Fatalf("the changes are %+v and %+v", s.Record.Change, s.Record.Previous)
 			}
 			s.label("better")
+			s.want(forWindow, "2026.1/fix")
+			s.pass(Outcome{Fault: true})
+			s.label("repair")
+			s.want(forWindow, "2026.1/repair")
+			s.label("fix")
 			s.want(forWindow, "2026.1/fix")
 		},
 		"a change that has none begins": func(s *site) {

@@ -50,6 +50,8 @@ type Change struct {
 	v1alpha1.ChangeStatus `json:",inline"`
 	// Revision is the revision of the new specs, or the version of the operator.
 	Revision string `json:"revision"`
+	// From is the revision of the specs before the change. It is empty if they are unknown.
+	From string `json:"from,omitempty"`
 	// IdleSince is the start of the wait for running work.
 	IdleSince metav1.Time `json:"idleSince,omitzero"`
 	// WasAvailable says that the services were available when the change began. If they are not now, the

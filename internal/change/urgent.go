@@ -23,11 +23,12 @@ func (in *Input) urgent(c *Change, applied Specs) bool {
 	if in.annotated(v1alpha1.AnnotationApplyNow, c.ID) || in.aborts(applied) || c.Rollout == nil && in.upgrading() {
 		return true
 	}
-	// A change that has waited before a failure is no answer to it.
-	isNew := !in.Record.Change.Waits() || in.Record.Change.Revision != c.Revision
+	if in.urgentWithoutUpgrade(c, applied) && in.Record.Specs != nil && in.Wanted.WithImagesOf(applied).Revision() == c.Revision {
+		return true // it has no upgrade
+	}
 	running := in.Record.Running()
 	switch {
-	case !isNew, running == nil, !running.WasAvailable && !in.upgrading():
+	case !in.isNew(c), running == nil, !running.WasAvailable && !in.upgrading():
 		return false
 	case reverts(c, running):
 		return true
@@ -35,6 +36,27 @@ func (in *Input) urgent(c *Change, applied Specs) bool {
 		return false // it would bring the upgrade that was left out
 	}
 	return c.Rollout == nil || running.Fault || in.Rollout.MayReplace && c.Rollout.State == ""
+}
+
+// isNew reports whether a change arrives in this pass. One that has waited before a failure is no answer to it.
+func (in *Input) isNew(c *Change) bool {
+	return !in.Record.Change.Waits() || in.Record.Change.Revision != c.Revision
+}
+
+// urgentWithoutUpgrade reports whether all of a change but its upgrade begins at once. The user asks for that, or
+// reverts or repairs a running change that has begun in this way.
+func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
+	if in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID) {
+		return true
+	}
+	running := in.Record.Running()
+	if running == nil || !running.Partial || !in.isNew(c) {
+		return false
+	}
+	specs := in.Wanted.WithImagesOf(applied)
+	part := &Change{Revision: specs.Revision()}
+	part.describe(applied, specs, true)
+	return running.Fault || reverts(part, running)
 }
 
 // aborts reports whether the change takes an upgrade back. A user who does that in two steps leaves specs in the

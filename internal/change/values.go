@@ -81,5 +81,5 @@ func reverts(c, other *Change) bool {
 	isNew := func(v v1alpha1.ChangedValue) bool {
 		return !slices.Contains(other.Values, v1alpha1.ChangedValue{Field: v.Field, From: v.To, To: v.From})
 	}
-	return len(c.Values) > 0 && !slices.ContainsFunc(c.Values, isNew)
+	return c.Revision == other.From || len(c.Values) > 0 && !slices.ContainsFunc(c.Values, isNew)
 }
