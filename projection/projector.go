@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"maps"
 	"strings"
-	"sync/atomic"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"

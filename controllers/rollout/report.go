@@ -179,7 +179,7 @@ func (d *decision) whyApproval(w *wave) string {
 		}
 		switch doubt, earlier := d.doubt(m); {
 		case doubt == whyOtherRollout:
-			return fmt.Sprintf("changes of wave %s have waited for an earlier CinderRollout %s, which may have held them; check them, then",
+			return fmt.Sprintf("changes of wave %s began to wait for CinderRollout %s, and have not followed the same rollout since; check them, then",
 				w.Name, m.change.Rollout.Name)
 		case doubt == whyRival:
 			return fmt.Sprintf("CinderRollout %s also names namespace %q, and is suspended, stopped or requires approvals; name the namespace in only one rollout, or",

@@ -78,6 +78,9 @@ func (r *stored) verdict(cinder *v1alpha1.Cinder, id string, suspended bool) Ver
 		return v
 	case !ok || rec.Change != changeDigest(id) || int(rec.Wave) >= len(r.Status.Waves):
 		v.Message = fmt.Sprintf("CinderRollout %s has not given its go-ahead yet", r.Name)
+		if suspended {
+			v.Message += ": " + reasons[whySuspended]
+		}
 		return v
 	case rec.has(goAhead) && (rec.has(begun) || !suspended):
 		v.Released = true

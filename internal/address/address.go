@@ -81,7 +81,7 @@ func Server(host, namespace string) (name string, local bool) {
 	if strings.HasSuffix(name, ".svc") {
 		return name, true
 	}
-	if m := inCluster.FindStringSubmatch(name); m != nil && m[2] != clusterSetDomain {
+	if m := inCluster.FindStringSubmatch(name); len(m) > 2 && m[2] != clusterSetDomain {
 		return m[1], true
 	}
 	return name, false

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -98,7 +99,11 @@ func waitingMessage(cr *v1alpha1.Cinder, subject string, c *change.Change) strin
 	case v1alpha1.ChangeUpgradeHeld, v1alpha1.ChangePaused, v1alpha1.ChangeTargetClusterUnavailable:
 		return message
 	}
-	return fmt.Sprintf("%s; to apply it now, run: kubectl annotate cinder %s -n %s --overwrite %s=%s", message, cr.Name, cr.Namespace, v1alpha1.AnnotationApplyNow, c.ID)
+	how := "to apply it now"
+	if slices.Contains(c.Changed, "spec.openStackRelease") {
+		how += ", and begin the upgrade with it"
+	}
+	return fmt.Sprintf("%s; %s, run: kubectl annotate cinder %s -n %s --overwrite %s=%s", message, how, cr.Name, cr.Namespace, v1alpha1.AnnotationApplyNow, c.ID)
 }
 
 func list(items []string) string {
