@@ -305,7 +305,7 @@ type CinderRolloutStatus struct {
 	// +optional
 	ResumeTime *metav1.Time `json:"resumeTime,omitempty"`
 
-	// run is the current run. It is not set while the rollout is idle.
+	// run is the current run. It ends when the rollout is idle, unless all its Cinders were skipped.
 	// +optional
 	Run *RolloutRun `json:"run,omitempty"`
 

@@ -21,7 +21,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/changes"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
@@ -65,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	res, err = r.observeAfter(ctx, p, res, err)
 	r.state.Update(ctx, p)
 	p.EndServe()
-	changes.Observe(ctx, p)
+	r.changes.Observe(ctx, p)
 	return r.finish(ctx, p, status, res, err)
 }
 

@@ -100,10 +100,7 @@ func (d *decision) gather() bool {
 	d.failedValues = failedValues
 	var bySource map[string][]*wave
 	d.waves, bySource, d.invalid = plan(d.input)
-	for _, w := range d.waves {
-		// Nobody reverts an update of the operator for one Cinder. It disappears when another restart has applied it.
-		w.changed = !d.operatorUpdate() && slices.ContainsFunc(d.status.Waves, func(s v1alpha1.RolloutWaveStatus) bool { return s.Name == w.Name && s.Changed })
-	}
+	d.restoreChanged()
 	for _, cinder := range d.cinders {
 		source := d.claims.of(cinder.Namespace)
 		if source == "" && d.operatorUpdate() {

@@ -83,6 +83,8 @@ func TestDecide_Evidence(t *testing.T) {
 			f.edit("a1", "debug=")
 			f.wait(day)
 			f.want(approving, "")
+			f.rollout.Spec.Waves[0].Name = "renamed"
+			f.want(approving, "")
 		}},
 		{"a canary that is reverted before it fails", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.edit("a1 b1", "debug=on")
@@ -396,4 +398,22 @@ func TestDecide_KeepsTheResultOfTheLastRun(t *testing.T) {
 	f.decide()
 	f.change("a1", "new")
 	want(v1alpha1.RolloutReverted, 0, f.now)
+
+	start = f.now
+	f.now = f.now.Add(time.Minute)
+	f.change("a1", "bad")
+	f.set("a1", v1alpha1.ChangePaused)
+	want(v1alpha1.RolloutReverted, 0, start)
+
+	start = f.now
+	f.set("a1", v1alpha1.ChangeWaitingForWave)
+	f.wait(settle)
+	f.begin("a1")
+	f.wait(defaultProgressDeadline)
+	f.resume()
+	want(v1alpha1.RolloutHadFailures, 0, start)
+	f.rollout.Spec.Waves[0].Soak = "1m"
+	f.finish("a1")
+	f.wait(time.Minute)
+	want(v1alpha1.RolloutHadFailures, 1, start)
 }

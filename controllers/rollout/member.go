@@ -187,6 +187,17 @@ func (m *member) brokenAt() (time.Time, bool) {
 	return time.Time{}, up.Status == metav1.ConditionFalse
 }
 
+// symptom returns the reason of the condition that keeps the Cinder from being healthy.
+func (m *member) symptom() string {
+	if m.ready() != metav1.ConditionTrue {
+		return "Ready: " + m.cinder.Status.Reason
+	}
+	if up := m.servicesUp(); up.Status != metav1.ConditionTrue {
+		return "ServicesUp: " + up.Reason
+	}
+	return "UpToDate: " + m.condition(v1alpha1.ConditionUpToDate).Reason
+}
+
 // schemaFailed reports whether a schema Job has failed for another cause than its connection to the database.
 func (m *member) schemaFailed() bool {
 	c := m.condition(v1alpha1.ConditionDatabaseReady)

@@ -190,6 +190,8 @@ func (d *decision) whyApproval(w *wave) string {
 			return fmt.Sprintf("wave %s has no Cinder that could try the changes of wave %s; correct its selector, or", earlier.Name, w.Name)
 		case doubt == whyUnhealthyWave:
 			return fmt.Sprintf("wave %s has no healthy Cinder that could try the changes of wave %s; repair one, or", earlier.Name, w.Name)
+		case earlier != nil && slices.ContainsFunc(earlier.members, func(other *member) bool { return other.away != whyNone }):
+			return fmt.Sprintf("wave %s has no result for the changes of wave %s, and Cinders of it are paused, unreachable or held; wait until they are back, or", earlier.Name, w.Name)
 		case earlier != nil:
 			return fmt.Sprintf("no healthy Cinder of wave %s has taken and kept the changes of wave %s; revert them, give them to that wave, or", earlier.Name, w.Name)
 		case doubt != whyNone:

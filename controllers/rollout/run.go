@@ -43,17 +43,44 @@ func (d *decision) beginRun() {
 	d.status.Run = d.newRun()
 }
 
+// restoreChanged marks the waves that have had a change by the last status. A wave with a new name may be one of them.
+func (d *decision) restoreChanged() {
+	if d.operatorUpdate() {
+		return // nobody reverts an update for one Cinder: it disappears when another restart has applied it
+	}
+	changed := map[string]bool{}
+	renamed := false
+	for _, old := range d.status.Waves {
+		changed[old.Name] = old.Changed
+		renamed = renamed || old.Changed && !slices.ContainsFunc(d.waves, func(w *wave) bool { return w.Name == old.Name })
+	}
+	for _, w := range d.waves {
+		was, known := changed[w.Name]
+		w.changed = was || !known && renamed
+	}
+}
+
 func (d *decision) newRun() *v1alpha1.RolloutRun {
 	return &v1alpha1.RolloutRun{StartTime: metav1.NewTime(d.now.Truncate(time.Second))}
 }
 
+// continueRun opens the last run again, because a Cinder that was skipped or has failed in it is back.
+func (d *decision) continueRun() {
+	s := &d.status
+	if s.Run != nil {
+		return
+	}
+	s.Run = d.newRun()
+	if s.LastRun != nil {
+		s.Run.StartTime, s.Run.FirstFailure = s.LastRun.StartTime, s.LastRun.FirstFailure
+	}
+}
+
 // noteFailure keeps the first failure of the run.
 func (d *decision) noteFailure(m *member) {
-	if d.status.Run == nil {
-		d.status.Run = d.newRun()
-	}
+	d.continueRun()
 	if d.status.Run.FirstFailure == "" {
-		d.status.Run.FirstFailure = failureOf(m, reasons[m.Why])
+		d.status.Run.FirstFailure = failureOf(m, fmt.Sprintf("%s (%s)", reasons[m.Why], m.symptom()))
 	}
 }
 
@@ -65,11 +92,18 @@ func failureOf(m *member, reason string) string {
 func (d *decision) reportRun() {
 	s := &d.status
 	busy := s.Waiting+s.Updating > 0 || s.StopID != ""
-	if busy && s.Run == nil {
-		s.Run = d.newRun() // a skipped Cinder is back
-	}
-	if busy || s.Run == nil {
+	switch {
+	case busy:
+		d.continueRun()
 		return
+	case s.Run == nil:
+		return
+	case s.Run.FirstFailure != "":
+	case len(d.members) == 0:
+		s.Run = nil // the changes have left this rollout
+		return
+	case s.Updated == 0 && s.Skipped > 0:
+		return // no change has had its turn yet
 	}
 	s.LastRun, s.Run = s.Run, nil
 	s.LastRun.EndTime = new(metav1.NewTime(d.now.Truncate(time.Second)))

@@ -18,6 +18,8 @@ type Outcome struct {
 	Works bool
 	// Fault says that the pods of a service or of a schema Job fail.
 	Fault bool
+	// Detaching are the deleted CinderBackends that are not gone yet, apart from those that wait for their volumes.
+	Detaching []string
 	// RolledOut says for each applied Deployment whether its rollout is complete.
 	RolledOut map[string]bool
 	// Templates are those of the record, after this Version of the operator has compared them with its own.
@@ -30,6 +32,11 @@ func (o Outcome) Rolling() bool {
 	return slices.Contains(slices.Collect(maps.Values(o.RolledOut)), false)
 }
 
+// detaches reports whether the change has deleted a backend whose detach will still stop or restart a service.
+func (o Outcome) detaches(c *Change) bool {
+	return slices.ContainsFunc(o.Detaching, func(name string) bool { return slices.Contains(c.Changed, v1alpha1.KindCinderBackend+"/"+name) })
+}
+
 // After returns the record at the end of the pass. An update of the operator that begins here is applied by the next
 // pass, so the record has its go-ahead before any pod restarts.
 func (p Plan) After(in *Input, o Outcome) Record {
@@ -40,7 +47,7 @@ func (p Plan) After(in *Input, o Outcome) Record {
 		running.Fault = o.Fault
 	}
 	for _, c := range []*Change{next.Running(), next.Update} {
-		if !c.InProgress() || !o.Written {
+		if !c.InProgress() || !o.Written || o.detaches(c) {
 			continue
 		}
 		c.Written = true

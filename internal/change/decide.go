@@ -101,7 +101,12 @@ func Decide(in *Input) Plan {
 
 	c := in.nextChange(next.Change, shown, revision)
 	c.Restarts, c.Rollout = names, in.unlessForgotten(held, c.ID)
-	c.describe(applied, in.Wanted, known)
+	switch {
+	case known:
+		c.describe(applied, in.Wanted)
+	case shown.Waits() && shown.ID == c.ID:
+		c.Changed, c.Values = shown.Changed, shown.Values
+	}
 	in.advance(c, next.Running(), in.situationOf(c, next.Installing || in.urgent(c, applied)))
 	next.replaceChange(c)
 	switch {
@@ -115,7 +120,7 @@ func Decide(in *Input) Plan {
 		plan.Specs, plan.Incomplete = new(in.Wanted), true
 		return plan
 	case !known:
-		c.Why += "; the specs that were applied last are unknown, so the operator repairs nothing until then"
+		c.Why += "; the specs that were applied last are unknown, so the operator repairs nothing until then, and cannot leave an upgrade out"
 		return plan
 	case invalid != nil:
 		c.Why += "; the specs cannot be rendered: " + invalid.Error()
@@ -123,7 +128,7 @@ func Decide(in *Input) Plan {
 		applied = in.applyWithoutUpgrade(next, applied)
 	}
 	applied = applied.WithHarmlessBackends(in.Cinder, in.Wanted)
-	c.describe(applied, in.Wanted, true)
+	c.describe(applied, in.Wanted)
 	return plan.serve(applied)
 }
 
@@ -132,12 +137,9 @@ func (p Plan) serve(specs Specs) Plan {
 	return p
 }
 
-// describe notes what the change does. Its values stay unknown if from is only a guess.
-func (c *Change) describe(from, to Specs, known bool) {
-	c.Changed = from.Changed(to)
-	if known {
-		c.From, c.Values = from.Revision(), from.Values(to)
-	}
+// describe notes what the change does.
+func (c *Change) describe(from, to Specs) {
+	c.From, c.Changed, c.Values = from.Revision(), from.Changed(to), from.Values(to)
 }
 
 // replaceChange keeps a running change beside one that waits.
@@ -173,7 +175,7 @@ func (in *Input) applyWithoutUpgrade(next *Record, applied Specs) Specs {
 	if len(names) > 0 {
 		c := in.nextChange(nil, nil, part.Revision())
 		c.Restarts, c.Partial = names, true
-		c.describe(applied, part, true)
+		c.describe(applied, part)
 		in.advance(c, next.Running(), situation{urgent: true})
 		next.Previous = c
 	}

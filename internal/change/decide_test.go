@@ -75,6 +75,15 @@ func TestDecide_WithoutARollout(t *testing.T) {
 			s.release("2026.2")
 			s.want(forWindow, "2026.1/")
 		},
+		"the deletion of a backend ends with its detach": func(s *site) {
+			s.label("a")
+			s.pass(Outcome{})
+			s.Record.Change.Changed = []string{"CinderBackend/old"}
+			s.pass(Outcome{Written: true, Works: true, Detaching: []string{"old"}})
+			s.want(runs, "2026.1/a")
+			s.pass(Outcome{Written: true, Works: true, Detaching: []string{"other"}})
+			s.want(v1alpha1.ChangeApplied, "2026.1/a")
+		},
 		"a held upgrade holds the other fields": func(s *site) {
 			s.release("2027.1")
 			s.label("a")
@@ -248,7 +257,7 @@ func TestDecide_WithoutTheRecord(t *testing.T) {
 			s.loseRecord()
 			s.want(forWave, "2026.1/")
 		},
-		"another waiting change keeps its ID, and nothing is served": func(s *site) {
+		"another waiting change keeps its ID and its values, and nothing is served": func(s *site) {
 			s.follow()
 			s.label("a")
 			s.pass(Outcome{})
@@ -256,6 +265,9 @@ func TestDecide_WithoutTheRecord(t *testing.T) {
 			s.loseRecord()
 			s.Rollout = Rollout{}
 			s.want(forWave, "nothing")
+			if values := s.Record.Change.Values; len(values) != 1 {
+				s.Fatalf("the change has the values %v", values)
+			}
 			s.Rollout = Rollout{Name: "production", UID: "1"}
 			s.want(runs, "2026.1/a")
 		},

@@ -64,17 +64,23 @@ func (in *Input) heldBy(next *Record, last *Change, shown *v1alpha1.ChangeStatus
 	default:
 		return nil
 	}
-	switch now := in.Rollout; {
-	case now.Name == "" && now.Unknown:
-	case now.Name == "":
-		held.State = v1alpha1.RolloutMissing
-	case now.Name == held.Name && in.rebuiltHub():
+	if in.Rollout.Name == held.Name && in.rebuiltHub() {
 		// The new rollout stops by itself, because the change is older than the hub.
-		held.UID, held.State = now.UID, ""
-	case now.Name != held.Name, held.State != "", now.UID != "" && held.UID != "" && now.UID != held.UID:
+		held.UID, held.State = "", ""
+	}
+	return in.Rollout.Compare(held)
+}
+
+// Compare returns the rollout for which a change has begun to wait, with the state that follows from the current one.
+func (r Rollout) Compare(held v1alpha1.ChangeRollout) *v1alpha1.ChangeRollout {
+	switch {
+	case r.Name == "" && r.Unknown:
+	case r.Name == "":
+		held.State = v1alpha1.RolloutMissing
+	case r.Name != held.Name, held.State != "", r.UID != "" && held.UID != "" && r.UID != held.UID:
 		held.State = v1alpha1.RolloutReplaced
 	case held.UID == "":
-		held.UID = now.UID
+		held.UID = r.UID
 	}
 	return &held
 }

@@ -55,7 +55,7 @@ func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
 	}
 	specs := in.Wanted.WithImagesOf(applied)
 	part := &Change{Revision: specs.Revision()}
-	part.describe(applied, specs, true)
+	part.describe(applied, specs)
 	return running.Fault || reverts(part, running)
 }
 

@@ -49,7 +49,7 @@ func TestRolloutForget(t *testing.T) {
 			}
 		}
 	}
-	if got := run(t, "health").Out; !strings.Contains(got, "Warning: CinderRollout gone is missing, and holds 3 changes") {
+	if got := run(t, "health").Out; !strings.Contains(got, "Warning: 3 changes are waiting for CinderRollout gone, which is missing") {
 		t.Errorf("health says:\n%s", got)
 	}
 	expect(t, run(t, "status", "both", "-n", ns), cli.ExitOK, "kubectl cinder rollout forget gone")

@@ -436,8 +436,8 @@ spec:
                 pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               run:
-                description: run is the current run. It is not set while the rollout
-                  is idle.
+                description: run is the current run. It ends when the rollout is idle,
+                  unless all its Cinders were skipped.
                 properties:
                   endTime:
                     description: endTime is the time at which the rollout became idle.

@@ -98,7 +98,7 @@ func (c *checker) checkMissingRollouts() {
 	for name, count := range changes {
 		c.add(Finding{
 			Level: Warning, Check: "Rollout", Name: name,
-			Message: fmt.Sprintf("CinderRollout %s is missing, and holds %s: restore it with its namespaces, or forget it", name, output.Count(count, "change")),
+			Message: fmt.Sprintf("%s waiting for CinderRollout %s, which is missing or lacks their namespace: restore it, or forget it", output.Count(count, "change"), name),
 			Next:    inspect.ForgetCommand(name) + " --dry-run",
 		})
 	}

@@ -77,7 +77,7 @@ func ForgetCommand(rollout string) string { return "kubectl cinder rollout forge
 // Why says why the change of a Cinder is not applied, and until when.
 func (c Change) Why(of *v1alpha1.Cinder) string {
 	if name := c.MissingRollout(); name != "" && c.State == v1alpha1.ChangeWaitingForWave {
-		return "it waits for CinderRollout " + name + ", which is missing"
+		return "it waits for CinderRollout " + name + ", which is missing or lacks its namespace"
 	}
 	why, known := changeStates[c.State]
 	if !known {

@@ -75,7 +75,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 			return ctrl.Result{}, err
 		}
 		action, base := decide(b.state), render.BackendBase(p.Cinder.Name, b.Name)
-		p.Facts.VolumeBackends = append(p.Facts.VolumeBackends, pass.Backend{CinderBackend: b.CinderBackend, Action: action})
+		p.Facts.VolumeBackends = append(p.Facts.VolumeBackends, pass.Backend{CinderBackend: b.CinderBackend, Action: action, InUse: b.state.count == jobFoundVolumes || b.state.removal == jobFoundVolumes})
 		switch action {
 		case pass.Serve, pass.KeepConfig:
 			errs = append(errs, p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, b.config.SecretName))

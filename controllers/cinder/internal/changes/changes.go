@@ -111,7 +111,14 @@ func (r *Run) Report(ctx context.Context) error {
 
 func (r *Run) outcome() change.Outcome {
 	p := r.p
+	var detaching []string
+	for _, b := range p.Facts.DeletedBackends() {
+		if !b.InUse {
+			detaching = append(detaching, b.Name)
+		}
+	}
 	return change.Outcome{
+		Detaching: detaching,
 		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady),
 		Works:     change.Available(*p.Conditions()) && !p.Facts.KeepsOldConfig,
 		Fault:     p.Facts.Fault,

@@ -107,16 +107,23 @@ func isGone(ctx context.Context, p *pass.Pass, secret bool, name string) bool {
 	return apierrors.IsNotFound(err)
 }
 
+func (c *Reconciler) rolloutOf(ctx context.Context, cr *v1alpha1.Cinder) change.Rollout {
+	if c.Rollouts == nil {
+		return change.Rollout{}
+	}
+	v := c.Rollouts.Change(ctx, cr, "")
+	return change.Rollout{Name: v.Rollout, UID: v.UID, Unknown: v.Unknown, MayReplace: v.MayReplace}
+}
+
 func (r *Run) readRollout(ctx context.Context) {
 	if r.Rollouts == nil {
 		return
 	}
-	v := r.Rollouts.Change(ctx, r.in.Cinder, "")
-	r.in.Rollout = change.Rollout{Name: v.Rollout, UID: v.UID, Unknown: v.Unknown, MayReplace: v.MayReplace}
+	r.in.Rollout = r.rolloutOf(ctx, r.in.Cinder)
 	r.in.ChangeGoAhead = func(id string) (bool, string) {
 		// The rollout may have been deleted since the line above.
 		answer := r.Rollouts.Change(ctx, r.in.Cinder, id)
-		return answer.Released && answer.Rollout == v.Rollout, answer.Message
+		return answer.Released && answer.Rollout == r.in.Rollout.Name, answer.Message
 	}
 	r.in.UpdateGoAhead = func(id string) (bool, string) {
 		answer := r.Rollouts.OperatorUpdate(ctx, r.in.Cinder, id)

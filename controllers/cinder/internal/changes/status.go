@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -115,11 +116,11 @@ func list(items []string) string {
 
 // Observe updates the status of a Cinder that is paused or whose cluster is unavailable, so that a rollout can list
 // it. It reads only the hub. The pass must have the spec of the hub.
-func Observe(ctx context.Context, p *pass.Pass) {
+func (c *Reconciler) Observe(ctx context.Context, p *pass.Pass) {
 	cr, status := p.Cinder, &p.Cinder.Status
 	state, why := v1alpha1.ChangePaused, "this Cinder is paused"
-	if c := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionSecretsReady); !cr.Paused() {
-		if c == nil || c.Reason != v1alpha1.ReasonTargetClusterUnavailable {
+	if secrets := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionSecretsReady); !cr.Paused() {
+		if secrets == nil || secrets.Reason != v1alpha1.ReasonTargetClusterUnavailable {
 			return
 		}
 		state, why = v1alpha1.ChangeTargetClusterUnavailable, "the cluster is unavailable; SecretsReady says why"
@@ -145,10 +146,14 @@ func Observe(ctx context.Context, p *pass.Pass) {
 			status.PreviousChange = shown
 		}
 	}
+	now := c.rolloutOf(ctx, cr)
 	var changes [3]*change.Change
 	for i, shown := range []*v1alpha1.ChangeStatus{status.Change, status.PreviousChange, status.OperatorUpdate} {
 		if shown.Waits() {
 			shown.State, shown.Until = state, nil
+			if shown.Rollout != nil || now.Name != "" {
+				shown.Rollout = now.Compare(ptr.Deref(shown.Rollout, v1alpha1.ChangeRollout{Name: now.Name}))
+			}
 		}
 		if shown != nil {
 			changes[i] = &change.Change{ChangeStatus: *shown, Why: why}

@@ -59,6 +59,8 @@ type Facts struct {
 type Backend struct {
 	*v1alpha1.CinderBackend
 	Action Action
+	// InUse says that a deleted backend still has volumes.
+	InUse bool
 	// MigrationWarning says which entries of spec.migrateTo cannot be used.
 	MigrationWarning string
 }
