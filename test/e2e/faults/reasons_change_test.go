@@ -66,6 +66,9 @@ func (f *caseFixture) waitingChange() {
 	f.lab.Register(f, f.ns, f.cluster)
 
 	f.lab.Hub.Delete(f, rollout)
+	f.changeCinder(func(c *v1alpha1.Cinder) {
+		metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationForgetRollout, c.Status.Change.ID)
+	})
 	setWindow("* * * * *")
 	f.waitCinder(ready, isFalse(typ, v1alpha1.ReasonWaitingForIdle))
 	f.holdJob("cinder-db-expand")
