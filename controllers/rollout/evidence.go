@@ -169,7 +169,7 @@ func (d *decision) forgetFailedValues(m *member) {
 func rivalsOf(rollouts []*v1alpha1.CinderRollout, c claims) map[string]string {
 	rivals := map[string]string{}
 	for _, r := range rollouts {
-		holds := isSuspended(r) || r.Status.StopID != "" || slices.ContainsFunc(r.Spec.Waves, needsApproval)
+		holds := isSuspended(r) || r.Status.StopID != "" || slices.ContainsFunc(r.Spec.Waves, requiresApproval)
 		for _, namespace := range r.Spec.Namespaces {
 			if holds && c[namespace] != r.Name && r.Name != v1alpha1.OperatorUpdateRollout {
 				rivals[namespace] = r.Name
@@ -179,4 +179,4 @@ func rivalsOf(rollouts []*v1alpha1.CinderRollout, c claims) map[string]string {
 	return rivals
 }
 
-func needsApproval(w v1alpha1.RolloutWave) bool { return w.Approval == v1alpha1.ApprovalRequired }
+func requiresApproval(w v1alpha1.RolloutWave) bool { return w.Approval == v1alpha1.ApprovalRequired }

@@ -65,7 +65,7 @@ func (d *decision) approvalFor(m *member, e *trials) why {
 	case m.isRepair(), m.has(approved):
 	case m.setsImage() && e.earlier && !e.earlierImages[m.image()]:
 		return whyImage
-	case needsApproval(m.wave.RolloutWave):
+	case requiresApproval(m.wave.RolloutWave):
 		return whyApproval
 	}
 	return whyNone

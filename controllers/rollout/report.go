@@ -155,7 +155,7 @@ func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
 	case has(updating):
 		return v1alpha1.RolloutProgressing, fmt.Sprintf("Cinders of wave %s are changing", w.Name)
 	case d.approving == w:
-		return v1alpha1.RolloutWaitingForApproval, d.whyApproval(w) + " run: " + command("approve", d.rollout)
+		return v1alpha1.RolloutWaitingForApproval, d.approvalMessage(w) + " run: " + command("approve", d.rollout)
 	case has(soaking):
 		d.until(w, func(m *member) bool { return m.is(soaking) }, (*member).soakEnd)
 		return v1alpha1.RolloutSoaking, fmt.Sprintf("the changed Cinders of wave %s must stay healthy", w.Name)
@@ -170,8 +170,8 @@ func (d *decision) phase() (v1alpha1.RolloutPhase, string) {
 	return v1alpha1.RolloutProgressing, fmt.Sprintf("wave %s waits up to settleTime for a cluster that is unavailable or has no TargetCluster", w.Name)
 }
 
-// whyApproval says why a wave needs an approval, and what else would help.
-func (d *decision) whyApproval(w *wave) string {
+// approvalMessage says why a wave needs an approval, and what else would help.
+func (d *decision) approvalMessage(w *wave) string {
 	message := fmt.Sprintf("wave %s needs an approval;", w.Name)
 	for _, m := range w.members {
 		if !m.has(named) {

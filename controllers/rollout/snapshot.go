@@ -69,7 +69,7 @@ func (r *stored) verdict(cinder *v1alpha1.Cinder, id string, suspended bool) Ver
 	}
 	rec, ok := r.records[digest(string(cinder.UID))]
 	if ok {
-		first := rec.Wave == 0 && (len(r.Spec.Waves) == 0 || !needsApproval(r.Spec.Waves[0]))
+		first := rec.Wave == 0 && (len(r.Spec.Waves) == 0 || !requiresApproval(r.Spec.Waves[0]))
 		halted := suspended || r.Status.Phase == v1alpha1.RolloutStopped
 		v.MayReplace = rec.unrepaired() || first && !halted
 	}

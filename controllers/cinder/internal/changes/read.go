@@ -56,8 +56,8 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 	r.ignoreUndecodable()
 	r.in.Backends, r.in.Upgrade = p.Backends, upgrade.Of(&cr, p.Backends)
 	if r.in.NeedsInstalledImage() {
-		if image, known := database.InstalledImage(ctx, p); known {
-			r.in.InstalledImage = &image
+		if r.in.InstalledImage, err = database.InstalledImage(ctx, p); err != nil {
+			return nil, fmt.Errorf("find the installed image: %w", err)
 		}
 	}
 	r.readRenamedInputs(ctx)

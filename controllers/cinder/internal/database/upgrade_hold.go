@@ -49,16 +49,28 @@ func reportHold(p *pass.Pass, verdict upgrade.Verdict) {
 	}
 }
 
-// InstalledImage returns the image that has migrated the schema, unless the services run another one.
-func InstalledImage(ctx context.Context, p *pass.Pass) (v1alpha1.ImageSpec, bool) {
+// InstalledImage returns the image that has migrated the schema. It returns nil if that is unknown, or if the
+// services run another one.
+func InstalledImage(ctx context.Context, p *pass.Pass) (*v1alpha1.ImageSpec, error) {
 	image, known := render.InstalledImage(p.Cinder)
-	scheduler := &appsv1.Deployment{}
-	if err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler); err != nil || !known {
-		return image, known && apierrors.IsNotFound(err)
+	if !known {
+		return nil, nil
 	}
-	runs, err := p.HasImage(ctx, scheduler, image.Reference())
-	pass.LogUnread(ctx, err)
-	return image, runs
+	scheduler := &appsv1.Deployment{}
+	switch err := p.Scope.Get(ctx, render.SchedulerName(p.Cinder.Name), scheduler); {
+	case apierrors.IsNotFound(err):
+		return &image, nil
+	case err != nil:
+		return nil, err
+	}
+	switch runs, err := p.HasImage(ctx, scheduler, image.Reference()); {
+	case runs:
+		return &image, nil
+	case apierrors.IsInvalid(err), apierrors.IsForbidden(err):
+		return nil, nil // a policy refuses the image, and would do so in every pass
+	default:
+		return nil, err
+	}
 }
 
 // UpgradeProgress returns a text that changes when the status lets an upgrade take its next step.
