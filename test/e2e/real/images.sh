@@ -66,6 +66,12 @@ for name; do
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
     # Debian forky has no Glance.
     glance) SUITE=trixie lab python3-glance glance-common python3-rados python3-rbd ceph-common qemu-utils uwsgi-core uwsgi-plugin-python3 python3-pymysql ;;
+    compute)
+      lab python3-nova nova-common python3-placement python3-barbican barbican-common python3-pymysql python3-memcache \
+        uwsgi-core uwsgi-plugin-python3 python3-libvirt libvirt-daemon libvirt-daemon-driver-{qemu,secret,nodedev} libvirt-daemon-log libvirt-clients \
+        qemu-system-x86 qemu-block-extra qemu-utils ceph-common cryptsetup-bin iproute2 procps sudo python3-openstackclient \
+        linux-image-cloud-amd64 tiny-initramfs busybox-static syslinux mtools xz-utils
+      ;;
     radosgw) lab radosgw ;;
     tempest) lab tempest python3-stestr ;;
     mariadb-operator) program ./cmd/controller ;;
