@@ -62,6 +62,10 @@ for name; do
     2026.1) cinder 2026.1 28 forky ;;
     2026.2) cinder 2026.2 29 sid ;;
     node) lab containerd runc containernetworking-plugins nftables iproute2 lvm2 mariadb-server rabbitmq-server ;;
+    storage-node)
+      lab user-mode-linux kmod udev e2fsprogs procps containerd runc containernetworking-plugins nftables iproute2 \
+        nfs-kernel-server open-iscsi tgt lvm2 thin-provisioning-tools
+      ;;
     client) lab python3-openstackclient memcached dnsmasq-base ;;
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;
     # Debian forky has no Glance.

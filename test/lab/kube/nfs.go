@@ -11,6 +11,7 @@ import (
 	"log"
 	"net"
 	"os"
+	"os/exec"
 	"path/filepath"
 
 	"github.com/container-storage-interface/spec/lib/go/csi"
@@ -23,8 +24,8 @@ import (
 
 const nfsDriver = "nfs.csi.k8s.io"
 
-// nfsStandIn takes the place of csi-driver-nfs on a real node, because the kernel may have no NFS client. It has the
-// name of that driver, but it mounts no NFS: the export SERVER:/SHARE is the folder SERVER/SHARE below --exports.
+// nfsStandIn takes the place of csi-driver-nfs on a real node. Like that driver, it leaves the fsGroup of a pod to the
+// kubelet. --exports is for a kernel without NFS: the export SERVER:/SHARE is then the folder SERVER/SHARE there.
 type nfsStandIn struct {
 	csi.UnimplementedIdentityServer
 	csi.UnimplementedNodeServer
@@ -36,7 +37,7 @@ type nfsStandIn struct {
 func runNFSStandIn() int {
 	d := &nfsStandIn{}
 	flags := flag.NewFlagSet(os.Args[0], flag.ExitOnError)
-	flags.StringVar(&d.exports, "exports", "", "folder with an export in SERVER/SHARE")
+	flags.StringVar(&d.exports, "exports", "", "folder with an export in SERVER/SHARE; without it, the driver mounts NFS")
 	flags.StringVar(&d.node, "node", "", "name of the node")
 	flags.StringVar(&d.kubelet, "kubelet", "/var/lib/kubelet", "folder of the kubelet")
 	_ = flags.Parse(os.Args[1:]) // ExitOnError
@@ -102,13 +103,8 @@ func (d *nfsStandIn) NodeGetCapabilities(context.Context, *csi.NodeGetCapabiliti
 	return &csi.NodeGetCapabilitiesResponse{}, nil
 }
 
-// NodePublishVolume binds the folder of an export into a pod.
-func (d *nfsStandIn) NodePublishVolume(_ context.Context, r *csi.NodePublishVolumeRequest) (*csi.NodePublishVolumeResponse, error) {
-	server, share := r.VolumeContext["server"], r.VolumeContext["share"]
-	export := filepath.Join(d.exports, filepath.Join("/", server), filepath.Join("/", share))
-	if info, err := os.Stat(export); err != nil || !info.IsDir() || server == "" {
-		return nil, status.Errorf(codes.NotFound, "mount.nfs: mounting %s:%s failed, reason given by server: No such file or directory", server, share)
-	}
+// NodePublishVolume mounts an export into a pod.
+func (d *nfsStandIn) NodePublishVolume(ctx context.Context, r *csi.NodePublishVolumeRequest) (*csi.NodePublishVolumeResponse, error) {
 	mounted, err := isMountPoint(r.TargetPath)
 	if err != nil || mounted {
 		return &csi.NodePublishVolumeResponse{}, err
@@ -116,8 +112,13 @@ func (d *nfsStandIn) NodePublishVolume(_ context.Context, r *csi.NodePublishVolu
 	if err := os.MkdirAll(r.TargetPath, 0o750); err != nil {
 		return nil, fmt.Errorf("create the mount point: %w", err)
 	}
-	if err := unix.Mount(export, r.TargetPath, "", unix.MS_BIND, ""); err != nil {
-		return nil, fmt.Errorf("bind %s: %w", export, err)
+	if d.exports == "" {
+		err = mountNFS(ctx, r)
+	} else {
+		err = d.bindFolder(r)
+	}
+	if err != nil {
+		return nil, err
 	}
 	if r.Readonly {
 		if err := unix.Mount("", r.TargetPath, "", unix.MS_BIND|unix.MS_REMOUNT|unix.MS_RDONLY, ""); err != nil {
@@ -125,6 +126,27 @@ func (d *nfsStandIn) NodePublishVolume(_ context.Context, r *csi.NodePublishVolu
 		}
 	}
 	return &csi.NodePublishVolumeResponse{}, nil
+}
+
+func mountNFS(ctx context.Context, r *csi.NodePublishVolumeRequest) error {
+	export := r.VolumeContext["server"] + ":" + r.VolumeContext["share"]
+	out, err := exec.CommandContext(ctx, "mount.nfs", export, r.TargetPath, "-o", r.VolumeContext["mountOptions"]).CombinedOutput()
+	if err != nil {
+		return status.Errorf(codes.Internal, "mount %s: %v: %s", export, err, out)
+	}
+	return nil
+}
+
+func (d *nfsStandIn) bindFolder(r *csi.NodePublishVolumeRequest) error {
+	server, share := r.VolumeContext["server"], r.VolumeContext["share"]
+	export := filepath.Join(d.exports, filepath.Join("/", server), filepath.Join("/", share))
+	if info, err := os.Stat(export); err != nil || !info.IsDir() || server == "" {
+		return status.Errorf(codes.NotFound, "mount.nfs: mounting %s:%s failed, reason given by server: No such file or directory", server, share)
+	}
+	if err := unix.Mount(export, r.TargetPath, "", unix.MS_BIND, ""); err != nil {
+		return fmt.Errorf("bind %s: %w", export, err)
+	}
+	return nil
 }
 
 // NodeUnpublishVolume removes an export from a pod.
@@ -149,7 +171,7 @@ func (d *nfsStandIn) NodeUnpublishVolume(_ context.Context, r *csi.NodeUnpublish
 func isMountPoint(path string) (bool, error) {
 	id := func(path string) (uint64, error) {
 		var s unix.Statx_t
-		err := unix.Statx(unix.AT_FDCWD, path, 0, unix.STATX_MNT_ID, &s)
+		err := unix.Statx(unix.AT_FDCWD, path, unix.AT_STATX_DONT_SYNC, unix.STATX_MNT_ID, &s)
 		return s.Mnt_id, err
 	}
 	here, err := id(path)
