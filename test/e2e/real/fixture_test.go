@@ -6,6 +6,7 @@ package real
 import (
 	"context"
 	"maps"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -202,14 +203,30 @@ func (f *fixture) podsOf(t *testing.T, component string) []*corev1.Pod {
 	return pods
 }
 
+// labGroup returns the control group of the real nodes. It is named after the network namespace of their lab.
+func labGroup() string {
+	network, err := os.Readlink("/proc/self/ns/net")
+	if err != nil {
+		panic(err)
+	}
+	return "cinder-lab-" + strings.Trim(network, "net:[]")
+}
+
 // expectNothingLeft checks what a lab with real nodes changes on the machine.
 func expectNothingLeft(t *testing.T) {
 	t.Helper()
-	left, err := filepath.Glob("/sys/class/net/lab-*")
+	links, err := net.Interfaces()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, pattern := range []string{"/sys/fs/cgroup/cinder-lab", "/sys/fs/cgroup/*/cinder-lab"} {
+	var left []string
+	for _, link := range links {
+		if strings.HasPrefix(link.Name, "lab-") {
+			left = append(left, link.Name)
+		}
+	}
+	group := labGroup()
+	for _, pattern := range []string{"/sys/fs/cgroup/" + group, "/sys/fs/cgroup/*/" + group} {
 		groups, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

@@ -63,8 +63,8 @@ for name; do
     2026.2) cinder 2026.2 29 sid ;;
     node) lab containerd runc containernetworking-plugins nftables iproute2 lvm2 mariadb-server rabbitmq-server ;;
     storage-node)
-      lab user-mode-linux kmod udev e2fsprogs procps containerd runc containernetworking-plugins nftables iproute2 \
-        nfs-kernel-server open-iscsi tgt lvm2 thin-provisioning-tools
+      lab user-mode-linux kmod udev util-linux-extra procps containerd runc containernetworking-plugins nftables iproute2 \
+        nfs-kernel-server open-iscsi tgt lvm2 thin-provisioning-tools qemu-utils
       ;;
     client) lab python3-openstackclient memcached dnsmasq-base ;;
     servers) lab ceph-mon ceph-mgr ceph-osd memcached python3-keystone uwsgi-core uwsgi-plugin-python3 ;;

@@ -106,7 +106,7 @@ var anonymousMemory = regexp.MustCompile(`(?m)^(?:total_rss|anon) (\d+)$`)
 // memoryOf returns the memory of all processes of a pod, or 0 if the pod does not run.
 func memoryOf(pod *corev1.Pod) int64 {
 	for _, hierarchy := range []string{"/sys/fs/cgroup/memory", "/sys/fs/cgroup"} {
-		stat, _ := os.ReadFile(filepath.Join(hierarchy, "cinder-lab", pod.Spec.NodeName, "kubepods/burstable/pod"+string(pod.UID), "memory.stat"))
+		stat, _ := os.ReadFile(filepath.Join(hierarchy, labGroup(), pod.Spec.NodeName, "kubepods/burstable/pod"+string(pod.UID), "memory.stat"))
 		if found := anonymousMemory.FindSubmatch(stat); found != nil {
 			size, _ := strconv.ParseInt(string(found[1]), 10, 64)
 			return size

@@ -46,6 +46,8 @@ type Options struct {
 	// Images gives each cluster one real node instead of fake ones. They are folders of container images,
 	// made by test/lab/image.sh. The nodes themselves run in the first one.
 	Images []string
+	// StorageNode is the folder of the image for a second real node of the hub, which has NFS and iSCSI.
+	StorageNode string
 }
 
 // Lab is one hub with its target clusters.
@@ -127,7 +129,7 @@ func newLab(opts Options) (*Lab, error) {
 	}
 	nodes := []string{"--nodes", "fake"}
 	if len(opts.Images) > 0 {
-		nodes = []string{"--nodes", "real", "--nodes-per-cluster", "1", "--images", strings.Join(opts.Images, ",")}
+		nodes = []string{"--nodes", "real", "--nodes-per-cluster", "1", "--images", strings.Join(opts.Images, ","), "--storage-node", opts.StorageNode}
 	}
 	// The lab's supervisor watches this process. A killed suite therefore leaves no processes behind.
 	up := append([]string{"up", "--targets", strconv.Itoa(opts.Targets), "--owner-pid", strconv.Itoa(os.Getpid())}, nodes...)

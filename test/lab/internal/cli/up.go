@@ -39,7 +39,7 @@ const reportFD = 3
 
 type upOptions struct {
 	targets, nodesPerCluster, ownerPID int
-	nodes                              string
+	nodes, storageNode                 string
 	temporary                          bool
 	images, extraNodes                 []string
 }
@@ -50,6 +50,7 @@ func (u *upOptions) addFlags(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&u.nodesPerCluster, "nodes-per-cluster", 3, "number of nodes of each cluster; each fake one is a zone of its own")
 	cmd.Flags().StringSliceVar(&u.images, "images", nil, "folders of container images for real nodes, made by image.sh; the nodes run in the first one")
 	cmd.Flags().StringSliceVar(&u.extraNodes, "extra-node", nil, "clusters that get one more real node")
+	cmd.Flags().StringVar(&u.storageNode, "storage-node", "", "folder of an image with User Mode Linux; the hub gets one more real node, with that kernel")
 	cmd.Flags().IntVar(&u.ownerPID, "owner-pid", 0, "end the lab when this process ends")
 	cmd.Flags().BoolVar(&u.temporary, "temporary", false, "remove the whole folder, logs included, when the lab ends")
 }
@@ -65,8 +66,8 @@ func (u *upOptions) validate() error {
 		if err := u.validateReal(); err != nil {
 			return err
 		}
-	} else if len(u.extraNodes) > 0 {
-		return errors.New("--extra-node needs --nodes real")
+	} else if len(u.extraNodes) > 0 || u.storageNode != "" {
+		return errors.New("--extra-node and --storage-node need --nodes real")
 	}
 	if u.nodesPerCluster < 1 || u.nodesPerCluster > 100 {
 		return fmt.Errorf("--nodes-per-cluster %d is not between 1 and 100", u.nodesPerCluster)
@@ -83,6 +84,9 @@ func (u *upOptions) validateReal() error {
 	}
 	if n := (1+u.targets)*u.nodesPerCluster + len(u.extraNodes); n > maxRealNodes {
 		return fmt.Errorf("%d real nodes are more than %d", n, maxRealNodes)
+	}
+	if u.storageNode != "" && !filepath.IsAbs(u.storageNode) {
+		return errors.New("--storage-node needs an absolute path")
 	}
 	for i, folder := range u.images {
 		absolute, err := filepath.Abs(folder)
@@ -211,6 +215,7 @@ func (u *upOptions) spawn(ctx context.Context, dir layout.Dir, binaries build.Bi
 		"--nodes-per-cluster", strconv.Itoa(u.nodesPerCluster),
 		"--images", strings.Join(u.images, ","),
 		"--extra-node", strings.Join(u.extraNodes, ","),
+		"--storage-node", u.storageNode,
 		"--owner-pid", strconv.Itoa(u.ownerPID),
 		"--temporary="+strconv.FormatBool(u.temporary))
 	cmd.Env = withoutProxy() // every process of the lab inherits this environment
@@ -275,6 +280,7 @@ func newSupervise(o *options) *cobra.Command {
 				NodesPerCluster: u.nodesPerCluster,
 				Images:          u.images,
 				ExtraNodes:      u.extraNodes,
+				StorageNode:     u.storageNode,
 				OwnerPID:        u.ownerPID,
 				Temporary:       u.temporary,
 			}, os.NewFile(reportFD, "report"))

@@ -16,6 +16,7 @@
 # connection disappears. The settings come from the environment:
 #
 #   NAME        name of the node
+#   KERNEL      "shared" for that of this machine, or "own"; see storage-node.sh
 #   LINK        name of the machine's network interface to the node
 #   MACHINE     address at which nodes and pods reach this machine
 #   ADDRESS     address of the node
@@ -75,13 +76,14 @@ connect() {
   echo 1 >"/proc/sys/net/ipv4/conf/${LINK}/forwarding"
 }
 
-readonly GROUP=cinder-lab
+# Labs in different network namespaces can run at the same time. A node inherits the name.
+export LAB_GROUP=${LAB_GROUP:-cinder-lab-$(stat --dereference --format %i /proc/self/ns/net)}
 groups() {
   local hierarchies=(/sys/fs/cgroup/*/)
   if [[ -e /sys/fs/cgroup/cgroup.controllers ]]; then # version 2 has only one
     hierarchies=(/sys/fs/cgroup/)
   fi
-  printf "%s${GROUP}/${NAME}\n" "${hierarchies[@]}"
+  printf "%s${LAB_GROUP}/${NAME}\n" "${hierarchies[@]}"
 }
 
 clean() {
@@ -103,11 +105,17 @@ run() {
 
 inside() {
   enter_network
+  cp "$0" "${0%/*}/storage-node.sh" "${CONFIG}"
   enter_image
+  hide_kernel_settings
   export GOGC=400 # less garbage collection leaves more CPU time for the pods
-  start_containerd
-  csi-driver-nfs --exports "${EXPORTS}" --node "${NAME}" >"${LOGS}/csi-driver-nfs.log" 2>&1 &
-  start_kubelet
+  if [[ ${KERNEL} == own ]]; then
+    bash "${CONFIG}/storage-node.sh" boot &
+  else
+    start_containerd
+    csi-driver-nfs --exports "${EXPORTS}" --node "${NAME}" >"${LOGS}/csi-driver-nfs.log" 2>&1 &
+    start_kubelet
+  fi
   kube-proxy --kubeconfig "${CONFIG}/kube-proxy.kubeconfig" --hostname-override "${NAME}" --proxy-mode nftables \
     --masquerade-all --conntrack-max-per-core 0 >"${LOGS}/kube-proxy.log" 2>&1 &
   wait -n || true
@@ -152,7 +160,6 @@ enter_image() {
   # An overlay cannot keep the layers of another one.
   mkdir -p /var/lib/containerd
   mount -t tmpfs tmpfs /var/lib/containerd
-  hide_kernel_settings
   export PATH="${ASSETS}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 }
 
@@ -215,7 +222,7 @@ clusterDNS: ["${ADDRESS}"]
 clusterDomain: cluster.local
 containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 cgroupDriver: cgroupfs
-cgroupRoot: "/${GROUP}/${NAME}"
+cgroupRoot: "/${LAB_GROUP}/${NAME}"
 failCgroupV1: false
 failSwapOn: false
 podLogsDir: "${LOGS}/pods"
@@ -225,7 +232,8 @@ imageGCHighThresholdPercent: 100
 localStorageCapacityIsolation: false
 EOF
   kubelet --config /etc/kubelet.yaml --kubeconfig "${CONFIG}/kubelet.kubeconfig" --hostname-override "${NAME}" \
-    --node-ip "${ADDRESS}" --housekeeping-interval 1m >"${LOGS}/kubelet.log" 2>&1 &
+    --node-ip "${ADDRESS}" --housekeeping-interval 1m "$@" >"${LOGS}/kubelet.log" 2>&1 &
 }
 
-"$1"
+# storage-node.sh reads this file for its functions.
+[[ ${BASH_SOURCE[0]} != "$0" ]] || "$1"

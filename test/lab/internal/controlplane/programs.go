@@ -44,10 +44,11 @@ egressSelections:
 // writeConfigs writes the configuration files that the programs are started with.
 func (c *Cluster) writeConfigs() error {
 	files := map[string]string{
-		"audit.yaml":  auditPolicy,
-		"egress.yaml": fmt.Sprintf(egressSelector, c.opts.Dir.EgressSocket(c.opts.Name)),
-		"stages.yaml": stages,
-		"node.sh":     nodeScript,
+		"audit.yaml":      auditPolicy,
+		"egress.yaml":     fmt.Sprintf(egressSelector, c.opts.Dir.EgressSocket(c.opts.Name)),
+		"stages.yaml":     stages,
+		"node.sh":         nodeScript,
+		"storage-node.sh": storageNodeScript,
 	}
 	for name, content := range files {
 		if err := os.WriteFile(c.file(name), []byte(content), 0o600); err != nil {

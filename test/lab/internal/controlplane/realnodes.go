@@ -26,6 +26,11 @@ import (
 //go:embed node.sh
 var nodeScript string
 
+// storageNodeScript is the part of node.sh for a node with a kernel of its own.
+//
+//go:embed storage-node.sh
+var storageNodeScript string
+
 // RealNodes are nodes that run on this machine, each in namespaces of its own. They need root.
 type RealNodes struct {
 	Count int
@@ -33,6 +38,8 @@ type RealNodes struct {
 	First int
 	// Images are the folders of container images, as image.sh makes them. The nodes run in the files of the first one.
 	Images []string
+	// StorageNode is the folder of an image with User Mode Linux, or empty. The last node runs in it, with that kernel.
+	StorageNode string
 }
 
 // apiServerIP is the address of the cluster's API server. Every node and pod of the lab can reach it.
@@ -70,13 +77,19 @@ func (c *Cluster) holderEnv() []string {
 }
 
 func (c *Cluster) nodeEnv(n realNode) []string {
+	nodes := c.opts.RealNodes
+	images, kernel := nodes.Images, "shared"
+	if nodes.StorageNode != "" && n.number == nodes.First+nodes.Count-1 {
+		images, kernel = append([]string{nodes.StorageNode}, images...), "own"
+	}
 	return []string{
 		"NAME=" + n.name,
+		"KERNEL=" + kernel,
 		fmt.Sprintf("LINK=lab-node%d", n.number),
 		"MACHINE=" + c.opts.RealNodes.apiServerIP(),
 		fmt.Sprintf("ADDRESS=198.18.0.%d", 100+n.number),
 		fmt.Sprintf("PODS=198.18.%d.0/24", n.number),
-		"IMAGES=" + strings.Join(c.opts.RealNodes.Images, " "),
+		"IMAGES=" + strings.Join(images, " "),
 		"ASSETS=" + c.opts.Binaries.Assets,
 		"CONFIG=" + c.creds.path(n.name),
 		"EXPORTS=" + c.opts.Dir.Exports(),

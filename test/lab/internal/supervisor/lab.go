@@ -53,6 +53,8 @@ type Options struct {
 	Images []string
 	// ExtraNodes are the clusters that get one more real node.
 	ExtraNodes []string
+	// StorageNode is the folder of the image for one more real node of the hub, which has a kernel of its own.
+	StorageNode string
 	// OwnerPID is a process with which the lab ends; zero means none.
 	OwnerPID int
 	// Temporary has the whole folder removed at the end.
@@ -162,6 +164,10 @@ func (l *lab) newLabCluster(name string, port int) (*labCluster, error) {
 		realNodes = controlplane.RealNodes{Count: l.opts.NodesPerCluster, First: 1 + l.realNodes, Images: l.opts.Images}
 		if slices.Contains(l.opts.ExtraNodes, name) {
 			realNodes.Count++
+		}
+		if name == Hub && l.opts.StorageNode != "" {
+			realNodes.Count++
+			realNodes.StorageNode = l.opts.StorageNode
 		}
 		l.realNodes += realNodes.Count
 	}
