@@ -24,7 +24,21 @@ func (c *check) pods(path *field.Path, spec *v1alpha1.CinderSpec) {
 	}
 	c.optional(path.Child("serviceAccountName"), spec.ServiceAccountName, maxNameLength, patternOptionalName)
 	enum(c, path.Child("userAndGroupIDs"), spec.UserAndGroupIDs, false, v1alpha1.IDsFixed, v1alpha1.IDsFromCluster)
+	c.supplementalGroups(path.Child("supplementalGroups"), spec)
 	c.podMetadata(path, spec.PodMetadata)
+}
+
+func (c *check) supplementalGroups(path *field.Path, spec *v1alpha1.CinderSpec) {
+	// An NFS request has room for 16 groups, and a pod has some already.
+	c.count(path, len(spec.SupplementalGroups), 0, 12)
+	for i := range spec.SupplementalGroups {
+		atLeast(c, path.Index(i), &spec.SupplementalGroups[i], 1)
+	}
+	converts := spec.Volume != nil && spec.Volume.ImageConversion != nil
+	if len(spec.SupplementalGroups) > 0 && (converts || spec.UserAndGroupIDs == v1alpha1.IDsFromCluster) {
+		c.warn("%s: with spec.volume.imageConversion or IDs from the cluster, pods can have an fsGroup, and the kubelet then changes the group "+
+			"of all files on their NFS exports; set fsGroupPolicy of the CSIDriver nfs.csi.k8s.io to ReadWriteOnceWithFSType or None", path)
+	}
 }
 
 func (c *check) podMetadata(path *field.Path, m v1alpha1.PodMetadata) {

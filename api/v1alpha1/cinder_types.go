@@ -54,6 +54,15 @@ type CinderSpec struct {
 	// +optional
 	UserAndGroupIDs IDSource `json:"userAndGroupIDs,omitempty"`
 
+	// supplementalGroups are additional group IDs of the pods that mount an NFS export.
+	// With them, Cinder can use the files of another owner through their group. At most 12
+	// IDs, each at least 1.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=12
+	// +kubebuilder:validation:items:Minimum=1
+	SupplementalGroups []int32 `json:"supplementalGroups,omitempty"`
+
 	// PodMetadata is added to all pods, including Job pods.
 	PodMetadata `json:",inline"`
 

@@ -45,12 +45,20 @@ func Corrections() []Correction {
 			Risk: "A revert of an NFS volume fails, and destroys the volume if nfs-qcow2 is also off.",
 		},
 		{
+			Name: "nfs-writes", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "If an NFS server is full or does not answer, a copy or a backup can succeed with wrong data, and a volume can become unusable.",
+		},
+		{
 			Name: "restore", Guard: true, Components: []Component{ComponentBackup},
 			Risk: "A restore can succeed with wrong data or a wrong size.",
 		},
 		{
 			Name: "access-rules", Components: []Component{ComponentAPI},
 			Risk: "The API refuses access rules that name Cinder by another service type than its own.",
+		},
+		{
+			Name: "backup-folders", Components: []Component{ComponentBackup},
+			Risk: "Backups on NFS fail if the export has another group, or they change the group of its files.",
 		},
 		{
 			Name: "backup-wait", Components: []Component{ComponentBackup},
@@ -73,7 +81,7 @@ func Corrections() []Correction {
 			Risk: "A request that a guard refuses ends in a status of error, and only the log has the reason.",
 		},
 		{
-			Name: "failed-backups", Components: []Component{ComponentScheduler, ComponentVolume},
+			Name: "failed-backups", Components: []Component{ComponentScheduler, ComponentBackup, ComponentVolume},
 			Risk: "A backup that cannot start leaves its volume or its snapshot in backing-up.",
 		},
 		{
@@ -91,6 +99,10 @@ func Corrections() []Correction {
 		{
 			Name: "nfs-failed-snapshots", Components: []Component{ComponentVolume},
 			Risk: "A failed clone or backup on NFS leaves a file, and a snapshot in creating.",
+		},
+		{
+			Name: "nfs-permissions", Components: []Component{ComponentVolume},
+			Risk: "An NFS export with an unreadable folder gets no volumes, and clones fail for files of another user.",
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},

@@ -847,6 +847,11 @@ func (in *CinderSpec) DeepCopyInto(out *CinderSpec) {
 		*out = make([]SecretNameRefSpec, len(*in))
 		copy(*out, *in)
 	}
+	if in.SupplementalGroups != nil {
+		in, out := &in.SupplementalGroups, &out.SupplementalGroups
+		*out = make([]int32, len(*in))
+		copy(*out, *in)
+	}
 	in.PodMetadata.DeepCopyInto(&out.PodMetadata)
 	in.Database.DeepCopyInto(&out.Database)
 	in.Cache.DeepCopyInto(&out.Cache)

@@ -62,7 +62,7 @@ policies:
   # -- Limit the images, storage and networks that Cinders and backends may use, for each namespace (docs/how-to/limit-what-tenants-may-create.md)
   enabled: false
   # -- Limits for all namespaces, as lists: `images`, `priorityClasses`, `nfsExports`, `cephMonitors`, `cephNetworks`, `egress`, `hostnames`.
-  # An omitted list allows all values, and an empty list allows none. The lists `serviceAccounts`, `userAndGroupIDs`,
+  # An omitted list allows all values, and an empty list allows none. The lists `serviceAccounts`, `userAndGroupIDs`, `supplementalGroups`,
   # `podLabels`, `podAnnotations`, `storageClasses`, `driverClasses` and `hostAccess` allow no value if they are omitted
   limits: {}
   # -- Limits for individual namespaces, as `NAMESPACE: {images: [...]}`. Each list replaces the list with the same name in `limits`

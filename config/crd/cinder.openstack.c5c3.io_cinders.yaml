@@ -4829,6 +4829,19 @@ spec:
                 required:
                 - secretRef
                 type: object
+              supplementalGroups:
+                description: |-
+                  supplementalGroups are additional group IDs of the pods that mount an NFS export.
+                  With them, Cinder can use the files of another owner through their group. At most 12
+                  IDs, each at least 1.
+                items:
+                  format: int32
+                  minimum: 1
+                  maximum: 2147483647
+                  type: integer
+                maxItems: 12
+                type: array
+                x-kubernetes-list-type: atomic
               targetClusterRef:
                 description: |-
                   targetClusterRef names the registered cluster that this Cinder runs on. The

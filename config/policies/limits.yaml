@@ -48,6 +48,8 @@ spec:
   # These lists are empty by default: a ConfigMap that does not know them must not give tenants these powers.
   - name: serviceAccounts
     expression: params.?data[?request.namespace + '.serviceAccounts'].or(params.?data[?'serviceAccounts']).orValue('').findAll('\\S+')
+  - name: supplementalGroups
+    expression: params.?data[?request.namespace + '.supplementalGroups'].or(params.?data[?'supplementalGroups']).orValue('').findAll('\\S+')
   - name: userAndGroupIDs
     expression: params.?data[?request.namespace + '.userAndGroupIDs'].or(params.?data[?'userAndGroupIDs']).orValue('').findAll('\\S+')
   - name: podLabels
@@ -187,6 +189,12 @@ spec:
       .filter(source, !(source == 'Fixed' || source == variables.old.?userAndGroupIDs.orValue('')
         || '*' in variables.userAndGroupIDs || source in variables.userAndGroupIDs))
       .map(source, 'spec.userAndGroupIDs: ' + source + ' is not permitted. Permitted: [' + variables.userAndGroupIDs.join(', ') + '].')
+  - name: refusedGroups
+    expression: >-
+      variables.spec.?supplementalGroups.orValue([])
+      .filter(id, !(id in variables.old.?supplementalGroups.orValue([])
+        || '*' in variables.supplementalGroups || string(id) in variables.supplementalGroups))
+      .map(id, 'spec.supplementalGroups: ' + string(id) + ' is not permitted. Permitted: [' + variables.supplementalGroups.join(', ') + '].')
   # The parts of the new and of the old spec that have podLabels and podAnnotations.
   - name: podPaths
     expression: >-
@@ -225,7 +233,8 @@ spec:
       + variables.refusedMonitors + variables.refusedNetworks + variables.refusedEgress
       + variables.refusedDrivers + variables.refusedHostAccess + variables.refusedDriverEgress
       + variables.refusedHostnames + variables.refusedAnnotations
-      + variables.refusedServiceAccounts + variables.refusedIDs + variables.refusedPodMetadata + variables.refusedStorageClasses
+      + variables.refusedServiceAccounts + variables.refusedIDs + variables.refusedGroups
+      + variables.refusedPodMetadata + variables.refusedStorageClasses
   validations:
   - expression: size(variables.refused) == 0
     messageExpression: >-

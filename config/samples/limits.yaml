@@ -25,6 +25,7 @@ data:
   # Each of these seven lists permits nothing if it is left out.
   serviceAccounts: cinder
   userAndGroupIDs: Fixed
+  supplementalGroups: "165"
   # Keys with any value, keys with one value, and all keys with a prefix.
   podLabels: team sidecar.istio.io/inject=false
   podAnnotations: monitoring.example.org/*

@@ -139,6 +139,9 @@ var cinderRestarts = []restart{
 
 // otherRestarts has the rows for backends, backup targets and Secrets.
 var otherRestarts = []restart{
+	{"spec.supplementalGroups", "vb", "only pods that mount an NFS export", nil, func(s *storage) {
+		s.changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.SupplementalGroups = []int32{165} })
+	}},
 	{"CinderBackend spec.nfs.mountOptions", "vb", "the backup service mounts the export as well", nil, func(s *storage) {
 		s.edit(s.nfs, func() { s.nfs.Spec.NFS.MountOptions = "vers=4.2" })
 	}},
@@ -233,7 +236,7 @@ func TestRestarts(t *testing.T) {
 		withStorage(t).check(otherRestarts, func(line restart) []string {
 			own := []string{"volume-rbd-a"}
 			switch {
-			case strings.HasPrefix(line.field, "CinderBackend spec.nfs"):
+			case strings.HasPrefix(line.field, "CinderBackend spec.nfs"), line.field == "spec.supplementalGroups":
 				own = []string{"volume-nfs-a"}
 			case strings.HasPrefix(line.field, "Secret") && !strings.Contains(line.field, "rbd"):
 				own = []string{"volume-nfs-a", "volume-nfs-new", "volume-rbd-a"}

@@ -18,10 +18,11 @@ import (
 func TestLimits_OfPodsPermitNothingByDefault(t *testing.T) {
 	free, limited := newNamespace(t, withPolicies), newNamespace(t, withPolicies)
 	fields := map[string]func(*v1alpha1.CinderSpec){
-		"serviceAccounts": func(s *v1alpha1.CinderSpec) { s.ServiceAccountName = "cinder" },
-		"userAndGroupIDs": func(s *v1alpha1.CinderSpec) { s.UserAndGroupIDs = v1alpha1.IDsFromCluster },
-		"podLabels":       func(s *v1alpha1.CinderSpec) { s.PodLabels = map[string]string{"team": "storage"} },
-		"podAnnotations":  func(s *v1alpha1.CinderSpec) { s.PodAnnotations = map[string]string{"team": "storage"} },
+		"serviceAccounts":    func(s *v1alpha1.CinderSpec) { s.ServiceAccountName = "cinder" },
+		"userAndGroupIDs":    func(s *v1alpha1.CinderSpec) { s.UserAndGroupIDs = v1alpha1.IDsFromCluster },
+		"supplementalGroups": func(s *v1alpha1.CinderSpec) { s.SupplementalGroups = []int32{165} },
+		"podLabels":          func(s *v1alpha1.CinderSpec) { s.PodLabels = map[string]string{"team": "storage"} },
+		"podAnnotations":     func(s *v1alpha1.CinderSpec) { s.PodAnnotations = map[string]string{"team": "storage"} },
 		"storageClasses": func(s *v1alpha1.CinderSpec) {
 			s.Volume = &v1alpha1.VolumeSpec{ImageConversion: &v1alpha1.ImageConversionSpec{Size: resource.MustParse("200Gi")}}
 		},

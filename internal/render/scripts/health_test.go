@@ -335,6 +335,42 @@ func TestHealth_AVolumeServiceThatCannotBeAskedForItsCapabilitiesIsReady(t *test
 	}
 }
 
+func TestHealth_NamesAFullExportAndStillStartsTheService(t *testing.T) {
+	t.Parallel()
+	p := newPod(t, "cinder-volume")
+	p.mkdir(p.export)
+	full := filepath.Join(p.dir, p.export, ".health-cinder@nfs-a")
+	if err := os.Symlink("/dev/full", full); err != nil {
+		t.Fatal(err)
+	}
+	p.start()
+	p.eventually(":/volumes: No space left on device")
+	for deadline := time.Now().Add(time.Minute); !strings.Contains(p.log(), "started"); time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("the service does not start:\n%s", p.log())
+		}
+	}
+	if err := os.Remove(full); err != nil {
+		t.Fatal(err)
+	}
+	p.eventually("")
+}
+
+func TestHealth_NamesTheExportOfADriverThatHangs(t *testing.T) {
+	t.Parallel()
+	p := newDriverPod(t, listen(t).port)
+	p.mkdir(p.export)
+	hung := filepath.Join(p.dir, p.export, ".health-cinder@nfs-a")
+	if err := syscall.Mkfifo(hung, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Chmod(hung, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	p.start("CINDER_HEALTH_DEADLINE=5")
+	p.eventually("backend nfs-a: NFS export nfs-server.openstack.svc.cluster.local:/volumes does not answer")
+}
+
 func TestHealth_AHungMountHoldsOneProcess(t *testing.T) {
 	t.Parallel()
 	p := newPod(t, "cinder-volume")

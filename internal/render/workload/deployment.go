@@ -61,8 +61,8 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 	}
 	finishPod(c, s.component, &template)
 	if s.onlyOne {
-		// Volume and backup pods mount large exports. If the owner is already correct, a recursive
-		// change of all files would take hours for nothing.
+		// A pod with exports may have an fsGroup, from the cluster or for image conversion. The kubelet
+		// must then leave the files alone if their folder has that group.
 		template.Spec.SecurityContext.FSGroupChangePolicy = ptr.To(corev1.FSGroupChangeOnRootMismatch)
 	}
 	return &appsv1.Deployment{

@@ -34,6 +34,7 @@ func finishPod(c *v1alpha1.Cinder, component v1alpha1.Component, template *corev
 		pod.ImagePullSecrets = append(pod.ImagePullSecrets, corev1.LocalObjectReference{Name: ref.Name})
 	}
 	pod.SecurityContext = podSecurity()
+	setExportGroups(c, pod)
 	if c.Spec.UserAndGroupIDs == v1alpha1.IDsFromCluster {
 		leaveIDsToCluster(pod)
 	}

@@ -59,6 +59,27 @@ func TestPods_LeaveTheirIDsToTheCluster(t *testing.T) {
 	}
 }
 
+func TestPods_WithExportsHaveTheGroupsOfTheSpecAndNoFSGroup(t *testing.T) {
+	for _, conversion := range []*v1alpha1.ImageConversionSpec{nil, {Size: resource.MustParse("200Gi")}} {
+		c, f := full()
+		c.Spec.SupplementalGroups = []int32{165}
+		c.Spec.Volume = &v1alpha1.VolumeSpec{ImageConversion: conversion}
+		for name, template := range templates(objects(c, f)) {
+			s, volumes := template.Spec.SecurityContext, template.Spec.Volumes
+			exports := slices.ContainsFunc(volumes, func(v corev1.Volume) bool { return v.CSI != nil })
+			converts := slices.ContainsFunc(volumes, func(v corev1.Volume) bool { return v.Ephemeral != nil })
+			if slices.Contains(s.SupplementalGroups, 165) != exports || (s.FSGroup == nil) != (exports && !converts) {
+				t.Errorf("%s has the security context %v", name, s)
+			}
+			for _, v := range volumes {
+				if v.Secret != nil && (*v.Secret.DefaultMode&0o004 != 0) != (s.FSGroup == nil) {
+					t.Errorf("%s has the fsGroup %v, and its volume %s the mode %o", name, s.FSGroup, v.Name, *v.Secret.DefaultMode)
+				}
+			}
+		}
+	}
+}
+
 func TestPods_OnlyVolumeServicesGetTheVolumeForImageConversion(t *testing.T) {
 	c, f := full()
 	c.Spec.Volume = &v1alpha1.VolumeSpec{ImageConversion: &v1alpha1.ImageConversionSpec{Size: resource.MustParse("200Gi"), StorageClassName: "local"}}

@@ -40,7 +40,7 @@ func TestPodsPassTheRestrictedStandard(t *testing.T) {
 func TestPodsRunAsTheImagesUserOnAReadOnlyRoot(t *testing.T) {
 	eachTemplate(t, func(t *testing.T, template corev1.PodTemplateSpec) {
 		s := template.Spec.SecurityContext
-		for name, id := range map[string]*int64{"user": s.RunAsUser, "group": s.RunAsGroup, "fsGroup": s.FSGroup} {
+		for name, id := range map[string]*int64{"user": s.RunAsUser, "group": s.RunAsGroup} {
 			if id == nil || *id != 42424 {
 				t.Errorf("%s is %v", name, id)
 			}

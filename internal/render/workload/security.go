@@ -36,10 +36,31 @@ func podSecurity() *corev1.PodSecurityContext {
 }
 
 // leaveIDsToCluster removes the user ID and the group IDs, except for the group that a Debian image
-// needs. The cluster may set no fsGroup. So every user of the container may read the mounted Secrets.
+// needs. The cluster may set no fsGroup.
 func leaveIDsToCluster(pod *corev1.PodSpec) {
+	pod.SecurityContext.RunAsUser, pod.SecurityContext.RunAsGroup = nil, nil
+	removeFSGroup(pod)
+}
+
+// setExportGroups sets the groups of a pod that mounts NFS exports. With an fsGroup, the kubelet would
+// change the group and the mode of their files, and lock their other users out.
+func setExportGroups(c *v1alpha1.Cinder, pod *corev1.PodSpec) {
+	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.CSI != nil && v.CSI.Driver == NFSDriver }) {
+		return
+	}
+	for _, group := range c.Spec.SupplementalGroups {
+		pod.SecurityContext.SupplementalGroups = append(pod.SecurityContext.SupplementalGroups, int64(group))
+	}
+	// A new volume belongs to root, and only an fsGroup lets the service write there.
+	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volumeConversion }) {
+		removeFSGroup(pod)
+	}
+}
+
+// removeFSGroup also lets every user of the container read the mounted Secrets, which then belong to root.
+func removeFSGroup(pod *corev1.PodSpec) {
 	const readable int32 = 0o444
-	pod.SecurityContext.RunAsUser, pod.SecurityContext.RunAsGroup, pod.SecurityContext.FSGroup = nil, nil, nil
+	pod.SecurityContext.FSGroup = nil
 	for _, volume := range pod.Volumes {
 		switch {
 		case volume.Secret != nil:

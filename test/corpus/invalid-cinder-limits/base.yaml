@@ -35,6 +35,7 @@ spec:
       sidecar.istio.io/inject: 'false'
   serviceAccountName: cinder
   userAndGroupIDs: Fixed
+  supplementalGroups: [165]
   podLabels:
     team: storage
   podAnnotations:

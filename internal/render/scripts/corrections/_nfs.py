@@ -44,6 +44,15 @@ def has_snapshots(driver: Any) -> bool:
     return bool(driver.configuration.safe_get("nfs_snapshot_support"))
 
 
+def exists(path: str) -> bool:
+    """Unlike os.path.exists, this raises the error of a server that does not answer."""
+    try:
+        os.stat(path)
+    except FileNotFoundError:
+        return False
+    return True
+
+
 def read_info(driver: Any, volume: Any) -> dict[str, str]:
     """Return the name of the file of each snapshot, and that of the file "active"."""
     if not volume.provider_location:

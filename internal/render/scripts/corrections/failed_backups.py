@@ -4,14 +4,15 @@
 
 The backup service does not wait for the volume service to provide the data. If that fails, the backup
 would stay in creating, and its volume in backing-up. If no backup service runs, the scheduler leaves
-a snapshot in backing-up, and changes the status of its volume instead.
+a snapshot in backing-up, and changes the status of its volume instead. A backup also stays in
+creating if the backup service cannot reach its own storage at the start.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from ._correction import SCHEDULER, Correction
+from ._correction import BACKUP, SCHEDULER, Correction
 from ._patch import Patch, Proceed, extension, load, need
 
 
@@ -30,16 +31,33 @@ def release_source(context: Any, backup: Any) -> None:
         volume.update_single_status_where(volume.previous_status, "backing-up")
 
 
+def fail(context: Any, backup: Any, error: Exception) -> None:
+    try:
+        release_source(context, backup)
+    finally:
+        # The column has room for 255 characters.
+        text = (str(error) or type(error).__name__)[:255]
+        load("cinder.volume.volume_utils").update_backup_error(backup, text)
+
+
 def get_backup_device(proceed: Proceed, self: Any, context: Any, backup: Any) -> Any:
     try:
         return proceed()
     except Exception as error:
-        try:
-            release_source(context, backup)
-        finally:
-            # The column has room for 255 characters.
-            text = (str(error) or type(error).__name__)[:255]
-            load("cinder.volume.volume_utils").update_backup_error(backup, text)
+        fail(context, backup, error)
+        raise
+
+
+def continue_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> Any:
+    try:
+        return proceed()
+    except Exception as error:
+        # The volume service may have noted a temporary volume.
+        with backup.as_read_deleted():
+            backup.refresh()
+        if backup.status == "creating":
+            fail(context, backup, error)
+            self._cleanup_temp_volumes_snapshots_when_backup_created(context, backup)
         raise
 
 
@@ -60,8 +78,13 @@ def apply(patch: Patch) -> None:
         patch.wrap(extension("scheduler_manager"), create_backup)
         return
     need(load("cinder.volume.volume_utils"), "update_backup_error", "backup", "err")
+    if patch.service == BACKUP:
+        manager = extension("backup_manager")
+        need(manager, "_cleanup_temp_volumes_snapshots_when_backup_created")
+        patch.wrap(manager, continue_backup)
+        return
     base = load("cinder.volume.driver").BaseVD
     patch.wrap(patch.driver, get_backup_device, like=base)
 
 
-CORRECTION = Correction(apply, services=(SCHEDULER,), driver="BaseVD")
+CORRECTION = Correction(apply, services=(SCHEDULER, BACKUP), driver="BaseVD")

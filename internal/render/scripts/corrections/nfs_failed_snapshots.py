@@ -62,6 +62,13 @@ def _create_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
         raise
 
 
+def may_exist(path: str) -> bool:
+    try:
+        return nfs.exists(path)
+    except OSError:
+        return True
+
+
 def _create_cloned_volume(
     proceed: Proceed, self: Any, volume: Any, src_vref: Any
 ) -> Any:
@@ -74,7 +81,7 @@ def _create_cloned_volume(
         for snapshot in snapshots:
             if snapshot.display_name != f"tmp-snap-{volume.id}":
                 continue
-            if os.path.exists(self._get_new_snap_path(snapshot)):
+            if may_exist(self._get_new_snap_path(snapshot)):
                 snapshot.status = "error"
                 snapshot.save()
             else:

@@ -154,7 +154,6 @@ spec:
       enableServiceLinks: false
       hostPID: true
       securityContext:
-        fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 42424
         runAsNonRoot: true
@@ -179,7 +178,7 @@ spec:
         name: tmp
       - name: backup-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: backup.conf
             path: backup.conf

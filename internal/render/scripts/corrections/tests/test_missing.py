@@ -60,6 +60,14 @@ class Missing(DriverCase):
         with refused():
             self.driver.revert_to_snapshot(CONTEXT, fresh(volume), snapshot)
 
+    def test_nfs_writes(self):
+        refused = self.without("nfs-writes", "_rebase_img")
+        snapshot = self.snapshot(self.volume())
+        with refused():
+            self.driver.delete_snapshot(snapshot)
+        with refused():
+            self.clone(self.volume())
+
     def test_nfs_migration(self):
         refused = self.without("nfs-migration", "update_migrated_volume")
         self.attach(self.volume(migration_status="target:elsewhere"))

@@ -144,7 +144,6 @@ spec:
           readOnly: true
       enableServiceLinks: false
       securityContext:
-        fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 42424
         runAsNonRoot: true
@@ -173,7 +172,7 @@ spec:
         name: tmp
       - name: db-tls
         projected:
-          defaultMode: 288
+          defaultMode: 292
           sources:
           - secret:
               items:
@@ -189,14 +188,14 @@ spec:
               name: db-client
       - name: rabbitmq-ca
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
       - name: backup-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: backup.conf
             path: backup.conf
@@ -211,7 +210,7 @@ spec:
         name: export-6f3cb55ed3b423dbb7791aaf3783754f
       - name: ceph
         projected:
-          defaultMode: 288
+          defaultMode: 292
           sources:
           - secret:
               items:

@@ -144,7 +144,6 @@ spec:
           readOnly: true
       enableServiceLinks: false
       securityContext:
-        fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 42424
         runAsNonRoot: true
@@ -173,7 +172,7 @@ spec:
         name: tmp
       - name: db-tls
         projected:
-          defaultMode: 288
+          defaultMode: 292
           sources:
           - secret:
               items:
@@ -189,14 +188,14 @@ spec:
               name: db-client
       - name: rabbitmq-ca
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
       - name: backend-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: backend.conf
             path: backend.conf
@@ -205,7 +204,7 @@ spec:
           secretName: cinder-backend-nfs-a-1
       - name: volume-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: volume.conf
             path: volume.conf

@@ -139,7 +139,6 @@ spec:
           readOnly: true
       enableServiceLinks: false
       securityContext:
-        fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 42424
         runAsNonRoot: true
@@ -164,7 +163,7 @@ spec:
         name: tmp
       - name: backup-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: backup.conf
             path: backup.conf

@@ -138,7 +138,6 @@ spec:
           readOnly: true
       enableServiceLinks: false
       securityContext:
-        fsGroup: 42424
         fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 42424
         runAsNonRoot: true
@@ -163,7 +162,7 @@ spec:
         name: tmp
       - name: backend-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: backend.conf
             path: backend.conf
@@ -172,7 +171,7 @@ spec:
           secretName: cinder-backend-nfs-b-1
       - name: volume-config
         secret:
-          defaultMode: 288
+          defaultMode: 292
           items:
           - key: volume.conf
             path: volume.conf

@@ -1,0 +1,65 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Lets the NFS driver work on an export with files and folders of other users.
+
+Cinder gives an overlay the owner of its volume, which only root can do. It also reports no capacity
+if the export has a folder that it cannot read, such as lost+found.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from typing import Any
+
+from . import _nfs as nfs
+from ._correction import Correction
+from ._patch import Patch, Proceed, load, need
+
+
+def _do_create_snapshot(
+    proceed: Proceed,
+    self: Any,
+    snapshot: Any,
+    backing_filename: str,
+    new_snap_path: str,
+) -> None:
+    """The other users of the volume reach the overlay through its group."""
+    try:
+        proceed()
+    except load("oslo_concurrency.processutils").ProcessExecutionError as error:
+        # This is the last step.
+        if "chown" not in error.cmd.split():
+            raise
+    backing = os.path.join(os.path.dirname(new_snap_path), backing_filename)
+    with contextlib.suppress(PermissionError):
+        os.chown(new_snap_path, -1, os.stat(backing).st_gid)
+
+
+def has_closed_folder(folder: str) -> bool:
+    with os.scandir(folder) as entries:
+        return any(e.is_dir() and not os.access(e.path, os.R_OK) for e in entries)
+
+
+def _get_capacity_info(proceed: Proceed, self: Any, nfs_share: str) -> Any:
+    """du fails for a folder that it cannot read, but prints the sum of all other files."""
+    try:
+        return proceed()
+    except load("oslo_concurrency.processutils").ProcessExecutionError as error:
+        folder = self._get_mount_point_for_share(nfs_share)
+        if "du" not in error.cmd.split() or not has_closed_folder(folder):
+            raise
+        allocated = float(error.stdout.split()[0])
+    space = os.statvfs(folder)
+    block = float(space.f_frsize)
+    return block * space.f_blocks, block * space.f_bavail, allocated
+
+
+def apply(patch: Patch) -> None:
+    generic = nfs.generic_driver()
+    need(generic, "_get_mount_point_for_share")
+    patch.wrap(patch.driver, _do_create_snapshot, like=generic)
+    patch.wrap(patch.driver, _get_capacity_info, like=generic)
+
+
+CORRECTION = Correction(apply, driver=nfs.NFS)

@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Keeps the data of an NFS volume if the server is full or does not answer.
+
+NFS reports a failed write only when the file is synced or closed, and qemu-img ignores that error.
+Cinder empties NAME.info before it writes the file, and takes a file that it cannot read for absent.
+It also removes a merged overlay while NAME.info or another overlay still names it.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+from collections.abc import Iterator
+from contextvars import ContextVar
+from typing import Any
+
+from . import _nfs as nfs
+from ._correction import Correction
+from ._patch import Patch, Proceed, load, setting
+from ._refusals import Operation, Request, refuse_at_risk
+
+# The files that the current deletion of a snapshot removes at its end.
+OBSOLETE: ContextVar[list[str] | None] = ContextVar("obsolete", default=None)
+
+
+@contextlib.contextmanager
+def checked_writes(path: str, flags: int = 0) -> Iterator[None]:
+    """Raise the error of a write by another process. The kernel reports it to each open descriptor."""
+    descriptor = os.open(path, os.O_RDONLY | flags, 0o660)
+    try:
+        yield
+        # A long wait within this process would stop all its green threads.
+        load("oslo_concurrency.processutils").execute("sync", path)
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def convert_image(proceed: Proceed, source: str, dest: str) -> Any:
+    if not os.path.isabs(dest) or dest.startswith("/dev/"):
+        return proceed()
+    with checked_writes(dest, os.O_CREAT):
+        return proceed()
+
+
+def _rebase_img(proceed: Proceed, self: Any, image: str) -> Any:
+    with checked_writes(image):
+        return proceed()
+
+
+def _read_info_file(proceed: Proceed, self: Any, info_path: str) -> Any:
+    return proceed(empty_if_missing=False) if nfs.exists(info_path) else proceed()
+
+
+def overwrite(path: str, text: bytes) -> None:
+    """Replace a JSON text. The file keeps its owner, and a shorter text needs no free space."""
+    with open(path, "r+b") as file:
+        length = file.seek(0, os.SEEK_END)
+        # Spaces leave the old text valid. If they fit, the new text does too.
+        for data in b" " * (len(text) - length), text.ljust(length):
+            file.write(data)
+            file.flush()
+            os.fsync(file.fileno())
+            file.seek(0)
+
+
+def _write_info_file(
+    proceed: Proceed, self: Any, info_path: str, snap_info: dict[str, str]
+) -> None:
+    # Cinder refuses a text without this key.
+    if "active" in snap_info and nfs.exists(info_path):
+        overwrite(info_path, json.dumps(snap_info, indent=1, sort_keys=True).encode())
+        return
+    new = info_path + ".new"
+    try:
+        proceed(info_path=new)
+        with open(new, "rb") as file:
+            os.fsync(file.fileno())
+        os.replace(new, info_path)
+    finally:
+        with contextlib.suppress(OSError):
+            os.remove(new)
+
+
+def _delete(proceed: Proceed, self: Any, path: str) -> None:
+    obsolete = OBSOLETE.get()
+    if obsolete is None:
+        proceed()
+    else:
+        obsolete.append(path)
+
+
+def _delete_snapshot(proceed: Proceed, self: Any) -> Any:
+    obsolete: list[str] = []
+    with setting(OBSOLETE, obsolete):
+        result = proceed()
+    for path in obsolete:
+        self._delete(path)
+    return result
+
+
+def apply(patch: Patch) -> None:
+    patch.wrap(load("cinder.image.image_utils"), convert_image)
+    for wrapper in (
+        _rebase_img,
+        _read_info_file,
+        _write_info_file,
+        _delete,
+        _delete_snapshot,
+    ):
+        patch.wrap(patch.driver, wrapper, like=nfs.generic_driver())
+
+
+def at_risk(driver: Any, request: Request) -> bool:
+    if request.operation == Operation.CLONE:
+        return nfs.inherits(driver, "create_cloned_volume")
+    deleted = request.volume.status == "deleting"
+    return not deleted and nfs.has_overlay(driver, request.volume)
+
+
+def refuse_without(patch: Patch) -> None:
+    copies = Operation.CLONE, Operation.FROM_SNAPSHOT
+    refuse_at_risk(patch, at_risk, Operation.DELETE_SNAPSHOT, *copies)
+
+
+CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)
