@@ -32,7 +32,7 @@ func (c *check) supplementalGroups(path *field.Path, spec *v1alpha1.CinderSpec) 
 	// An NFS request has room for 16 groups, and a pod has some already.
 	c.count(path, len(spec.SupplementalGroups), 0, 12)
 	for i := range spec.SupplementalGroups {
-		atLeast(c, path.Index(i), &spec.SupplementalGroups[i], 1)
+		atLeast(c, path.Index(i), &spec.SupplementalGroups[i], 0)
 	}
 	converts := spec.Volume != nil && spec.Volume.ImageConversion != nil
 	if len(spec.SupplementalGroups) > 0 && (converts || spec.UserAndGroupIDs == v1alpha1.IDsFromCluster) {

@@ -56,11 +56,11 @@ type CinderSpec struct {
 
 	// supplementalGroups are additional group IDs of the pods that mount an NFS export.
 	// With them, Cinder can use the files of another owner through their group. At most 12
-	// IDs, each at least 1.
+	// IDs, each at least 0.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=12
-	// +kubebuilder:validation:items:Minimum=1
+	// +kubebuilder:validation:items:Minimum=0
 	SupplementalGroups []int32 `json:"supplementalGroups,omitempty"`
 
 	// PodMetadata is added to all pods, including Job pods.

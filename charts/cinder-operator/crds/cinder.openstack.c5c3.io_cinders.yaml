@@ -4833,10 +4833,10 @@ spec:
                 description: |-
                   supplementalGroups are additional group IDs of the pods that mount an NFS export.
                   With them, Cinder can use the files of another owner through their group. At most 12
-                  IDs, each at least 1.
+                  IDs, each at least 0.
                 items:
                   format: int32
-                  minimum: 1
+                  minimum: 0
                   maximum: 2147483647
                   type: integer
                 maxItems: 12

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.supplementalGroups[0]: should be greater than or equal to 1
-# valid: {spec: {supplementalGroups: [1]}}
+# expect: spec.supplementalGroups[0]: should be greater than or equal to 0
+# valid: {spec: {supplementalGroups: [0]}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:
@@ -23,4 +23,4 @@ spec:
   messaging:
     secretRef:
       name: cinder-bus
-  supplementalGroups: [0]
+  supplementalGroups: [-1]
