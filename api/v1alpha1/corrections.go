@@ -102,7 +102,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "nfs-permissions", Components: []Component{ComponentVolume},
-			Risk: "An NFS export with an unreadable folder gets no volumes, and clones fail for files of another user.",
+			Risk: "The NFS driver does not start on an export with an unreadable folder, and clones fail for files of another user.",
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},

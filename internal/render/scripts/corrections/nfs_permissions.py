@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Lets the NFS driver work on an export with files and folders of other users.
 
-Cinder gives an overlay the owner of its volume, which only root can do. It also reports no capacity
-if the export has a folder that it cannot read, such as lost+found.
+Cinder gives an overlay the owner of its volume, which only root can do. The driver also does not
+start if the export has a folder that it cannot read, such as lost+found.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typing import Any
 
 from . import _nfs as nfs
 from ._correction import Correction
-from ._patch import Patch, Proceed, load, need
+from ._patch import Patch, Proceed, load
 
 
 def _do_create_snapshot(
@@ -41,25 +41,20 @@ def has_closed_folder(folder: str) -> bool:
         return any(e.is_dir() and not os.access(e.path, os.R_OK) for e in entries)
 
 
-def _get_capacity_info(proceed: Proceed, self: Any, nfs_share: str) -> Any:
+def execute(proceed: Proceed) -> Any:
     """du fails for a folder that it cannot read, but prints the sum of all other files."""
     try:
         return proceed()
     except load("oslo_concurrency.processutils").ProcessExecutionError as error:
-        folder = self._get_mount_point_for_share(nfs_share)
-        if "du" not in error.cmd.split() or not has_closed_folder(folder):
-            raise
-        allocated = float(error.stdout.split()[0])
-    space = os.statvfs(folder)
-    block = float(space.f_frsize)
-    return block * space.f_blocks, block * space.f_bavail, allocated
+        words = str(error.cmd).split()
+        if "du" in words and error.stdout and has_closed_folder(words[-1]):
+            return error.stdout, error.stderr
+        raise
 
 
 def apply(patch: Patch) -> None:
-    generic = nfs.generic_driver()
-    need(generic, "_get_mount_point_for_share")
-    patch.wrap(patch.driver, _do_create_snapshot, like=generic)
-    patch.wrap(patch.driver, _get_capacity_info, like=generic)
+    patch.wrap(patch.driver, _do_create_snapshot, like=nfs.generic_driver())
+    patch.wrap(load("oslo_concurrency.processutils"), execute)
 
 
 CORRECTION = Correction(apply, driver=nfs.NFS)

@@ -33,6 +33,10 @@ boot() {
   chmod +x /init
   ln -s /usr/lib/uml/modules /usr/lib/modules
   truncate --size 8G /run/disk
+  # The kernel and its programs take turns, which is faster on one CPU.
+  local cpus
+  cpus=$(taskset --cpu-list --pid $$)
+  taskset --cpu-list --pid "${cpus##*[ ,-]}" $$
   # At its end, the kernel signals its whole process group. It cannot write its console to a file.
   TMPDIR=/run setsid linux.uml mem=5G seccomp=on rootfstype=hostfs rootflags=/ rw init=/init ubd0=/run/disk uml_dir=/run \
     vec0:transport=tap,ifname=tap0,gro=1 con=null con0=null,fd:1 loglevel=6 </dev/null 2>&1 | cat
@@ -48,6 +52,8 @@ init() {
   modprobe --all overlay bridge veth nfsd nfsv4 iscsi_tcp sd_mod dm_thin_pool dm_snapshot
   enter_image
   ln -s /usr/lib/uml/modules /usr/lib/modules
+  # The NFS server of this kernel offers a pNFS layout that is only meant for tests, and writes hang with it.
+  echo 'blacklist nfs_layout_flexfiles' >/etc/modprobe.d/pnfs.conf
   hostname "${NAME}"
   echo "${ADDRESS} ${NAME}" >>/etc/hosts
 

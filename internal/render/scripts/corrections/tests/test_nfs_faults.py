@@ -12,7 +12,6 @@ from unittest import mock
 from .support import (
     CONF,
     CONTEXT,
-    GIB,
     SHARE,
     TOP,
     DriverCase,
@@ -100,9 +99,9 @@ class Permissions(DriverCase):
         os.mkdir(closed, 0)
         self.addCleanup(os.rmdir, closed)
         with mock.patch("os.access", lambda path, _: path != closed):
-            size, free, allocated = self.driver._get_capacity_info(SHARE)
-        self.assertGreater(size, free)
-        self.assertGreaterEqual(allocated, GIB)
+            self.driver.shares = {SHARE: None}
+            stats = self.driver.get_volume_stats(refresh=True)
+        self.assertGreaterEqual(stats["provisioned_capacity_gb"], 1)
 
 
 class Backups(unittest.TestCase):
