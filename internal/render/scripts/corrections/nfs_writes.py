@@ -19,7 +19,7 @@ from typing import Any
 from . import _nfs as nfs
 from ._correction import Correction
 from ._patch import Patch, Proceed, load, setting
-from ._refusals import Operation, Request, refuse_at_risk
+from ._refusals import Operation, Request, attached, refuse_at_risk, volume_of
 
 # The files that the current deletion of a snapshot removes at its end.
 OBSOLETE: ContextVar[list[str] | None] = ContextVar("obsolete", default=None)
@@ -92,7 +92,18 @@ def _delete(proceed: Proceed, self: Any, path: str) -> None:
         obsolete.append(path)
 
 
-def _delete_snapshot(proceed: Proceed, self: Any) -> Any:
+def clear_old_errors(driver: Any, volume: Any) -> None:
+    """The kernel reports the errors of a failed merge to the next one, which writes that data again."""
+    for name in {volume.name, *nfs.read_info(driver, volume).values()}:
+        path = os.path.join(os.path.dirname(driver.local_path(volume)), name)
+        with contextlib.suppress(OSError), open(path, "rb") as file:
+            os.fsync(file.fileno())
+
+
+def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
+    volume = volume_of(snapshot)
+    if volume and volume.provider_location and not attached(volume):
+        clear_old_errors(self, volume)
     obsolete: list[str] = []
     with setting(OBSOLETE, obsolete):
         result = proceed()
