@@ -270,6 +270,11 @@ e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the 
 	@test/e2e/real/images.sh glance tempest >/dev/null
 	@$(FLEET_TEST) -run TestTempest $(TESTFLAGS)
 
+.PHONY: e2e-storage-node
+e2e-storage-node: lab-assets e2e-operator ## A small Cinder on a node with a real NFS server that fails, and with LVM over iSCSI (as root on Debian).
+	@images="$$(test/e2e/real/images.sh node 2026.1 glance)"; node="$$(test/e2e/real/images.sh storage-node)"; \
+	  CINDER_E2E_IMAGES="$${images}" CINDER_E2E_STORAGE_NODE="$${node}" $(FLEET_TEST) -run TestStorageNode $(TESTFLAGS)
+
 .PHONY: e2e-quick-start
 e2e-quick-start: lab-assets e2e-operator ## The commands of docs/quick-start.md on real nodes, up to a volume (as root on Debian).
 	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; \

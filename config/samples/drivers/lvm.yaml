@@ -3,7 +3,7 @@
 
 # A volume group on one node, exported over iSCSI by the node's tgtd. The node needs lvm2, tgt and open-iscsi, and the
 # line "include /var/lib/cinder-targets/*" in /etc/tgt/targets.conf. The registration must allow host access for the
-# namespace. Only create, extend and delete are tested: no data has ever moved over iSCSI.
+# namespace.
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

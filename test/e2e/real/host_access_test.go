@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -38,11 +37,7 @@ func TestHostAccess(t *testing.T) {
 		printf 'global { activation = 0 }\ndevices { global_filter = ["a|^`+device+`$|", "r|.*|"]\nobtain_device_list_from_udev = 0 }\n' >/etc/lvm/lvm.conf
 		vgcreate cinder-volumes `+device)
 
-	b := &v1alpha1.CinderBackend{}
-	if err := yaml.UnmarshalStrict([]byte(command(t, "cat", "../../../config/samples/drivers/lvm.yaml")), b); err != nil {
-		t.Fatal(err)
-	}
-	b.Spec.Deployment.NodeSelector["kubernetes.io/hostname"] = hubNode
+	b := lvmSample(t, hubNode)
 	b.Spec.ExtraOptions["target_helper"], b.Spec.ExtraOptions["lvm_type"], b.Spec.ExtraOptions["volume_clear"] = "fake", "default", "none"
 	// The target is a fake, so the node needs none of its files.
 	b.Spec.Driver.HostAccess.HostPaths = nil

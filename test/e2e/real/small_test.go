@@ -45,12 +45,24 @@ const smallBackend, smallBackups = "cinder-nfs", "cinder-backups"
 // newSmallCinder returns a Cinder that is Ready. It needs only the hub and one node.
 func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
 	t.Helper()
+	f, operator := newSmallLab(t, "", changes...)
+	f.exportFolder = f.cinder.Namespace // as in harness.Backend
+	createExports(t, f.export(smallBackend), f.lab.Path("exports", "nfs.example.org", smallBackups))
+	f.lab.Deploy(t, f.cinder)
+	f.waitReady(t)
+	f.createVolumeTypes(t, smallBackend)
+	return f, operator
+}
+
+// newSmallLab starts the servers and the operator for a Cinder that does not exist yet.
+func newSmallLab(t *testing.T, storageNodeImage string, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
+	t.Helper()
 	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
 	if len(images) == 0 {
 		t.Skip("this test needs root on Debian; `make test-real` or `make e2e-real-faults` runs it")
 	}
 	t.Cleanup(func() { expectNothingLeft(t) })
-	lab := harness.Start(t, harness.Options{Images: images})
+	lab := harness.Start(t, harness.Options{Images: images, StorageNode: storageNodeImage})
 	t.Cleanup(func() { showLogs(t, lab) })
 	expectLabIgnoresProxy(t, lab)
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
@@ -60,14 +72,9 @@ func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, 
 		change(f.cinder)
 	}
 	runServices(t, lab.Hub, f.cinder)
-	f.exportFolder = f.cinder.Namespace // as in harness.Backend
-	createExports(t, f.export(smallBackend), lab.Path("exports", "nfs.example.org", smallBackups))
 	// There is no registry.
 	operator := lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent", "--hub-host-access-namespaces="+namespace)
-	lab.Deploy(t, f.cinder)
-	f.waitReady(t)
 	f.api = blockStorage(t, lab.Hub, f.cinder, "0123456789abcdef0123456789abcdef")
-	f.createVolumeTypes(t, smallBackend)
 	return f, operator
 }
 
