@@ -18,7 +18,7 @@ from typing import Any
 
 from . import _nfs as nfs
 from ._correction import Correction
-from ._patch import Patch, Proceed, load, setting
+from ._patch import Patch, Proceed, load, need, setting
 from ._refusals import Operation, Request, attached, refuse_at_risk, volume_of
 
 # The files that the current deletion of a snapshot removes at its end.
@@ -100,19 +100,42 @@ def clear_old_errors(driver: Any, volume: Any) -> None:
             os.fsync(file.fileno())
 
 
+def has_left_chain(driver: Any, snapshot: Any) -> bool:
+    """Tell whether an earlier deletion has merged and unlinked an overlay that NAME.info still lists."""
+    files = nfs.read_info(driver, snapshot.volume)
+    if snapshot.id not in files or files[snapshot.id] == files["active"]:
+        return False
+    active = nfs.active_path(driver, snapshot.volume)
+    chain = driver._get_backing_chain_for_path(snapshot.volume, active)
+    return all(link["filename"] != files[snapshot.id] for link in chain)
+
+
+def merge(proceed: Proceed, driver: Any, snapshot: Any) -> Any:
+    """Delete a snapshot of a detached volume, also after a failed attempt."""
+    clear_old_errors(driver, snapshot.volume)
+    try:
+        return proceed()
+    except (load("cinder.exception").RemoteFSException, TypeError):
+        # Cinder raises one of these if no file links to the overlay.
+        if not has_left_chain(driver, snapshot):
+            raise
+        return driver._delete_stale_snapshot(snapshot)
+
+
 def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
     volume = volume_of(snapshot)
-    if volume and volume.provider_location and not attached(volume):
-        clear_old_errors(self, volume)
+    detached = volume and volume.provider_location and not attached(volume)
     obsolete: list[str] = []
     with setting(OBSOLETE, obsolete):
-        result = proceed()
+        result = merge(proceed, self, snapshot) if detached else proceed()
     for path in obsolete:
         self._delete(path)
     return result
 
 
 def apply(patch: Patch) -> None:
+    need(nfs.generic_driver(), "_get_backing_chain_for_path", "volume", "path")
+    need(nfs.generic_driver(), "_delete_stale_snapshot", "snapshot")
     patch.wrap(load("cinder.image.image_utils"), convert_image)
     for wrapper in (
         _rebase_img,

@@ -49,14 +49,21 @@ class Writes(DriverCase):
         volume = self.volume()
         older = self.snapshot(volume)
         self.write(volume, 7)
+        middle = self.snapshot(volume)
+        self.write(volume, 8, offset=0)
         newer = self.snapshot(volume)
-        for snapshot, step in (older, "_rebase_img"), (newer, "_write_info_file"):
+        for snapshot, step in (
+            (older, "_rebase_img"),
+            (middle, "_write_info_file"),
+            (newer, "_write_info_file"),
+        ):
             failure = mock.patch.object(self.driver, step, side_effect=IO_ERROR)
             with failure, self.assertRaises(OSError):
                 self.driver.delete_snapshot(fresh(snapshot))
             self.expect(volume, 7)
             self.driver.delete_snapshot(fresh(snapshot))
             self.expect(volume, 7)
+        self.expect(volume, 8, offset=0)
         self.assertEqual(self.files(volume), [volume.name, volume.name + ".info"])
 
     def test_a_full_export_keeps_the_list_of_snapshots(self):
