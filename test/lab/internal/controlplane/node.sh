@@ -156,6 +156,8 @@ enter_image() {
   umount --lazy /machine
   echo '127.0.0.1 localhost' >/etc/hosts
   : >/etc/resolv.conf
+  # Without these names, kube-proxy does not recognize its own rules, and deletes them in its hourly full sync.
+  printf 'tcp 6 TCP\nudp 17 UDP\n' >/etc/protocols
   mount -t tmpfs tmpfs /run
   # An overlay cannot keep the layers of another one.
   mkdir -p /var/lib/containerd
