@@ -21,7 +21,7 @@ import (
 func (c *check) extraConfig(path *field.Path, obj, old *v1alpha1.Cinder) {
 	release, extra := obj.Spec.OpenStackRelease, obj.Spec.ExtraConfig
 	unchanged := old != nil && old.Spec.OpenStackRelease == release && reflect.DeepEqual(old.Spec.ExtraConfig, extra)
-	optionNames(c, path, release, extra, unchanged)
+	optionNames(c, path, release, extra, unchanged, v1alpha1.RejectsExtraConfig)
 	for _, section := range slices.Sorted(maps.Keys(extra)) {
 		for _, key := range slices.Sorted(maps.Keys(extra[section])) {
 			at, value := path.Key(section).Key(key), extra[section][key]
@@ -39,7 +39,7 @@ func (c *check) extraConfig(path *field.Path, obj, old *v1alpha1.Cinder) {
 func (c *check) secretConfig(path *field.Path, obj, old *v1alpha1.Cinder) {
 	release, config := obj.Spec.OpenStackRelease, obj.Spec.SecretConfig
 	unchanged := old != nil && old.Spec.OpenStackRelease == release && reflect.DeepEqual(old.Spec.SecretConfig, config)
-	optionNames(c, path, release, config, unchanged)
+	optionNames(c, path, release, config, unchanged, v1alpha1.RejectsSecretConfig)
 	c.count(path, len(config), 0, 16)
 	for _, section := range slices.Sorted(maps.Keys(config)) {
 		c.count(path.Key(section), len(config[section]), 0, 32)
@@ -53,7 +53,7 @@ func (c *check) secretConfig(path *field.Path, obj, old *v1alpha1.Cinder) {
 // optionNames checks the names of the sections and options of cinder.conf. A new version of the
 // operator can have a new catalog. If that catalog misses an option of an existing Cinder, the user
 // gets only a warning while the options and the release are unchanged.
-func optionNames[Options ~map[string]V, V any](c *check, path *field.Path, release string, config map[string]Options, unchanged bool) {
+func optionNames[Options ~map[string]V, V any](c *check, path *field.Path, release string, config map[string]Options, unchanged bool, rejects func(section, option string) bool) {
 	if len(config) == 0 {
 		return
 	}
@@ -77,7 +77,7 @@ func optionNames[Options ~map[string]V, V any](c *check, path *field.Path, relea
 			unknown(at, section, "[%s]: no such section in the cinder %s option catalog", section, release)
 		}
 		for _, key := range slices.Sorted(maps.Keys(config[section])) {
-			if c.optionName(at.Key(key), options, section, key) {
+			if c.optionName(at.Key(key), options, section, key, rejects(section, key)) {
 				unknown(at.Key(key), key, "[%s] %s: no such option in the cinder %s option catalog", section, key, release)
 			}
 		}
@@ -86,14 +86,18 @@ func optionNames[Options ~map[string]V, V any](c *check, path *field.Path, relea
 
 // optionName checks the name of one option. It returns true if the catalog does not have the option.
 // options is nil for a release without a catalog.
-func (c *check) optionName(at *field.Path, options *catalog.Catalog, section, key string) (unknown bool) {
+func (c *check) optionName(at *field.Path, options *catalog.Catalog, section, key string, rejected bool) (unknown bool) {
 	name := "[" + section + "] " + key
 	if message := unwritableKey(key); message != "" {
 		c.invalid(at, key, "%s", message)
 		return false
 	}
-	if v1alpha1.RejectsExtraConfig(section, key) {
-		c.errs = append(c.errs, field.Forbidden(at, name+" is set by the operator and cannot be overridden"))
+	if rejected {
+		message := name + " is set by the operator and cannot be overridden"
+		if !v1alpha1.RejectsSecretConfig(section, key) {
+			message += " here; set it in spec.secretConfig"
+		}
+		c.errs = append(c.errs, field.Forbidden(at, message))
 		return false
 	}
 	if options == nil {

@@ -101,7 +101,8 @@ func TestValidateCinder_NamesACredentialButNotItsValue(t *testing.T) {
 		"extraConfig: {glance: {auth_url: 'https://b:5000'}}":               {},
 		"extraConfig: {glance: {password: ''}}":                             {},
 		`extraConfig: {glance: {password: "made-up\n"}}`:                    {move, "must not contain a newline"},
-		"extraConfig: {nova: {password: made-up}}":                          {violation: "[nova] password is set by the operator"},
+		"extraConfig: {nova: {password: made-up}}":                          {violation: "set it in spec.secretConfig"},
+		"secretConfig: {nova: {password: {name: nova}}}":                    {},
 		"glanceEndpoint: 'https://a:made-up@glance.example.org'":            {warning: "spec.glanceEndpoint: the URL has a password"},
 		"glanceEndpoint: 'https://a:made-up@'":                              {violation: "must be a URL with a host"},
 	} {

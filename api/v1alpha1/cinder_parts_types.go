@@ -14,6 +14,12 @@ type APISpec struct {
 	// uwsgi configures the uWSGI server.
 	// +optional
 	UWSGI *UWSGISpec `json:"uwsgi,omitempty"`
+
+	// serviceTokenRolesRequired makes the API refuse a request whose service token
+	// lacks the role service. Set it when Nova and all other services that call
+	// Cinder have this role. It has no effect without Keystone. Defaults to false.
+	// +optional
+	ServiceTokenRolesRequired bool `json:"serviceTokenRolesRequired,omitempty"`
 }
 
 // SchedulerSpec configures the scheduler.

@@ -211,7 +211,8 @@ type CinderSpec struct {
 	// secretConfig sets options of cinder.conf from Secrets, by section and name.
 	// Cinder gets each value unchanged. It takes precedence over extraConfig. A new
 	// value restarts the pods that read it. Options that are forbidden in extraConfig
-	// are also forbidden here. At most 16 sections with 32 options each.
+	// are also forbidden here, except for the password in the section nova. At most
+	// 16 sections with 32 options each.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	SecretConfig map[string]SecretOptions `json:"secretConfig,omitempty"`

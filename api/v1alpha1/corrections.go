@@ -25,12 +25,20 @@ type Correction struct {
 func Corrections() []Correction {
 	return []Correction{
 		{
+			Name: "luks-length", Guard: true, Components: []Component{ComponentVolume, ComponentBackup},
+			Risk: "An encrypted volume on Ceph loses its last 2 MiB in a migration, and in a restore from Ceph.",
+		},
+		{
 			Name: "nfs-copies", Guard: true, Components: []Component{ComponentVolume},
 			Risk: "A clone or a volume from a snapshot on NFS can have a wrong size or format.",
 		},
 		{
 			Name: "nfs-format", Guard: true, Components: []Component{ComponentVolume},
 			Risk: "An NFS volume whose data looks like an image can lose that data, and its chain of files is checked only in part.",
+		},
+		{
+			Name: "nfs-live-merge", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "The backup of an attached NFS volume destroys that volume, and so can the deletion of its snapshot.",
 		},
 		{
 			Name: "nfs-migration", Guard: true, Components: []Component{ComponentVolume},
@@ -97,12 +105,20 @@ func Corrections() []Correction {
 			Risk: "The API checks tokens at the address in Keystone's catalog instead of keystoneEndpoint.",
 		},
 		{
+			Name: "nfs-encryption", Components: []Component{ComponentVolume},
+			Risk: "A server cannot use a new encrypted volume on NFS.",
+		},
+		{
 			Name: "nfs-failed-snapshots", Components: []Component{ComponentVolume},
 			Risk: "A failed clone or backup on NFS leaves a file, and a snapshot in creating.",
 		},
 		{
 			Name: "nfs-permissions", Components: []Component{ComponentVolume},
 			Risk: "The NFS driver does not start on an export with an unreadable folder, and clones fail for files of another user.",
+		},
+		{
+			Name: "nfs-unsupported", Components: []Component{ComponentVolume},
+			Risk: "A request that the NFS driver cannot serve ends in a status of error, also for an attached volume.",
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},

@@ -93,6 +93,29 @@ func RejectsExtraConfig(section, option string) bool {
 	return slices.Contains(rejectedExtraConfig[section], option)
 }
 
+// RejectsSecretConfig reports whether secretConfig cannot set the option. It can set one more option than extraConfig:
+// the password of a separate user for the calls to Nova.
+func RejectsSecretConfig(section, option string) bool {
+	return RejectsExtraConfig(section, option) && !isNovaPassword(section, option)
+}
+
+func isNovaPassword(section, option string) bool {
+	return strings.EqualFold(section, "nova") && option == "password"
+}
+
+// HasNovaPassword reports whether secretConfig has a password for the calls to Nova. Otherwise these calls use the
+// password of the service user.
+func (s *CinderSpec) HasNovaPassword() bool {
+	for section, options := range s.SecretConfig {
+		for option := range options {
+			if isNovaPassword(section, option) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // reference is how oslo.config finds the options that a value refers to. `$$` stands for `$`.
 var reference = regexp.MustCompile(`(?i)\$(?:\$|\{?([_a-z][._a-z0-9]*))`)
 

@@ -882,6 +882,12 @@ spec:
                         - updateMode
                         type: object
                     type: object
+                  serviceTokenRolesRequired:
+                    description: |-
+                      serviceTokenRolesRequired makes the API refuse a request whose service token
+                      lacks the role service. Set it when Nova and all other services that call
+                      Cinder have this role. It has no effect without Keystone. Defaults to false.
+                    type: boolean
                   uwsgi:
                     description: uwsgi configures the uWSGI server.
                     properties:
@@ -4745,7 +4751,8 @@ spec:
                   secretConfig sets options of cinder.conf from Secrets, by section and name.
                   Cinder gets each value unchanged. It takes precedence over extraConfig. A new
                   value restarts the pods that read it. Options that are forbidden in extraConfig
-                  are also forbidden here. At most 16 sections with 32 options each.
+                  are also forbidden here, except for the password in the section nova. At most
+                  16 sections with 32 options each.
                 maxProperties: 16
                 type: object
               secretStoreRef:

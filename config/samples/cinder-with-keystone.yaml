@@ -36,3 +36,6 @@ spec:
       name: cinder-keystone
       key: password
   region: RegionOne
+  api:
+    # Nova's user needs the role service: see docs/how-to/connect-nova.md.
+    serviceTokenRolesRequired: true

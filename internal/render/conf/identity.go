@@ -4,12 +4,16 @@
 package conf
 
 import (
+	"slices"
 	"strings"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/ini"
 )
+
+// logins are the sections that get the service user and its password.
+var logins = []string{"keystone_authtoken", "nova", "service_user"}
 
 // setIdentity sets the Keystone user of the services. The environment of the pods contains the
 // passwords.
@@ -20,7 +24,7 @@ func setIdentity(doc *ini.Document, c *v1alpha1.Cinder) {
 		// the default user, so that its file still enables Keystone.
 		user = (&v1alpha1.CinderSpec{ServiceUser: &v1alpha1.ServiceUserSpec{}}).EffectiveServiceUser()
 	}
-	for _, section := range []string{"keystone_authtoken", "nova", "service_user"} {
+	for _, section := range logins {
 		set := func(key, value string) { doc.Set(section, key, strings.TrimSpace(value)) }
 		set("auth_type", "password")
 		set("auth_url", c.Spec.KeystoneEndpoint)
@@ -44,6 +48,30 @@ func setIdentity(doc *ini.Document, c *v1alpha1.Cinder) {
 	}
 }
 
+// inNovaLogin reports whether an option describes the user whose password is in secretConfig.
+func inNovaLogin(spec *v1alpha1.CinderSpec, o setting) bool {
+	names := []string{"project_domain_name", "project_name", "user_domain_name", "user_id", "username"}
+	return o.section == "nova" && spec.HasNovaPassword() && slices.Contains(names, o.name)
+}
+
+// namesOtherUser reports whether an option can replace the service user in a login.
+func namesOtherUser(spec *v1alpha1.CinderSpec, o setting) bool {
+	user := spec.EffectiveServiceUser()
+	if user == nil || !slices.Contains(logins, o.section) {
+		return false
+	}
+	return o.name == "user_id" || o.name == "username" && o.value != user.Username
+}
+
+// sharedPassword returns the suffix for an option that names another user, who has no password of its own.
+func sharedPassword(section string) string {
+	next := "name the user there"
+	if section == "nova" {
+		next = "set spec.secretConfig.nova.password"
+	}
+	return " (this user logs in with the password of spec.serviceUser; " + next + ")"
+}
+
 // setTokenValidation sets how the API checks the tokens of clients.
 func setTokenValidation(doc *ini.Document, c *v1alpha1.Cinder, f render.Facts) {
 	set := func(key, value string) { doc.Set("keystone_authtoken", key, value) }
@@ -52,6 +80,9 @@ func setTokenValidation(doc *ini.Document, c *v1alpha1.Cinder, f render.Facts) {
 	set("memcached_servers", strings.Join(f.EffectiveCacheServers(c), ","))
 	// Access rules of application credentials name this type. The correction access-rules adds its aliases.
 	set("service_type", "volumev3")
+	if c.Spec.API != nil && c.Spec.API.ServiceTokenRolesRequired {
+		set("service_token_roles_required", "true")
+	}
 	set("www_authenticate_uri", strings.TrimSpace(c.Spec.EffectiveKeystonePublicEndpoint()))
 }
 
@@ -63,4 +94,12 @@ func setKeyManager(doc *ini.Document, c *v1alpha1.Cinder) {
 	doc.Set("barbican", "auth_endpoint", strings.TrimSpace(c.Spec.KeystoneEndpoint))
 	doc.Set("barbican", "barbican_endpoint", strings.TrimSpace(c.Spec.KeyManager.Barbican.Endpoint))
 	doc.Set("barbican", "barbican_endpoint_type", "internal")
+	if !c.Spec.KeystoneEnabled() {
+		return
+	}
+	// A restore asks for the key at its end, when the token of the user may have expired.
+	doc.Set("barbican", "send_service_user_token", "true")
+	if !specSets(&c.Spec, "barbican_service_user", "auth_type") {
+		doc.Set("barbican_service_user", "auth_section", "service_user")
+	}
 }

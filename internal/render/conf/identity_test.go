@@ -4,6 +4,7 @@
 package conf_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -62,5 +63,43 @@ func TestCABundle_HasOnlyCertificates(t *testing.T) {
 		if got != tc.want || (err == nil) != (tc.err == "") || err != nil && !strings.Contains(err.Error(), tc.err) {
 			t.Errorf("%s: got %q and the error %v", name, got, err)
 		}
+	}
+}
+
+func TestCinderConf_ChecksTheRoleOfServiceTokensOnRequest(t *testing.T) {
+	for _, required := range []bool{false, true} {
+		c := rendertest.KeystoneCinder()
+		c.Spec.API = &v1alpha1.APISpec{ServiceTokenRolesRequired: required}
+		if got := strings.Contains(joined(shared(t, c, "")), "service_token_roles_required = true"); got != required {
+			t.Errorf("the field is %t, and the option is %t", required, got)
+		}
+	}
+}
+
+func TestCinderConf_KeepsAnOwnLoginForBarbican(t *testing.T) {
+	c := rendertest.FullCinder()
+	c.Spec.ExtraConfig = map[string]map[string]string{"barbican_service_user": {"auth_type": "password"}}
+	if text := joined(shared(t, c, "")); !strings.Contains(text, "[barbican_service_user]\nauth_type = password\n\n") {
+		t.Errorf("the login is hidden:\n%s", text)
+	}
+}
+
+func TestCinderConf_AnotherUserNeedsItsOwnPassword(t *testing.T) {
+	c := rendertest.KeystoneCinder()
+	c.Spec.ExtraConfig = map[string]map[string]string{"nova": {"username": "nova"}, "service_user": {"user_id": "1"}}
+	expect := func(want ...string) {
+		t.Helper()
+		if _, extra, err := conf.Cinder(c, render.Facts{}); err != nil || !slices.Equal(extra.Overridden, want) {
+			t.Errorf("the overridden options are %q (%v), want %q", extra.Overridden, err, want)
+		}
+	}
+	const serviceUser = "[service_user] user_id (this user logs in with the password of spec.serviceUser; name the user there)"
+	expect("[nova] username (this user logs in with the password of spec.serviceUser; set spec.secretConfig.nova.password)", serviceUser)
+
+	c.Spec.SecretConfig = map[string]v1alpha1.SecretOptions{"Nova": {"password": {Name: "nova"}}}
+	expect(serviceUser)
+	text, err := conf.Secret(&c.Spec, map[conf.SecretOption]string{conf.SecretOptions(&c.Spec)[0]: "made-up"})
+	if err != nil || text != "[nova]\npassword = made-up\n" {
+		t.Errorf("secret.conf is %q (%v)", text, err)
 	}
 }

@@ -34,6 +34,7 @@ var tunable = []string{
 	"[DEFAULT] service_down_time",
 	// The schema allows these three only with the value of their field.
 	"[DEFAULT] snapshot_name_template", "[DEFAULT] storage_availability_zone", "[DEFAULT] volume_name_template",
+	"[barbican] send_service_user_token", "[barbican_service_user] auth_section",
 	"[database] max_overflow", "[database] max_pool_size", "[database] pool_timeout",
 	"[glance] auth_section",
 	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] service_type",
@@ -51,6 +52,13 @@ type setting struct {
 func (o setting) String() string { return "[" + o.section + "] " + o.name }
 
 func (o setting) credential() bool { return catalog.IsCredential(o.section, o.name, o.value) }
+
+func (o setting) rejected() bool {
+	if o.secret {
+		return v1alpha1.RejectsSecretConfig(o.section, o.name)
+	}
+	return v1alpha1.RejectsExtraConfig(o.section, o.name)
+}
 
 // extraOptions returns the options of spec.extraConfig in sorted order. oslo.config ignores the case
 // of section names, so sections that differ only in case are one section, and the last value wins.
@@ -95,11 +103,15 @@ func overlay(doc *ini.Document, spec *v1alpha1.CinderSpec) Extra {
 	}
 	for _, option := range userOptions(spec) {
 		name := option.String()
-		if v1alpha1.RejectsExtraConfig(option.section, option.name) {
+		if option.rejected() {
 			extra.Overridden = append(extra.Overridden, name+notHonoured)
 			continue
 		}
-		if doc.Has(option.section, option.name) && !slices.Contains(tunable, name) {
+		switch {
+		case inNovaLogin(spec, option):
+		case namesOtherUser(spec, option):
+			extra.Overridden = append(extra.Overridden, name+sharedPassword(option.section))
+		case doc.Has(option.section, option.name) && !slices.Contains(tunable, name):
 			extra.Overridden = append(extra.Overridden, name)
 		}
 		if hasCatalog {

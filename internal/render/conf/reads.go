@@ -52,7 +52,7 @@ func hasOwnFilters(cinderConf string) bool {
 
 // identity are the sections that a process reads only if it logs in to Keystone as the service
 // user.
-var identity = []string{"barbican", "glance", sectionKeyManager, "keystone_authtoken", "nova", "service_user"}
+var identity = []string{"barbican", "barbican_service_user", "glance", sectionKeyManager, "keystone_authtoken", "nova", "service_user"}
 
 // onlyAPI are the sections that only the API reads.
 var onlyAPI = []string{"cors", "oslo_middleware", "oslo_policy"}
@@ -109,7 +109,7 @@ func reads(process v1alpha1.Component, section, option string, loggedIn bool) bo
 		return api
 	case slices.Contains(identity, section) && !loggedIn:
 		return false
-	case section == "keystone_authtoken" && slices.Contains([]string{"memcached_servers", "service_type", "www_authenticate_uri"}, option):
+	case section == "keystone_authtoken" && slices.Contains([]string{"memcached_servers", "service_token_roles_required", "service_type", "www_authenticate_uri"}, option):
 		// Only the API checks the tokens of clients.
 		return api
 	case section == "nova":

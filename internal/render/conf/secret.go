@@ -30,7 +30,7 @@ func SecretOptions(spec *v1alpha1.CinderSpec) []SecretOption {
 	var options []SecretOption
 	for _, section := range slices.Sorted(maps.Keys(spec.SecretConfig)) {
 		for _, name := range slices.Sorted(maps.Keys(spec.SecretConfig[section])) {
-			if ref := spec.SecretConfig[section][name]; !v1alpha1.RejectsExtraConfig(section, name) {
+			if ref := spec.SecretConfig[section][name]; !v1alpha1.RejectsSecretConfig(section, name) {
 				ref.Key = cmp.Or(ref.Key, name)
 				options = append(options, SecretOption{Section: section, Name: name, Ref: ref})
 			}

@@ -97,7 +97,7 @@ func OfCinder(spec *v1alpha1.CinderSpec) []Reference {
 	for _, section := range slices.Sorted(maps.Keys(spec.SecretConfig)) {
 		for _, option := range slices.Sorted(maps.Keys(spec.SecretConfig[section])) {
 			ref := spec.SecretConfig[section][option]
-			if v1alpha1.RejectsExtraConfig(section, option) {
+			if v1alpha1.RejectsSecretConfig(section, option) {
 				add(Unread, Secret, ref.Name, "", "secretConfig", section, option)
 			} else {
 				add(Option, Secret, ref.Name, cmp.Or(ref.Key, option), "secretConfig", section, option)

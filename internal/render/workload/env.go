@@ -27,7 +27,11 @@ func AsksKeystone(template corev1.PodTemplateSpec) bool {
 func credentials(c *v1alpha1.Cinder) []corev1.EnvVar {
 	env := connections(c)
 	if c.Spec.KeystoneEnabled() {
-		for _, name := range []string{envKeystonePassword, "OS_SERVICE_USER__PASSWORD", "OS_NOVA__PASSWORD"} {
+		names := []string{envKeystonePassword, "OS_SERVICE_USER__PASSWORD"}
+		if !c.Spec.HasNovaPassword() {
+			names = append(names, "OS_NOVA__PASSWORD")
+		}
+		for _, name := range names {
 			env = append(env, fromSecret(name, render.ServiceUserName(c.Name), render.KeyPassword))
 		}
 	}

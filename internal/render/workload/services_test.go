@@ -29,6 +29,14 @@ func environment(template corev1.PodTemplateSpec) map[string]corev1.EnvVar {
 	return out
 }
 
+func TestEnvironment_DoesNotHideAPasswordForNova(t *testing.T) {
+	c := rendertest.KeystoneCinder()
+	c.Spec.SecretConfig = map[string]v1alpha1.SecretOptions{"nova": {"password": {Name: "nova"}}}
+	if v, found := environment(workload.API(c, render.Facts{}).Spec.Template)["OS_NOVA__PASSWORD"]; found {
+		t.Errorf("the API has the variable %+v", v)
+	}
+}
+
 func TestCredentialsComeFromSecretsInTheEnvironment(t *testing.T) {
 	passwords := []string{"OS_KEYSTONE_AUTHTOKEN__PASSWORD", "OS_SERVICE_USER__PASSWORD", "OS_NOVA__PASSWORD"}
 	for sample, build := range samples {

@@ -17,7 +17,7 @@ import time
 from typing import Any
 
 from ._patch import load, parameters_of
-from ._refusals import GIB, read_volume
+from ._refusals import GIB, LUKS_MAGIC, read_volume
 
 NFS = "NfsDriver"
 RAW, QCOW2 = "raw", "qcow2"
@@ -94,22 +94,35 @@ def looks_like_qcow2(path: str) -> bool:
     return first_bytes(path, len(QCOW2_MAGIC)) == QCOW2_MAGIC
 
 
+def is_luks(driver: Any, volume: Any) -> bool:
+    """A guest cannot write the header of an encrypted volume, so the header proves the format."""
+    if not volume.encryption_key_id or not volume.provider_location:
+        return False
+    header = first_bytes(active_path(driver, volume), len(LUKS_MAGIC))
+    return header == LUKS_MAGIC
+
+
 def records(volume: Any) -> dict[str, str]:
     """Return the current keys format and base_format, among others."""
     return dict(read_volume(volume.obj_context, volume.id).admin_metadata)
 
 
-def record(volume: Any, **metadata: str) -> None:
+def store(volume: Any, metadata: dict[str, str], delete_others: bool) -> None:
     with volume.obj_as_admin():
-        volume.admin_metadata_update(metadata, False)
+        volume.admin_metadata_update(metadata, delete_others)
+    # Otherwise the next save writes this field again, which fails without the role admin.
+    volume.obj_reset_changes(["admin_metadata"])
+
+
+def record(volume: Any, **metadata: str) -> None:
+    store(volume, metadata, delete_others=False)
 
 
 def forget_formats(volume: Any) -> None:
     others = records(volume)
     others.pop("format", None)
     others.pop("base_format", None)
-    with volume.obj_as_admin():
-        volume.admin_metadata_update(others, True)
+    store(volume, others, delete_others=True)
 
 
 def record_plain_file(volume: Any, file_format: str) -> None:
@@ -133,8 +146,11 @@ def base_format(driver: Any, volume: Any) -> str | None:
     """Return the format of the base of a volume, or None if the evidence does not decide it.
 
     The evidence is the database, the backend's settings and the length of the file, which a guest
-    cannot change for a raw file. Cinder's own probe is safe for an encrypted volume: that gives None.
+    cannot change for a raw file. For Cinder, a LUKS file is raw. Its own probe is safe for any other
+    encrypted volume: that gives None.
     """
+    if is_luks(driver, volume):
+        return RAW
     if volume.encryption_key_id or not volume.provider_location:
         return None
     path = driver.local_path(volume)

@@ -18,6 +18,7 @@ from typing import Any
 from ._patch import Missing, Patch, load, need
 
 GIB = 1 << 30
+LUKS_MAGIC = b"LUKS\xba\xbe"
 
 
 class Operation(enum.Enum):
@@ -131,10 +132,13 @@ def request_for(operation: Operation, arguments: Sequence[Any]) -> Request | Non
     return Request(operation, volume)
 
 
-def add_check(patch: Patch, owner: Any, check: Check, *operations: Operation) -> None:
+def add_check(
+    patch: Patch, owner: Any, check: Check, *operations: Operation, first: bool = False
+) -> None:
     """Add a check to a class, without running it anywhere."""
     checks = getattr(owner, "refusal_checks", ())
-    patch.set(owner, "refusal_checks", (*checks, (operations, check)))
+    new = (operations, check)
+    patch.set(owner, "refusal_checks", (new, *checks) if first else (*checks, new))
 
 
 def enforce_at_entry(patch: Patch, operation: Operation) -> None:

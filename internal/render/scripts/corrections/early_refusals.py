@@ -55,7 +55,7 @@ def ask(topic: str, version: str, context: Any, request: Request) -> None:
 
 
 def ask_driver(context: Any, operation: Operation, volume: Any, size: int = 0) -> None:
-    """Only the guards for NFS have checks."""
+    """Only the corrections for NFS have checks."""
     if on_nfs(volume) and volume.host:
         topic = "cinder-volume." + volume.service_topic_queue.partition("#")[0]
         ask(topic, "3.0", context, Request(operation, volume, size))
@@ -107,6 +107,7 @@ def correct_volume_api(patch: Patch) -> None:
         ("create_snapshot_force", Operation.SNAPSHOT),
         ("revert_to_snapshot", Operation.REVERT),
         ("extend", Operation.EXTEND),
+        ("extend_attached_volume", Operation.EXTEND),
         ("copy_volume_to_image", Operation.UPLOAD),
         ("reimage", Operation.REIMAGE),
         ("migrate_volume", Operation.MIGRATE),

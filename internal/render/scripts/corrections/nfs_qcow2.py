@@ -76,9 +76,9 @@ def migrates_image(driver: Any, request: Request) -> str | None:
     # Cinder copies only as many bytes as the volume has.
     encrypted = bool(volume.encryption_key_id)
     if encrypted and os.path.getsize(driver.local_path(volume)) > volume.size * GIB:
-        return (
-            "its encrypted file is longer than the volume; back it up, and restore it"
-        )
+        luks = nfs.is_luks(driver, volume)
+        advice = "extend it by 1 GiB first" if luks else "back it up, and restore it"
+        return f"its encrypted file is longer than the volume; {advice}"
     return None
 
 

@@ -1,0 +1,123 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Copy the end of an encrypted volume too.
+
+On Ceph, such a volume is longer than its size, by the 2 MiB of its LUKS header. A migration and the
+driver for backups on Ceph copy only as many bytes as the size says, and report success. The RBD driver
+also cuts off the end of an image that fills the volume.
+"""
+
+from __future__ import annotations
+
+import math
+import os
+from contextvars import ContextVar
+from typing import Any
+
+from ._correction import BACKUP, VOLUME, Correction
+from ._patch import Patch, Proceed, extension, load, need, setting
+from ._refusals import GIB, LUKS_MAGIC, missing_guard, refusal
+
+# Says that the RBD driver writes an image into an encrypted volume.
+IMPORTING: ContextVar[bool] = ContextVar("importing", default=False)
+
+
+def ceph_image(file: Any) -> Any:
+    """Return the image behind an open volume, or None. A proxy of eventlet would turn it into a function."""
+    return getattr(getattr(file, "_obj", file), "rbd_image", None)
+
+
+def luks_length(file: Any) -> int:
+    """Return the length of an open Ceph image or regular file that has a LUKS header, or else 0."""
+    image = ceph_image(file)
+    if image is not None:
+        header = image.read(0, len(LUKS_MAGIC))
+        length = image.size()
+    elif os.path.isfile(getattr(file, "name", "")):
+        header = os.pread(file.fileno(), len(LUKS_MAGIC), 0)
+        length = os.fstat(file.fileno()).st_size
+    else:
+        return 0
+    return int(length) if header == LUKS_MAGIC else 0
+
+
+def make_room(source: Any, destination: Any) -> int:
+    """Return luks_length of the source. A file grows by itself, and a disk that is too short fails."""
+    length = luks_length(source)
+    image = ceph_image(destination)
+    if image is not None and image.size() < length:
+        image.resize(length)
+    return length
+
+
+def copy_volume(proceed: Proceed, src: Any, dest: Any, size_in_m: int) -> Any:
+    mib = math.ceil(make_room(src, dest) / (1 << 20))
+    return proceed(size_in_m=max(size_in_m, mib))
+
+
+def _transfer_data(proceed: Proceed, *, src: Any, dest: Any, length: int) -> Any:
+    return proceed(length=max(length, make_room(src, dest)))
+
+
+def _check_restore_vol_size(
+    proceed: Proceed, *, restore_vol: Any, restore_length: int
+) -> Any:
+    return proceed(restore_length=max(restore_length, luks_length(restore_vol)))
+
+
+def _resize(proceed: Proceed, self: Any, volume: Any) -> Any:
+    """The driver calls this after the import of an image."""
+    if IMPORTING.get():
+        with rbd().RBDVolumeProxy(self, volume.name, read_only=True) as image:
+            if image.size() > volume.size * GIB:
+                return None
+    return proceed()
+
+
+def _copy_image_to_volume(proceed: Proceed, *, volume: Any) -> Any:
+    with setting(IMPORTING, bool(volume.encryption_key_id)):
+        return proceed()
+
+
+def rbd() -> Any:
+    return load("cinder.volume.drivers.rbd")
+
+
+def ceph_backups() -> Any:
+    return load("cinder.backup.drivers.ceph").CephBackupDriver
+
+
+def apply(patch: Patch) -> None:
+    if patch.service == VOLUME:
+        patch.wrap(load("cinder.volume.volume_utils"), copy_volume)
+        need(rbd(), "RBDVolumeProxy", "read_only")
+        patch.wrap(rbd().RBDDriver, _resize)
+        patch.wrap(rbd().RBDDriver, _copy_image_to_volume)
+    else:
+        patch.wrap(ceph_backups(), _transfer_data)
+        patch.wrap(ceph_backups(), _check_restore_vol_size)
+
+
+def refuse_without(patch: Patch) -> None:
+    def unless_encrypted(proceed: Proceed, subject: Any) -> Any:
+        if subject.encryption_key_id:
+            raise refusal(f"{subject.id} is encrypted, and {missing_guard(patch)}")
+        return proceed()
+
+    def _copy_volume_data(proceed: Proceed, *, src_vol: Any) -> Any:
+        return unless_encrypted(proceed, src_vol)
+
+    def backup(proceed: Proceed, *, backup: Any) -> Any:
+        return unless_encrypted(proceed, backup)
+
+    def restore(proceed: Proceed, *, backup: Any) -> Any:
+        return unless_encrypted(proceed, backup)
+
+    if patch.service == VOLUME:
+        patch.wrap(extension("volume_manager"), _copy_volume_data)
+    else:
+        patch.wrap(ceph_backups(), backup)
+        patch.wrap(ceph_backups(), restore)
+
+
+CORRECTION = Correction(apply, refuse_without, services=(VOLUME, BACKUP))
