@@ -33,7 +33,7 @@ import (
 // accepted with these fields in place of its own.
 
 // languages are the permitted languages of a block. The tests run only console blocks.
-var languages = []string{"console", "yaml", "promql", "text"}
+var languages = []string{"console", "yaml", "ini", "promql", "text"}
 
 // block is one fenced block of a page.
 type block struct {
