@@ -275,6 +275,14 @@ e2e-storage-node: lab-assets e2e-operator ## A small Cinder on a node with a rea
 	@images="$$(test/e2e/real/images.sh node 2026.1 glance)"; node="$$(test/e2e/real/images.sh storage-node)"; \
 	  CINDER_E2E_IMAGES="$${images}" CINDER_E2E_STORAGE_NODE="$${node}" $(FLEET_TEST) -run TestStorageNode $(TESTFLAGS)
 
+.PHONY: e2e-servers e2e-nova
+e2e-servers: ## e2e-nova, and then e2e-storage-node.
+	@$(MAKE) e2e-nova
+	@$(MAKE) e2e-storage-node
+e2e-nova: lab-assets real-operator ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones, and through rotations and upgrades.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance tempest compute >/dev/null
+	@UNMANAGED=1 $(FLEET_TEST) -run TestNova $(TESTFLAGS)
+
 .PHONY: e2e-quick-start
 e2e-quick-start: lab-assets e2e-operator ## The commands of docs/quick-start.md on real nodes, up to a volume (as root on Debian).
 	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; \

@@ -12,5 +12,6 @@
 //
 // For `make e2e-tempest`, start it with `make real-up EXTRA_IMAGES='glance tempest'`. TEMPEST_TESTS is a
 // regular expression that picks some of Tempest's tests. TestObjectStorage needs EXTRA_IMAGES=radosgw, and
-// TestTakeover EXTRA_IMAGES=2025.1 and a new environment.
+// TestTakeover EXTRA_IMAGES=2025.1 and a new environment. TestNova needs a new one with
+// UNMANAGED=1 EXTRA_IMAGES='glance tempest compute'.
 package real

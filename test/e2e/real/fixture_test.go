@@ -67,7 +67,11 @@ func newFleet(t *testing.T, extraImages ...string) *fixture {
 			t.Fatalf("up.sh: %v", err)
 		}
 	}
-	lab := harness.Attach(t, dir, 2)
+	targets := 2
+	if os.Getenv("UNMANAGED") != "" {
+		targets = 1
+	}
+	lab := harness.Attach(t, dir, targets)
 	if ownLab {
 		t.Cleanup(func() {
 			showLogs(t, lab)
@@ -138,6 +142,35 @@ func (f *fixture) slowKubectl(t *testing.T, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(t.Context(), f.lab.Binary(), args...)
 	cmd.WaitDelay = time.Second
 	return cmd
+}
+
+// has reports whether the target has an object, as it can in an environment that is kept.
+func (f *fixture) has(t *testing.T, object string) bool {
+	t.Helper()
+	return f.kubectl(t, "get", object, "--ignore-not-found") != ""
+}
+
+// startPod applies testdata/NAME.yaml on the target, and waits for the pod of that name.
+func (f *fixture) startPod(t *testing.T, name string) {
+	t.Helper()
+	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/"+name+".yaml")
+	if out, err := f.slowKubectl(t, "wait", "--for=condition=Ready", "--timeout", timeout.String(), "pod/"+name).CombinedOutput(); err != nil {
+		t.Fatalf("wait for the pod %s: %v\n%s", name, err, out)
+	}
+}
+
+// as returns a fixture that calls Cinder with the token of another client.
+func (f *fixture) as(user *gophercloud.ServiceClient) *fixture {
+	other := *f
+	other.api = &gophercloud.ServiceClient{ProviderClient: user.ProviderClient, Endpoint: f.api.Endpoint}
+	return &other
+}
+
+// apiVersion returns a client of Cinder for a microversion.
+func (f *fixture) apiVersion(version string) *gophercloud.ServiceClient {
+	api := *f.api
+	api.Type, api.Microversion = "volume", version
+	return &api
 }
 
 // exec runs a command in a pod on the target.

@@ -6,6 +6,7 @@ package real
 import (
 	"bytes"
 	"encoding/json"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -17,12 +18,17 @@ import (
 	"github.com/gophercloud/gophercloud/v2/openstack/image/v2/images"
 )
 
+func (f *fixture) startGlance(t *testing.T) {
+	t.Helper()
+	if !f.has(t, "secret/ceph-glance") {
+		f.prepareGlance(t)
+	}
+	f.startPod(t, "glance")
+}
+
 // prepareGlance creates what Glance needs in MariaDB, Ceph and Keystone, and the user "member" of the project "tenant".
 func (f *fixture) prepareGlance(t *testing.T) {
 	t.Helper()
-	if f.kubectl(t, "get", "secret", "ceph-glance", "--ignore-not-found") != "" {
-		return // an environment that is kept has all this already
-	}
 	f.sql(t, "CREATE DATABASE glance CHARACTER SET utf8mb3; GRANT ALL ON glance.* TO glance IDENTIFIED BY 'glance'")
 	f.exec(t, "ceph-0", "sh", "-c", "ceph osd pool create images 4 && rbd pool init images")
 	f.createOldCephUser(t, "glance", "images")
@@ -46,12 +52,17 @@ func (f *fixture) glance(t *testing.T, user *gophercloud.ServiceClient) *gopherc
 // createImage uploads a raw image of 1 MiB, and returns its ID.
 func createImage(t *testing.T, glance *gophercloud.ServiceClient, visibility images.ImageVisibility) string {
 	t.Helper()
+	return uploadImage(t, glance, visibility, bytes.NewReader(bytes.Repeat([]byte("data"), 1<<18)))
+}
+
+func uploadImage(t *testing.T, glance *gophercloud.ServiceClient, visibility images.ImageVisibility, data io.Reader) string {
+	t.Helper()
 	opts := images.CreateOpts{Name: string(visibility), Visibility: &visibility, DiskFormat: "raw", ContainerFormat: "bare"}
 	image, err := images.Create(t.Context(), glance, opts).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := imagedata.Upload(t.Context(), glance, image.ID, bytes.NewReader(bytes.Repeat([]byte("data"), 1<<18))).Err; err != nil {
+	if err := imagedata.Upload(t.Context(), glance, image.ID, data).Err; err != nil {
 		t.Fatal(err)
 	}
 	return image.ID
@@ -72,8 +83,7 @@ func (f *fixture) clonesAnImage(t *testing.T, image string, member *gophercloud.
 		t.Errorf("a member asks for the locations and gets the error %v, want status 403", err)
 	}
 
-	asMember := *f
-	asMember.api = &gophercloud.ServiceClient{ProviderClient: member.ProviderClient, Endpoint: f.api.Endpoint}
+	asMember := f.as(member)
 	v := asMember.requestVolume(t, "rbd-a", volumes.CreateOpts{ImageID: image})
 	asMember.waitStatus(t, "available", v.resource)
 	info := f.exec(t, "ceph-0", "rbd", "info", "volumes/"+f.storageName(v))

@@ -73,7 +73,7 @@ for name; do
     compute)
       lab python3-nova nova-common python3-placement python3-barbican barbican-common python3-pymysql python3-memcache \
         uwsgi-core uwsgi-plugin-python3 python3-libvirt libvirt-daemon libvirt-daemon-driver-{qemu,secret,nodedev} libvirt-daemon-log libvirt-clients \
-        qemu-system-x86 qemu-block-extra qemu-utils ceph-common cryptsetup-bin iproute2 procps sudo python3-openstackclient \
+        qemu-system-x86 qemu-block-extra qemu-utils ceph-common cryptsetup-bin iproute2 procps sudo bindfs python3-openstackclient \
         linux-image-cloud-amd64 tiny-initramfs busybox-static syslinux mtools xz-utils
       ;;
     radosgw) lab radosgw ;;

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -126,11 +127,17 @@ func (f *fixture) migrate(t *testing.T, v volume, backend string) {
 // waitMoved waits until a volume is on a backend, and Cinder has deleted its old copy.
 func (f *fixture) waitMoved(t *testing.T, v volume, backend string) {
 	t.Helper()
-	want := "available success cinder@" + backend + "#" + backend
+	f.waitMigration(t, v, backend, "available success")
+}
+
+// waitMigration waits until a volume has only one copy, with a status and a status of its migration.
+func (f *fixture) waitMigration(t *testing.T, v volume, backend, statuses string) {
+	t.Helper()
+	want := statuses + " cinder@" + backend + "#" + backend
 	harness.Eventually(t, timeout, fmt.Sprint(v, " moves to ", backend), harness.Seldom(func(context.Context) error {
 		got := f.sql(t, "SELECT CONCAT_WS(' ', status, migration_status, host) FROM cinder.volumes "+
 			"WHERE NOT deleted AND (id = '"+v.id+"' OR migration_status = 'target:"+v.id+"')")
-		if got == "available error cinder@"+v.backend+"#"+v.backend {
+		if strings.Contains(got, " error ") && !strings.Contains(want, " error ") {
 			t.Fatalf("the migration from %s to %s has failed", v.backend, backend)
 		}
 		if got != want {

@@ -54,7 +54,7 @@ func (f *fixture) layeredChecksum(t *testing.T, v volume) string {
 
 func (f *fixture) createSnapshot(t *testing.T, v volume) resource {
 	t.Helper()
-	s, err := snapshots.Create(t.Context(), f.api, snapshots.CreateOpts{VolumeID: v.id}).Extract()
+	s, err := snapshots.Create(t.Context(), f.api, snapshots.CreateOpts{VolumeID: v.id, Force: true}).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,6 +82,9 @@ func (f *fixture) connect(t *testing.T, v volume) connection {
 		t.Fatal(err)
 	}
 	fields, _ := info["data"].(map[string]any)
+	if options := fields["options"]; options != nil {
+		t.Errorf("a hypervisor gets the mount options %v, but a guest needs a hard mount", options)
+	}
 	name, _ := fields["name"].(string)
 	format, _ := fields["format"].(string)
 	return connection{name, format}
@@ -153,6 +156,7 @@ func (f *fixture) endsABackupWithoutNova(t *testing.T) {
 	v := f.createVolume(t, snapshotBackend)
 	f.act(t, v, "os-attach", map[string]any{"host_name": "hypervisor", "mountpoint": "/dev/vdb"})
 	f.waitStatus(t, "in-use", v.resource)
+	expectRefusal(t, f.extend(t, v), "detach it first")
 	b := f.backUp(t, v, backups.CreateOpts{Force: true})
 	if end := f.waitBackupEnd(t, b.resource); end.Status != "error" || end.FailReason == "" {
 		t.Fatalf("the backup is %+v, want an error with a reason", end)

@@ -35,11 +35,7 @@ func TestTempest(t *testing.T) {
 		harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackend{ObjectMeta: named(name)}, func(b *v1alpha1.CinderBackend) { b.Spec.NFS.Snapshots = true })
 	}
 	f.allowMigration(t, "rbd-a", "nfs-a") // testdata/start/tempest.sh names this pair
-	f.prepareGlance(t)
-	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/tempest.yaml")
-	if out, err := f.slowKubectl(t, "wait", "--for=condition=Ready", "--timeout", timeout.String(), "pod/glance", "pod/tempest").CombinedOutput(); err != nil {
-		t.Fatalf("wait for Glance and Tempest: %v\n%s", err, out)
-	}
+	f.startGlance(t)
 	public := createImage(t, f.glance(t, f.keystone), images.ImageVisibilityPublic)
 	member := f.logInAs(t, "member", "member", "tenant")
 
@@ -64,16 +60,17 @@ func TestTempest(t *testing.T) {
 // tempestResult is the end of one test, or of the setup or cleanup of a class. Status is a status of subunit.
 type tempestResult struct{ Name, Status string }
 
-// runTempest runs the tests whose names match a regular expression.
-func (f *fixture) runTempest(t *testing.T, image, pattern string) []tempestResult {
+// runTempest runs testdata/start/tempest.sh with its arguments.
+func (f *fixture) runTempest(t *testing.T, args ...string) []tempestResult {
 	t.Helper()
+	f.startPod(t, "tempest")
 	f.addToCatalog(t, "cinder", "block-storage", f.status(t).Endpoint+"/v3")
 	// Most tests use the default type, and need snapshots.
 	specs := volumetypes.ExtraSpecsOpts{"volume_backend_name": "rbd-a"}
 	if err := volumetypes.CreateExtraSpecs(t.Context(), f.api, f.sql(t, "SELECT id FROM cinder.volume_types WHERE name = '__DEFAULT__'"), specs).Err; err != nil {
 		t.Fatal(err)
 	}
-	cmd := f.slowKubectl(t, "exec", "tempest", "--", "bash", "/start/tempest.sh", image, pattern)
+	cmd := f.slowKubectl(t, append([]string{"exec", "tempest", "--", "bash", "/start/tempest.sh"}, args...)...)
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()
 	if err != nil {

@@ -145,11 +145,11 @@ func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
 func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.CreateOpts) volume {
 	t.Helper()
 	opts.Size, opts.VolumeType, opts.AvailabilityZone = cmp.Or(opts.Size, 1), backend, zones[backend]
-	api := *f.api
+	api := f.api
 	if opts.BackupID != "" {
-		api.Type, api.Microversion = "volume", "3.47"
+		api = f.apiVersion("3.47")
 	}
-	v, err := volumes.Create(t.Context(), &api, opts, nil).Extract()
+	v, err := volumes.Create(t.Context(), api, opts, nil).Extract()
 	if err != nil {
 		t.Fatal(err)
 	}

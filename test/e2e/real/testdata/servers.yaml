@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The servers that a Cinder needs. All run on node-2, so that a test can drain node-3. Debian's packages have no
+# The managed servers of a Cinder. All run on node-2, so that a test can drain node-3. Debian's packages have no
 # entry point for containers, so each server starts with a script of the ConfigMap "start".
 apiVersion: v1
 kind: PersistentVolume
@@ -64,33 +64,6 @@ spec:
                   - {name: LANG, value: C.UTF-8}
                   - {name: RABBITMQ_LOGS, value: "-"}
                   - {name: RABBITMQ_LOG_BASE, value: /tmp}
----
-apiVersion: v1
-kind: Pod
-metadata: {name: keystone, labels: {app: keystone}}
-spec:
-  nodeName: node-2
-  containers:
-    - name: keystone
-      image: registry.example.org/lab/servers:1
-      command: [bash, /start/keystone.sh]
-      resources: {requests: {cpu: 200m}}
-      startupProbe: {httpGet: {port: 5000, path: /v3}, periodSeconds: 2, failureThreshold: 150}
-      volumeMounts: [{name: start, mountPath: /start}]
-    - name: memcached
-      image: registry.example.org/lab/servers:1
-      command: [memcached, --user=nobody]
-  volumes: [{name: start, configMap: {name: start}}]
----
-apiVersion: v1
-kind: Service
-metadata: {name: keystone}
-spec: {selector: {app: keystone}, ports: [{port: 5000}]}
----
-apiVersion: v1
-kind: Service
-metadata: {name: memcached}
-spec: {selector: {app: keystone}, ports: [{port: 11211}]}
 ---
 # This Secret is the source of the passwords. External Secrets copies them into the Secrets that the Cinder names.
 apiVersion: v1

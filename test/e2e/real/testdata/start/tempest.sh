@@ -2,11 +2,16 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# tempest.sh IMAGE_ID REGEX: runs Tempest's tests of the volume API whose names match.
+# tempest.sh IMAGE_ID REGEX [FLAVOR_ID]: runs Tempest's tests of the volume API whose names match.
+# With a flavor, it does not skip those that need Nova.
 # It prints the progress to the standard error, and then the results as JSON.
 
 set -euo pipefail
 
+nova=false network=identity
+if (($# == 3)); then
+  nova=true network=network
+fi
 cd "$(mktemp --directory)"
 export TEMPEST_CONFIG_DIR=${PWD}
 cat >tempest.conf <<END
@@ -27,16 +32,20 @@ lock_path = ${PWD}/lock
 [service_available]
 cinder = true
 glance = true
-nova = false
+nova = ${nova}
 # There is no Neutron, but Tempest would skip the tests of backups, snapshots and uploads. It calls
-# Neutron only to delete security groups. [network] sends this to Keystone, and Tempest accepts the 404.
+# Neutron only to delete security groups. Without Nova, [network] sends this to Keystone, and Tempest accepts the 404.
 neutron = true
 swift = false
 horizon = false
 [network]
-catalog_type = identity
+catalog_type = ${network}
 [compute]
 image_ref = $1
+flavor_ref = ${3-}
+max_microversion = latest
+[validation]
+run_validation = false
 [volume]
 catalog_type = block-storage
 max_microversion = latest
@@ -50,6 +59,7 @@ multi_backend = true
 backup = true
 snapshot = true
 clone = true
+extend_attached_volume = ${nova}
 manage_volume = true
 manage_snapshot = true
 END

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"net/http"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gophercloud/gophercloud/v2"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/snapshots"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
+)
+
+const encryptedSuffix = "-encrypted"
+
+// encryptedType returns the name of a type for a backend. It has the encryption of docs/how-to/encrypt-volumes.md.
+func (c *cloud) encryptedType(t *testing.T, backend string) string {
+	t.Helper()
+	opts := volumetypes.CreateOpts{Name: backend + encryptedSuffix, ExtraSpecs: map[string]string{"volume_backend_name": backend}}
+	created, err := volumetypes.Create(t.Context(), c.admin.api, opts).Extract()
+	if gophercloud.ResponseCodeIs(err, http.StatusConflict) {
+		return opts.Name
+	}
+	must(t, err)
+	encryption := volumetypes.CreateEncryptionOpts{Provider: "luks", Cipher: "aes-xts-plain64", KeySize: 256, ControlLocation: "front-end"}
+	must(t, volumetypes.CreateEncryption(t.Context(), c.admin.api, created.ID, encryption).Err)
+	return opts.Name
+}
+
+// storageHas searches all bytes of a volume on its storage.
+func (c *cloud) storageHas(t *testing.T, v volume, text string) bool {
+	t.Helper()
+	const search = `import mmap, sys; file = open(sys.argv[1]); print(mmap.mmap(file.fileno(), 0, prot=mmap.PROT_READ).find(sys.argv[2].encode()))`
+	if v.onCeph() {
+		return c.exec(t, "ceph-0", "sh", "-ec", `rbd export --no-progress "volumes/$0" "/data/$0"; python3 -c "$1" "/data/$0" "$2"; rm "/data/$0"`, c.storageName(v), search, text) != "-1"
+	}
+	return command(t, "python3", "-c", search, filepath.Join(c.export(strings.TrimSuffix(v.backend, encryptedSuffix)), c.storageName(v)), text) != "-1"
+}
+
+func (g *guest) usesAnEncryptedVolume(t *testing.T, backend string) {
+	c := g.cloud
+	v, data := g.newDisk(t, c.encryptedType(t, backend))
+	// Nova refuses to move it.
+	c.retype(t, v, c.encryptedType(t, otherBackend[backend]))
+	c.waitMigration(t, v, backend, "in-use error")
+	g.detach(t, v)
+	if c.storageHas(t, v, plainText) {
+		t.Error("the storage has plain text")
+	}
+	g.checkCopy(t, v.backend, volumes.CreateOpts{SourceVolID: v.id}, data)
+	g.checkBackup(t, v, data)
+	if v.onCeph() {
+		c.retype(t, v, c.encryptedType(t, "nfs-a"))
+		c.waitMoved(t, v, "nfs-a")
+	} else {
+		expectRefusal(t, snapshots.Create(t.Context(), c.api, snapshots.CreateOpts{VolumeID: v.id}).Err, "encrypted")
+	}
+	must(t, c.extend(t, v))
+	g.check(t, v, data)
+	c.delete(t, v.resource)
+}
+
+func (c *cloud) bootsFromAnEncryptedVolume(t *testing.T, backend string) {
+	g, root := c.bootFromVolume(t, c.encryptedType(t, backend))
+	if c.storageHas(t, root, "console=ttyS0") {
+		t.Error("the storage has plain text of the image")
+	}
+	g.delete(t)
+	c.waitStatus(t, gone, root.resource)
+}
+
+// The driver for backups on Ceph has its own idea of the length of a volume.
+func (g *guest) restoresEncryptedVolumesFromCeph(t *testing.T) {
+	c := g.cloud
+	c.switchToCephBackups(t)
+	c.waitCephBackups(t)
+	for backend := range otherBackend {
+		v, data := g.newDisk(t, c.encryptedType(t, backend))
+		g.detach(t, v)
+		g.checkBackup(t, v, data)
+		c.delete(t, v.resource)
+	}
+}
