@@ -35,7 +35,7 @@ type UWSGISettings struct {
 	HTTPKeepAliveTimeout *int32
 }
 
-// EffectiveUWSGI returns how the API server runs: 2 processes of 1 thread, with keep-alive, unless the spec says
+// EffectiveUWSGI returns how the API server runs: 2 processes of 1 thread, unless the spec says
 // otherwise.
 func (s *CinderSpec) EffectiveUWSGI() UWSGISettings {
 	var u UWSGISpec

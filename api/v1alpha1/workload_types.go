@@ -212,7 +212,8 @@ type UWSGISpec struct {
 	// +kubebuilder:validation:Minimum=1
 	Threads *int32 `json:"threads,omitempty"`
 
-	// httpKeepAlive keeps client connections open between requests. Defaults to true.
+	// httpKeepAlive keeps client connections open between requests, if
+	// httpKeepAliveTimeout is set too. Defaults to true.
 	// +optional
 	// +kubebuilder:default=true
 	HTTPKeepAlive *bool `json:"httpKeepAlive,omitempty"`
@@ -225,7 +226,8 @@ type UWSGISpec struct {
 	Harakiri *int32 `json:"harakiri,omitempty"`
 
 	// httpKeepAliveTimeout is the number of seconds after which an idle client
-	// connection is closed. Defaults to uWSGI's own timeout.
+	// connection is closed. By default the API closes a connection after each request,
+	// because a request on an open connection can fail while a pod stops.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	HTTPKeepAliveTimeout *int32 `json:"httpKeepAliveTimeout,omitempty"`

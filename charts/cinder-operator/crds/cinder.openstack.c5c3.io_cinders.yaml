@@ -902,13 +902,15 @@ spec:
                         type: integer
                       httpKeepAlive:
                         default: true
-                        description: httpKeepAlive keeps client connections open between
-                          requests. Defaults to true.
+                        description: |-
+                          httpKeepAlive keeps client connections open between requests, if
+                          httpKeepAliveTimeout is set too. Defaults to true.
                         type: boolean
                       httpKeepAliveTimeout:
                         description: |-
                           httpKeepAliveTimeout is the number of seconds after which an idle client
-                          connection is closed. Defaults to uWSGI's own timeout.
+                          connection is closed. By default the API closes a connection after each request,
+                          because a request on an open connection can fail while a pod stops.
                         format: int32
                         minimum: 1
                         maximum: 2147483647

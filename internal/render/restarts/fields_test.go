@@ -50,6 +50,8 @@ var restartsNothing = slices.Concat(
 	// No renderer reads them.
 	below("Cinder", "database.replicas", "database.storageSize", "cache.backend", "cache.replicas", "messaging.replicas"),
 	below("Cinder", "database.tls.clientCertSecretRef.key"),
+	// It counts only with a timeout, which requires that it is true.
+	below("Cinder", "api.uwsgi.httpKeepAlive"),
 	// They cannot change.
 	below("Cinder", "targetClusterRef.name", "keyManager.type"),
 	below("CinderBackend", "type"),

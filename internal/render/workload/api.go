@@ -100,12 +100,12 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 		"--processes", number(settings.Processes),
 		"--threads", number(settings.Threads),
 	}
-	if settings.HTTPKeepAlive {
-		keepAlive := "--http-keepalive"
-		if settings.HTTPKeepAliveTimeout != nil {
-			keepAlive += "=" + number(*settings.HTTPKeepAliveTimeout)
-		}
-		command = append(command, keepAlive)
+	if settings.HTTPKeepAlive && settings.HTTPKeepAliveTimeout != nil {
+		command = append(command, "--http-keepalive="+number(*settings.HTTPKeepAliveTimeout))
+	} else {
+		// An open connection stays with a pod that stops, and its next request fails. Nova then
+		// leaves a volume in detaching. uWSGI does not announce by itself that it closes a connection.
+		command = append(command, "--add-header", "Connection: close")
 	}
 	if settings.Harakiri != nil {
 		command = append(command, "--harakiri", number(*settings.Harakiri))

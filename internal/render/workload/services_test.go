@@ -276,12 +276,14 @@ func TestPreStop_SleepCanBeDisabled(t *testing.T) {
 	}
 }
 
-func TestKeepAlive_CanBeDisabled(t *testing.T) {
-	c, f := plain()
-	c.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{HTTPKeepAlive: ptr.To(false)}}
-	for _, arg := range workload.API(c, f).Spec.Template.Spec.Containers[0].Command {
-		if strings.Contains(arg, "keepalive") {
-			t.Errorf("got %q", arg)
+func TestKeepAlive_NeedsATimeout(t *testing.T) {
+	// The webhook stores true in each Cinder.
+	for _, keepAlive := range []bool{false, true} {
+		c, f := plain()
+		c.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{HTTPKeepAlive: &keepAlive}}
+		command := strings.Join(workload.API(c, f).Spec.Template.Spec.Containers[0].Command, " ")
+		if strings.Contains(command, "keepalive") || !strings.Contains(command, "--add-header Connection: close") {
+			t.Errorf("with httpKeepAlive %t, the command is %s", keepAlive, command)
 		}
 	}
 }

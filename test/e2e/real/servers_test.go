@@ -40,8 +40,7 @@ func (f *fixture) logInAs(t *testing.T, user, password, project string) *gopherc
 		})
 		return err
 	}))
-	// An open connection would stay with an API pod that stops.
-	provider.HTTPClient = http.Client{Timeout: time.Minute, Transport: &http.Transport{DisableKeepAlives: true}}
+	provider.HTTPClient = http.Client{Timeout: time.Minute, Transport: &http.Transport{}}
 	return &gophercloud.ServiceClient{ProviderClient: provider, Endpoint: endpoint}
 }
 

@@ -77,7 +77,8 @@ spec:
         - "2"
         - --threads
         - "1"
-        - --http-keepalive
+        - --add-header
+        - 'Connection: close'
         - --module
         - cinder.wsgi.api:application
         - --pyargv

@@ -76,7 +76,8 @@ spec:
         - "2"
         - --threads
         - "1"
-        - --http-keepalive
+        - --add-header
+        - 'Connection: close'
         - --module
         - cinder.wsgi.api:application
         - --pyargv
