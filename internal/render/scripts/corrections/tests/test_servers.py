@@ -71,9 +71,11 @@ class LiveMerge(DriverCase):
         """Nova works while Cinder sleeps, and then reports success."""
         self.source = change(self.volume(), attach_status="attached")
         self.write(self.source, 1)
-        objects.VolumeAttachment(
-            CONTEXT, volume_id=self.source.id, connection_info={"name": "old"}
-        ).create()
+        attachment = objects.VolumeAttachment(
+            CONTEXT, volume_id=self.source.id, attach_status="attached"
+        )
+        attachment.create()
+        change(attachment, connection_info={"name": self.source.name})
         self.driver._nova = mock.Mock()
 
         def nova(_):
