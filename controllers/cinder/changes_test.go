@@ -327,16 +327,16 @@ func (f *fixture) createdByAnEarlierOperator(deployments ...string) {
 	old := &corev1.ConfigMap{}
 	f.awaitChild(old, scriptFiles)
 	old.Labels[projection.LabelRevisionBase] = "cinder-scripts"
-	f.create(f.children, &corev1.ConfigMap{
+	old = &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-scripts", Labels: old.Labels}, Data: map[string]string{"start": "old"},
-	})
+	}
+	f.create(f.children, old)
+	f.awaitCached(old)
 	for _, name := range deployments {
 		d := f.deployment(name)
 		source := scriptsOf(&d.Spec.Template)
 		source.Name, source.Items = "cinder-scripts", nil
-		if err := f.children.Update(f.Context(), d); err != nil {
-			f.Fatal(err)
-		}
+		f.updateAsAnEarlierOperator(d)
 	}
 	f.recordedByAnEarlierOperator()
 }
@@ -346,9 +346,39 @@ func (f *fixture) recordedByAnEarlierOperator() {
 	record := &corev1.Secret{}
 	f.awaitChild(record, appliedRecord)
 	record.Data["applied.json"] = bytes.ReplaceAll(record.Data["applied.json"], []byte(operatorVersion), []byte("v0.0.1"))
-	if err := f.children.Update(f.Context(), record); err != nil {
+	f.updateAsAnEarlierOperator(record)
+}
+
+// updateAsAnEarlierOperator waits for the cache, because a new operator reads all children at its start.
+func (f *fixture) updateAsAnEarlierOperator(child client.Object) {
+	f.Helper()
+	if err := f.children.Update(f.Context(), child); err != nil {
 		f.Fatal(err)
 	}
+	f.awaitCached(child)
+}
+
+// awaitCached waits until the cache of the operator has this version of a child.
+func (f *fixture) awaitCached(child client.Object) {
+	f.Helper()
+	f.eventually("the cache to have "+child.GetName(), func(ctx context.Context) error {
+		target, err := suite.deps.Registry.Resolve(ctx, f.get().Spec.TargetClusterRef, f.ns)
+		if err != nil {
+			return err
+		}
+		scope, err := suite.deps.Projector.Scope(target, f.get())
+		if err != nil {
+			return err
+		}
+		cached := child.DeepCopyObject().(client.Object)
+		if err := scope.Get(ctx, child.GetName(), cached); err != nil {
+			return err
+		}
+		if cached.GetResourceVersion() != child.GetResourceVersion() {
+			return fmt.Errorf("it has the version %s, want %s", cached.GetResourceVersion(), child.GetResourceVersion())
+		}
+		return nil
+	})
 }
 
 func (f *fixture) awaitWaitingUpdate(services ...string) {
@@ -457,9 +487,7 @@ func TestOperatorUpdate_AfterARollbackIgnoresTheRecord(t *testing.T) {
 	scripts := &corev1.ConfigMap{}
 	f.awaitChild(scripts, "cinder-scripts")
 	delete(scripts.Labels, projection.LabelRevisionBase)
-	if err := f.children.Update(t.Context(), scripts); err != nil {
-		t.Fatal(err)
-	}
+	f.updateAsAnEarlierOperator(scripts)
 	f.update(labelled("a"))
 	f.resume()
 	f.awaitWaitingUpdate("api", "backup", "scheduler", "volume-nfs-a")

@@ -209,11 +209,8 @@ func TestOperatorUpdate_DoesNotWaitWithALostScript(t *testing.T) {
 	configMap.Data[key] = "old"
 	items := scriptsOf(&d.Spec.Template).Items
 	items[slices.IndexFunc(items, func(item corev1.KeyToPath) bool { return item.Path == "health" })].Key = key
-	for _, obj := range []client.Object{d, configMap} {
-		if err := f.children.Update(t.Context(), obj); err != nil {
-			t.Fatal(err)
-		}
-	}
+	f.updateAsAnEarlierOperator(d)
+	f.updateAsAnEarlierOperator(configMap)
 	f.recordedByAnEarlierOperator()
 	before := f.generations()
 	f.resume()
