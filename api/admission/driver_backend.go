@@ -18,6 +18,9 @@ import (
 // driverDefaults are the options that drivers read from [DEFAULT], and that change nothing else.
 var driverDefaults = []string{"zoning_mode", "ssh_hosts_key_file", "strict_ssh_host_key_policy"}
 
+// zoneManager is the only section of Cinder in which a backend can set any option.
+const zoneManager = "fc-zone-manager"
+
 // ValidateDriver checks the rules for a CinderBackend of type Driver that its schema does not have. The
 // renderer applies them too, because the object may have bypassed the webhooks. No error contains the
 // value of an option.
@@ -86,7 +89,12 @@ func (c *check) driverSection(path *field.Path, section v1alpha1.DriverSection) 
 		for i, option := range section.SecretOptions {
 			allowed(path.Child("secretOptions").Index(i).Child("name"), option.Name)
 		}
-	case catalog.IsSection(section.Name) && section.Name != "fc-zone-manager":
+	case section.Name == zoneManager:
+	case strings.EqualFold(section.Name, catalog.DefaultSection):
+		c.invalid(path.Child("name"), section.Name, "write %s, in upper case", catalog.DefaultSection)
+	case strings.EqualFold(section.Name, zoneManager):
+		c.invalid(path.Child("name"), section.Name, "write %s, in lower case", zoneManager)
+	case catalog.IsSection(section.Name):
 		c.invalid(path.Child("name"), section.Name, "this section belongs to Cinder; set its options in spec.extraConfig of the Cinder")
 	}
 }

@@ -74,3 +74,12 @@ func TestDriver_RefusesCredentialsWithoutQuotingThem(t *testing.T) {
 		}
 	}
 }
+
+func TestDriver_TellsTheLetterCaseOfASection(t *testing.T) {
+	b := driverSample(t, "dell")
+	b.Spec.Driver.ExtraSections = []v1alpha1.DriverSection{{Name: "default"}, {Name: "FC-Zone-Manager"}}
+	wantErrors(t, ValidateDriver(b), []string{
+		"spec.driver.extraSections[0].name: write DEFAULT",
+		"spec.driver.extraSections[1].name: write fc-zone-manager",
+	})
+}
