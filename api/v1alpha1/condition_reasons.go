@@ -150,6 +150,7 @@ const (
 	ReasonNoOwnedKeysOverridden = "NoOwnedKeysOverridden"
 	ReasonOwnedKeysOverridden   = "OwnedKeysOverridden"
 	ReasonUnknownOptions        = "UnknownOptions"
+	ReasonUnusableOptions       = "UnusableOptions"
 )
 
 // Reasons of CredentialsReady.

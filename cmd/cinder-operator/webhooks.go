@@ -17,6 +17,7 @@ import (
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 
 	"c5c3.io/cinder-operator/api/admission/webhooks"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/certificates"
 	"c5c3.io/cinder-operator/internal/change"
 )
@@ -108,5 +109,6 @@ func (h *hooks) setup(mgr manager.Manager, checkNamespace func(string) error, hu
 	}
 	return webhooks.SetupWithManager(mgr, webhooks.Options{
 		Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, WithoutHubWorkloads: !hubWorkloads, Restarts: change.Between,
+		Advice: advice.For,
 	})
 }

@@ -37,6 +37,9 @@ func readConfigInput(ctx context.Context, p *pass.Pass, ref references.Reference
 		return invalid("%s on %s has no value under %q; add it", object, p.Target, ref.Key)
 	case !found:
 		return invalid("%s on %s has no key %q; add it", object, p.Target, ref.Key)
+	case ref.Use == references.Option:
+		p.NoteStrayCharacters(ref.Name, ref.Key, conf.SecretValue(ref.Path[len(ref.Path)-1], value))
+		return value, nil
 	case ref.Use != references.CABundle:
 		return value, nil
 	}

@@ -9,12 +9,13 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/render/conf"
 )
 
 // reportExtraConfig sets the condition about spec.extraConfig. It names options that the release
-// does not have, which Cinder ignores silently, and options of the operator that the user
-// overrides. The event about the latter is recorded when their list changes.
+// does not have, which Cinder ignores silently, options that the pods cannot use, and options of the
+// operator that the user overrides. The event about the latter is recorded when their list changes.
 func reportExtraConfig(p *pass.Pass, extra conf.Extra) {
 	field := "spec.extraConfig"
 	if len(p.Cinder.Spec.SecretConfig) > 0 {
@@ -25,13 +26,16 @@ func reportExtraConfig(p *pass.Pass, extra conf.Extra) {
 	overridden := overrides + " " + strings.Join(extra.Overridden, ", ")
 	unknown := fmt.Sprintf("%s sets options that are not in the cinder %s option catalog: %s; correct or remove them",
 		field, p.Cinder.Spec.OpenStackRelease, strings.Join(extra.Unknown, ", "))
+	unusable := strings.Join(advice.ExtraConfig(p.ServedSpecs()), "; ")
 	switch {
 	case len(extra.Unknown) > 0 && len(extra.Overridden) > 0:
-		p.SetFalse(typ, v1alpha1.ReasonUnknownOptions, "%s; %s", unknown, overridden)
+		p.SetFalse(typ, v1alpha1.ReasonUnknownOptions, "%s; %s", unknown, pass.WithNote(overridden, unusable))
 	case len(extra.Unknown) > 0:
-		p.SetFalse(typ, v1alpha1.ReasonUnknownOptions, "%s", unknown)
+		p.SetFalse(typ, v1alpha1.ReasonUnknownOptions, "%s", pass.WithNote(unknown, unusable))
 	case len(extra.Overridden) > 0:
-		p.SetFalse(typ, v1alpha1.ReasonOwnedKeysOverridden, "%s", overridden)
+		p.SetFalse(typ, v1alpha1.ReasonOwnedKeysOverridden, "%s", pass.WithNote(overridden, unusable))
+	case unusable != "":
+		p.SetFalse(typ, v1alpha1.ReasonUnusableOptions, "%s", unusable)
 	default:
 		p.SetTrue(typ, v1alpha1.ReasonNoOwnedKeysOverridden, "spec.extraConfig overrides no option that the operator sets")
 	}

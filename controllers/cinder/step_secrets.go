@@ -41,6 +41,9 @@ func (r *Reconciler) reconcileSecrets(ctx context.Context, p *pass.Pass) (ctrl.R
 	if message != "" {
 		return p.WaitForSecrets(v1alpha1.ReasonWaitingForDBCredentials, message)
 	}
+	if !render.CreatesDatabaseUser(spec) {
+		p.NoteStrayCharacters(secret.Name, render.KeyUsername, strings.TrimSpace(string(secret.Data[render.KeyUsername])))
+	}
 	key := keys[len(keys)-1]
 	p.WarnOfLineBreak(pass.UserPassword{Of: "the database", Secret: secret.Name, Key: key, Value: string(secret.Data[key])})
 	return r.reconcileServiceUser(ctx, p)

@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -76,11 +77,15 @@ func (r *Reconciler) brownfieldTransportURL(ctx context.Context, p *pass.Pass) (
 	}
 	raw = strings.TrimSpace(string(secret.Data[key]))
 	if _, err := urls.ParseTransport(raw); err != nil {
-		return "", fmt.Sprintf("key %q of Secret %s/%s on %s: %s", key, p.Cinder.Namespace, ref.Name, p.Target, err), nil
+		return "", fmt.Sprintf("key %q of Secret %s/%s on %s: %s", key, p.Cinder.Namespace, ref.Name, p.Target, err) + advice.HiddenCause(raw), nil
 	}
 	password := pass.UserPassword{Of: messageBus, Secret: ref.Name, Key: key}
 	for _, value := range urls.TransportPasswords(raw) {
 		if urls.EndsWithLineBreak(value) {
+			password.Value = value
+			break
+		}
+		if advice.StrayCharacters(key, value) != nil {
 			password.Value = value
 		}
 	}

@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
@@ -68,10 +69,11 @@ func credentials(ctx context.Context, target clusters.Target, s satellite) (cred
 			return waiting, nil
 		}
 		if values[ref.KeyRefSpec], err = ref.Parse(raw); err != nil {
-			waiting.conditionResult = waitingForCredentials("%v", err)
+			waiting.conditionResult = waitingForCredentials("%v%s", err, advice.HiddenCause(string(raw)))
 			return waiting, nil
 		}
 		found = append(found, fmt.Sprintf("%s Secret %q carries the %s data key", ref.Noun, ref.Name, ref.Key))
+		found = append(found, credentialAdvice(ref, values[ref.KeyRefSpec])...)
 	}
 	result := conditionResult{metav1.ConditionTrue, v1alpha1.ReasonCredentialsAvailable, strings.Join(found, "; ")}
 	if len(found) == 0 {

@@ -162,7 +162,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 			return r.handleError(s, v1alpha1.ConditionConfigProjected, err)
 		}
 		s.setReady()
-		s.appendToReady(creds.nextStep)
+		s.appendToReady(creds.nextStep + specAdvice(parent, s))
 		return requeue, nil
 	}
 
@@ -178,7 +178,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 	}
 	s.setCondition(v1alpha1.ConditionConfigProjected, projected)
 	s.setReady()
-	s.appendToReady(r.migrationWarning(parent, s) + imageWarning(parent, s))
+	s.appendToReady(r.migrationWarning(parent, s) + imageWarning(parent, s) + specAdvice(parent, s))
 	// A key Secret is polled even if all is well: a lost Secret must be noticed within one
 	// interval, also if its watch fails.
 	if projected.isTrue() && len(creds.values) == 0 {

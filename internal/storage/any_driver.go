@@ -65,7 +65,7 @@ func (d anyDriver) Secrets() (refs []SecretRef) {
 
 func driverSecret(name string, ref v1alpha1.KeyRefSpec, oneLine bool) SecretRef {
 	ref = withKey(ref, name)
-	return SecretRef{KeyRefSpec: ref, Noun: name, Parse: func(raw []byte) (string, error) {
+	return SecretRef{KeyRefSpec: ref, Noun: name, File: !oneLine, Parse: func(raw []byte) (string, error) {
 		switch text := string(raw); {
 		case text == "":
 			return "", fmt.Errorf("the key %q of Secret %q is empty", ref.Key, ref.Name)

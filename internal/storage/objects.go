@@ -34,7 +34,7 @@ func (o objectStore) secrets(block string, credentials ...SecretRef) []SecretRef
 		return credentials
 	}
 	ref := o.caKey()
-	return append(credentials, SecretRef{KeyRefSpec: ref, Path: []string{block, "caBundleSecretRef"}, Noun: "CA bundle", Parse: func(raw []byte) (string, error) {
+	return append(credentials, SecretRef{KeyRefSpec: ref, Path: []string{block, "caBundleSecretRef"}, Noun: "CA bundle", File: true, Parse: func(raw []byte) (string, error) {
 		bundle, err := Certificates(string(raw))
 		if err != nil {
 			return "", fmt.Errorf("the key %s of Secret %q is not a CA bundle: %w", ref.Key, ref.Name, err)

@@ -18,6 +18,8 @@ type SecretRef struct {
 	Path []string
 	// Noun names the credential in messages, for example "RBD key".
 	Noun string
+	// File says that the value becomes a file, and not the value of an option.
+	File bool
 	// Parse checks the value of the key and returns the credential. The error never contains it.
 	Parse func(raw []byte) (string, error)
 }

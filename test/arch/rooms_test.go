@@ -42,6 +42,7 @@ const steps = "controllers/cinder/internal/"
 // belowSteps is what each of these parts may import.
 var belowSteps = join(api, []string{
 	"clusters", "projection", "internal/render", "internal/storage", "internal/podstatus", "internal/redact", "controllers/pipeline", steps + "pass",
+	"internal/advice",
 })
 
 // rooms is the table. Imports point downwards only:
@@ -80,6 +81,7 @@ var rooms = []room{
 	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/address", "internal/storage"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},
+	{folder: "internal/advice", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: join(clients, multicluster), helper: true},
 	{folder: "internal/change", may: join(api, []string{"internal/render", "internal/render/restarts", "internal/report"}), mayNot: multicluster, helper: true},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
@@ -104,14 +106,14 @@ var rooms = []room{
 	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
 	{folder: "controllers/rollout", may: []string{"api/v1alpha1", "controllers/pipeline"}, helper: true},
 	{folder: "controllers/orphans", may: []string{"api/v1alpha1", "clusters", "projection"}},
-	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "internal/storage", "controllers/pipeline"})},
+	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "internal/storage", "internal/advice", "controllers/pipeline"})},
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
 	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/redact", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
-		"clusters", "projection", "internal/render", "internal/change", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
+		"clusters", "projection", "internal/render", "internal/advice", "internal/change", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
 		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations", "controllers/rollout",
 	})},
 

@@ -34,6 +34,7 @@ import (
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/certificates"
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/test/testutil/apiservers"
@@ -154,7 +155,7 @@ func start(ctx context.Context, environment *envtest.Environment) (ended chan er
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(certificate.SetupWithManager(mgr), SetupWithManager(mgr, Options{Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, Restarts: change.Between})); err != nil {
+	if err := errors.Join(certificate.SetupWithManager(mgr), SetupWithManager(mgr, Options{Reader: mgr.GetAPIReader(), CheckNamespace: checkNamespace, Restarts: change.Between, Advice: advice.For})); err != nil {
 		return nil, err
 	}
 	result := make(chan error, 1)

@@ -10,6 +10,7 @@ import (
 
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -47,6 +48,9 @@ type Options struct {
 	// Restarts returns the names of the services that a change restarts, for the warning of a dry run.
 	// Without it, there is no such warning.
 	Restarts func(before, after admission.Specs) ([]string, error)
+	// Advice returns warnings about settings that probably do not work in the pods. related has the stored
+	// objects of the same Cinder, or is empty. Without it, there are no such warnings.
+	Advice func(obj runtime.Object, related admission.Specs) []string
 }
 
 // SetupWithManager registers the webhooks of the three kinds with the manager's webhook server.
@@ -124,6 +128,7 @@ func (v validator[T]) answer(ctx context.Context, obj, old T) (crwebhook.Warning
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	warnings, errs, err := v.validateDecoded(ctx, obj, old)
+	warnings = append(warnings, v.opts.adviceWarnings(ctx, obj)...)
 	switch {
 	case err != nil:
 		// A failed read does not say whether the object is valid. The client must send the request

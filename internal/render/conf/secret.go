@@ -50,10 +50,7 @@ func Secret(spec *v1alpha1.CinderSpec, values map[SecretOption]string) (string, 
 		}
 	}
 	for _, option := range SecretOptions(spec) {
-		value := values[option]
-		if strings.Contains(value, "://") || strings.HasSuffix(option.Name, "user") || strings.HasSuffix(option.Name, "username") {
-			value = strings.TrimSpace(value)
-		}
+		value := SecretValue(option.Name, values[option])
 		if strings.ContainsAny(value, "\r\n") {
 			return "", fmt.Errorf("%s: the key %q of Secret %s has a line break, which no option of Cinder can contain; remove it, also from the end of the value",
 				option.Field(), option.Ref.Key, option.Ref.Name)
@@ -62,6 +59,14 @@ func Secret(spec *v1alpha1.CinderSpec, values map[SecretOption]string) (string, 
 		doc.Set(section, option.Name, withSessionSetup(section, option.Name, value))
 	}
 	return doc.Render()
+}
+
+// SecretValue returns the value that Cinder gets for an option of spec.secretConfig.
+func SecretValue(option, value string) string {
+	if strings.Contains(value, "://") || strings.HasSuffix(option, "user") || strings.HasSuffix(option, "username") {
+		return strings.TrimSpace(value)
+	}
+	return value
 }
 
 // HasCredential reports whether an older revision of cinder.conf contains a credential. The values

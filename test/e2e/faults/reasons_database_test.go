@@ -78,6 +78,10 @@ func (f *caseFixture) migration() {
 		c.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"no_such_option": "x"}}
 	})
 	f.waitCinder(isFalse(v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ReasonUnknownOptions))
+	f.changeCinder(func(c *v1alpha1.Cinder) {
+		c.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"log_dir": "/var/log/cinder"}}
+	})
+	f.waitCinder(isFalse(v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ReasonUnusableOptions))
 	f.changeCinder(func(c *v1alpha1.Cinder) { c.Spec.ExtraConfig = nil })
 	f.waitCinder(isTrue(v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ReasonNoOwnedKeysOverridden))
 }

@@ -107,7 +107,7 @@ var reasonTable = slices.Concat(
 	isTrue(v1alpha1.ConditionDBPurgeReady, v1alpha1.ReasonDBPurgeScheduled, v1alpha1.ReasonDBPurgeSuspended),
 	isFalse(v1alpha1.ConditionDBPurgeReady, v1alpha1.ReasonDBPurgeJobFailed, v1alpha1.ReasonPaused),
 	isTrue(v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ReasonNoOwnedKeysOverridden),
-	isFalse(v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ReasonOwnedKeysOverridden, v1alpha1.ReasonUnknownOptions),
+	isFalse(v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ReasonOwnedKeysOverridden, v1alpha1.ReasonUnknownOptions, v1alpha1.ReasonUnusableOptions),
 	isTrue(v1alpha1.ConditionDeletionProtected, v1alpha1.ReasonPolicyEnforced),
 	isFalse(v1alpha1.ConditionDeletionProtected, v1alpha1.ReasonPolicyNotInstalled),
 	isTrue(v1alpha1.ConditionServicesUp, v1alpha1.ReasonAllServicesUp),

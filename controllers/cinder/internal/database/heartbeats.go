@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -69,7 +70,7 @@ func reportHeartbeats(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool 
 			found += ", such as " + strings.Join(names, ", ")
 		}
 		p.SetFalse(typ, reason, "at the last check, the database had heartbeats from %s; stop them, or name another database in spec.database. "+
-			"The operator goes on by itself 150 seconds after the last heartbeat", found)
+			"The operator goes on by itself 150 seconds after the last heartbeat%s", found, takeoverAdvice(p))
 		return true
 	}
 	checksAgain := job == nil || job.Annotations[render.AnnotationLastCheck] != "" && !jobs.Ended(job) && job.Status.Failed == 0
@@ -78,4 +79,13 @@ func reportHeartbeats(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool 
 		return true
 	}
 	return false
+}
+
+// takeoverAdvice says what may not work after a takeover, as a suffix for a message.
+func takeoverAdvice(p *pass.Pass) string {
+	notes := advice.Takeover(p.ServedSpecs())
+	if len(notes) == 0 || p.Cinder.Status.InstalledRelease != "" {
+		return ""
+	}
+	return ". Before you stop them: " + strings.Join(notes, "; ")
 }

@@ -151,7 +151,8 @@ type UserPassword struct {
 }
 
 // WarnOfLineBreak warns of a password that ends with a line break, which `echo` and most editors
-// add. The operator does not remove it, because the server may have the same password.
+// add. The operator does not remove it, because the server may have the same password. Other stray
+// characters get a note without an event.
 func (p *Pass) WarnOfLineBreak(password UserPassword) {
 	// Without the reference, the events API would merge the warnings about different passwords.
 	w := Warning{Reason: v1alpha1.EventPasswordEndsWithLineBreak, Subject: password.Of, Related: &corev1.ObjectReference{
@@ -163,4 +164,5 @@ func (p *Pass) WarnOfLineBreak(password UserPassword) {
 		p.Facts.CredentialNotes = append(p.Facts.CredentialNotes, w.Note)
 	}
 	p.Warn(w)
+	p.NoteStrayCharacters(password.Secret, password.Key, strings.TrimRight(password.Value, "\r\n"))
 }
