@@ -14,8 +14,9 @@ insmod /virtio_blk.ko
 stty -echo
 
 # disk VOLUME prints the device of a volume. Its serial number is the start of the volume's ID.
+# Another disk can be detached during the search.
 disk() {
-  grep -l "${1:0:20}" /sys/block/vd*/serial | sed 's|/sys/block|/dev|; s|/serial||'
+  grep -ls "${1:0:20}" /sys/block/vd*/serial | sed 's|/sys/block|/dev|; s|/serial||'
 }
 
 # size VOLUME
