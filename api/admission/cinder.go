@@ -123,6 +123,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.caBundle(path.Child("caBundle"), spec.CABundle)
 	c.keyManager(path.Child("keyManager"), spec.KeyManager, spec.KeystoneEnabled())
 	c.internalTenant(path.Child("internalTenant"), spec.InternalTenant)
+	c.volumeTypes(path.Child("volumeTypes"), spec)
 	c.purge(path.Child("dbPurge"), spec.DBPurge)
 	c.gateway(path.Child("gateway"), spec)
 	c.disruptions(path.Child("podDisruptionBudget"), spec)
@@ -175,7 +176,7 @@ func (c *check) keystone(path *field.Path, spec *v1alpha1.CinderSpec) {
 }
 
 func (c *check) internalTenant(path *field.Path, t *v1alpha1.InternalTenantSpec) {
-	if t == nil {
+	if t == nil || t.ProjectName != "" {
 		return
 	}
 	c.required(path.Child("projectID"), t.ProjectID, 0, nil)

@@ -122,6 +122,9 @@ func onlyInSchema(expected string) bool {
 	if regexp.MustCompile(`^spec\.(names|nameTemplates|availabilityZone|nfs\.snapshots|nfs\.additionalExports)\b`).MatchString(expected) {
 		return true
 	}
+	if regexp.MustCompile(`^spec\.(volumeTypes|defaultVolumeType|registration|notifications|api\.tls|api\.auditLog|internalTenant(:|\.projectName))`).MatchString(expected) {
+		return true
+	}
 	blocks := slices.Concat(new(v1alpha1.CinderBackendSpec).StorageBlocks(), new(v1alpha1.CinderBackupBackendSpec).StorageBlocks())
 	return slices.ContainsFunc(blocks, func(b v1alpha1.StorageBlock) bool {
 		return b.Type != "NFS" && b.Type != "RBD" && strings.HasPrefix(expected, "spec."+b.Field()+".")

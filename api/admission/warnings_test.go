@@ -29,7 +29,9 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 		return "networkPolicy: {ingress: [{namespaceSelector: {}}], additionalEgress: [{}, {" + rule + "}]}"
 	}
 	block := func(fields string) string { return egress("to: [{ipBlock: {" + fields + "}}]") }
+	qos := func(fields string) string { return "volumeTypes: [{name: a, qos: {" + fields + "}}]" }
 	const (
+		limits  = "spec.volumeTypes[0].qos.limits"
 		badHost = "spec.gateway.hostname: not valid in an HTTPRoute"
 		badPath = "spec.gateway.path: not valid in an HTTPRoute"
 		rule    = "spec.networkPolicy.additionalEgress[1]."
@@ -54,6 +56,12 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 		"gateway: {hostname: a, parentRef: {name: a, namespace: Gateways}}": "spec.gateway.parentRef.namespace: not valid in an HTTPRoute",
 		"gateway: {hostname: a, parentRef: {name: a, sectionName: HTTPS}}":  "spec.gateway.parentRef.sectionName: not valid in an HTTPRoute",
 		gateway("hostname: a, annotations: {a b: c}"):                       "spec.gateway.annotations: not valid in an HTTPRoute",
+
+		qos("limits: {total_iops_sec: '5', read_bytes_sec_max: '5'}"): "",
+		qos("limits: {maxIOPS: '5'}, consumer: both"):                 "",
+		qos("limits: {maxIOPS: '5'}"):                                 limits + "[maxIOPS]: Nova ignores",
+		qos("limits: {total_bytes_sec: 100Mi}"):                       limits + "[total_bytes_sec]: attachments fail",
+		qos("limits: {total_iops_sec: '5', read_iops_sec: '5'}"):      limits + "[read_iops_sec]: libvirt refuses",
 
 		egress("ports: [{port: 80, endPort: 90}, {port: https}, {}]"):     "",
 		egress("ports: [{protocol: tcp}]"):                                rule + "ports[0].protocol: ",

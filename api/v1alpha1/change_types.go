@@ -101,7 +101,7 @@ const (
 	ChangeApplied ChangeState = "Applied"
 )
 
-// ChangeStatus is a change that restarts pods or migrates the schema.
+// ChangeStatus is a change that restarts pods, migrates the schema or changes volume types.
 type ChangeStatus struct {
 	// id identifies the change. A change that is edited while it waits gets a new ID.
 	// To apply a waiting change at once, set the annotation

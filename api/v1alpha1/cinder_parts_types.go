@@ -20,6 +20,16 @@ type APISpec struct {
 	// Cinder have this role. It has no effect without Keystone. Defaults to false.
 	// +optional
 	ServiceTokenRolesRequired bool `json:"serviceTokenRolesRequired,omitempty"`
+
+	// tls makes the API pods serve HTTPS instead of HTTP, on the same port.
+	// +optional
+	TLS *APITLSSpec `json:"tls,omitempty"`
+
+	// auditLog writes a CADF event for each request with a valid token, and for its
+	// response. Log is the log of the API pods, and Notifications is the bus of
+	// spec.notifications. By default there is no audit log.
+	// +optional
+	AuditLog AuditDestination `json:"auditLog,omitempty"`
 }
 
 // SchedulerSpec configures the scheduler.
@@ -116,16 +126,25 @@ type BarbicanSpec struct {
 
 // InternalTenantSpec is the project and user that own volumes which Cinder creates
 // for itself, such as the image cache's.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.projectName) ? !has(self.projectID) && !has(self.userID) : has(self.projectID) && has(self.userID)",message="set either projectName, or projectID and userID"
 type InternalTenantSpec struct {
 	// projectID is the project's ID (not its name).
-	// +required
+	// +optional
 	// +kubebuilder:validation:MinLength=1
-	ProjectID string `json:"projectID"`
+	ProjectID string `json:"projectID,omitempty"`
 
 	// userID is the user's ID (not its name).
-	// +required
+	// +optional
 	// +kubebuilder:validation:MinLength=1
-	UserID string `json:"userID"`
+	UserID string `json:"userID,omitempty"`
+
+	// projectName is the name of a project in the domain of the service user's project.
+	// The operator gives it an unlimited quota for volumes, and with spec.registration it
+	// also creates the project. The volumes belong to the service user. At most 255
+	// characters.
+	// +optional
+	ProjectName OpenStackName `json:"projectName,omitempty"`
 }
 
 // DBPurgeSpec configures the CronJob that removes old soft-deleted rows from the

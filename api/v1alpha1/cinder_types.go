@@ -18,6 +18,11 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:XValidation:rule="!self.?nameTemplates.?snapshot.hasValue() || !self.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue() && self.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(self.nameTemplates.snapshot) in [self.nameTemplates.snapshot]",message="conflicts with snapshot_name_template in extraConfig or secretConfig; remove that option",fieldPath=".nameTemplates.snapshot"
 // +kubebuilder:validation:XValidation:rule="!self.?availabilityZone.hasValue() && !oldSelf.?availabilityZone.hasValue() || self.?availabilityZone.orValue(self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue() ? '?' : self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue('nova')) in [oldSelf.?availabilityZone.orValue(oldSelf.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue() ? '?' : oldSelf.?extraConfig.?DEFAULT.?storage_availability_zone.orValue('nova'))]",message="cannot be changed, because the volumes keep their zone; without the field, storage_availability_zone in extraConfig is in effect, or else nova",fieldPath=".availabilityZone"
 // +kubebuilder:validation:XValidation:rule="!self.?availabilityZone.hasValue() || !self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue() && self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue(self.availabilityZone) in [self.availabilityZone]",message="conflicts with storage_availability_zone in extraConfig or secretConfig; remove that option",fieldPath=".availabilityZone"
+// +kubebuilder:validation:XValidation:rule="!has(self.defaultVolumeType) || has(self.volumeTypes) && self.volumeTypes.exists(t, t.name == self.defaultVolumeType && !has(t.access))",message="must be the name of an entry of volumeTypes that all projects may use",fieldPath=".defaultVolumeType"
+// +kubebuilder:validation:XValidation:rule="!has(self.registration) || has(self.keystoneEndpoint) && has(self.region) && self.region.matches('[^[:space:]]')",message="requires keystoneEndpoint and region",fieldPath=".registration"
+// +kubebuilder:validation:XValidation:rule="!self.?internalTenant.?projectName.hasValue() || has(self.keystoneEndpoint)",message="requires keystoneEndpoint; without Keystone, set projectID and userID",fieldPath=".internalTenant.projectName"
+// +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || has(self.keystoneEndpoint)",message="requires keystoneEndpoint, because the log names the user",fieldPath=".api.auditLog"
+// +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || self.api.auditLog == 'Log' || has(self.notifications)",message="Notifications requires spec.notifications",fieldPath=".api.auditLog"
 type CinderSpec struct {
 	// openStackRelease is the OpenStack release of the image, such as 2026.1. To start
 	// an upgrade, set the next release here and change the image. The operator needs
@@ -78,6 +83,11 @@ type CinderSpec struct {
 	// +required
 	Messaging MessagingSpec `json:"messaging"`
 
+	// notifications sends events about volumes, snapshots and backups to a message bus,
+	// for example for billing. By default Cinder sends none.
+	// +optional
+	Notifications *NotificationsSpec `json:"notifications,omitempty"`
+
 	// api configures the API service.
 	// +optional
 	API *APISpec `json:"api,omitempty"`
@@ -95,7 +105,7 @@ type CinderSpec struct {
 	// +optional
 	Backup *BackupSpec `json:"backup,omitempty"`
 
-	// jobs configures the migration, purge and service-remove Jobs.
+	// jobs configures the pods of all Jobs, such as the migration and the purge.
 	// +optional
 	Jobs *JobSpec `json:"jobs,omitempty"`
 
@@ -131,6 +141,25 @@ type CinderSpec struct {
 	// region is the region name of the services in Keystone's catalog.
 	// +optional
 	Region string `json:"region,omitempty"`
+
+	// registration lets the operator register this Cinder in Keystone. It requires
+	// keystoneEndpoint and region. By default you do that yourself.
+	// +optional
+	Registration *RegistrationSpec `json:"registration,omitempty"`
+
+	// volumeTypes are the volume types that the operator creates and keeps as specified.
+	// It never deletes a type, and leaves all other types alone. At most 32.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=32
+	VolumeTypes []VolumeTypeSpec `json:"volumeTypes,omitempty"`
+
+	// defaultVolumeType is the entry of volumeTypes for volumes that name no type. The API
+	// restarts with it when that type is ready. Defaults to Cinder's type __DEFAULT__. At
+	// most 255 characters.
+	// +optional
+	DefaultVolumeType OpenStackName `json:"defaultVolumeType,omitempty"`
 
 	// availabilityZone is the zone of the backends that name none, and of new volumes
 	// that name none. It cannot be changed, but you can add it later with the value that
@@ -222,8 +251,9 @@ type CinderSpec struct {
 	// +optional
 	Corrections *CorrectionsSpec `json:"corrections,omitempty"`
 
-	// maintenance lets a change that restarts pods or migrates the schema wait for a
-	// window, or for the end of running work. By default a change acts at once.
+	// maintenance lets a change that restarts pods, migrates the schema or changes volume
+	// types wait for a window, or for the end of running work. By default a change acts
+	// at once.
 	// +optional
 	Maintenance *MaintenanceSpec `json:"maintenance,omitempty"`
 
@@ -246,7 +276,8 @@ type CinderSpec struct {
 type CinderStatus struct {
 	// conditions describe the state of each part. Ready is True when all other
 	// conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
-	// VolumesHealthy, Upgradeable and UpToDate.
+	// VolumesHealthy, Upgradeable, UpToDate, Registered, VolumeTypesReady,
+	// InternalTenantReady and NotificationsReady.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -290,8 +321,8 @@ type CinderStatus struct {
 	// +optional
 	AppliedDigest string `json:"appliedDigest,omitempty"`
 
-	// change is the newest change of the specs that restarts pods or migrates the
-	// schema.
+	// change is the newest change of the specs that restarts pods, migrates the
+	// schema or changes volume types.
 	// +optional
 	Change *ChangeStatus `json:"change,omitempty"`
 
@@ -345,6 +376,11 @@ type CinderStatus struct {
 	// +optional
 	// +listType=atomic
 	Services []ServiceStatus `json:"services,omitempty"`
+
+	// volumeTypes are the states of the volume types of the applied spec.
+	// +optional
+	// +listType=atomic
+	VolumeTypes []VolumeTypeStatus `json:"volumeTypes,omitempty"`
 
 	// corrections are the changes to Cinder's code that are active, missing or
 	// disabled. Services with the same state share an entry. A service is listed only

@@ -30,6 +30,7 @@ const (
 	ReasonSecretsAvailable                 = "SecretsAvailable"
 	ReasonSecretStoreNotReady              = "SecretStoreNotReady"
 	ReasonClusterSecretStoreUnsupported    = "ClusterSecretStoreUnsupported"
+	ReasonWaitingForCertificate            = "WaitingForCertificate"
 	ReasonWaitingForDBCredentials          = "WaitingForDBCredentials"
 	ReasonWaitingForServiceUserCredentials = "WaitingForServiceUserCredentials"
 	ReasonWaitingForMessagingCredentials   = "WaitingForMessagingCredentials"
@@ -130,9 +131,26 @@ const (
 	ReasonNetworkPolicyNotRequired = "NetworkPolicyNotRequired"
 )
 
+// Reasons of Registered, VolumeTypesReady and InternalTenantReady.
+const (
+	ReasonSetupComplete   = "SetupComplete"
+	ReasonSetupInProgress = "SetupInProgress"
+	ReasonSetupRefused    = "SetupRefused"
+	ReasonSetupJobFailed  = "SetupJobFailed"
+)
+
+// Reasons of NotificationsReady.
+const (
+	ReasonBusAvailable     = "BusAvailable"
+	ReasonBusUnavailable   = "BusUnavailable"
+	ReasonNoConsumer       = "NoConsumer"
+	ReasonUsageAuditFailed = "UsageAuditFailed"
+)
+
 // Reasons of HTTPRouteReady.
 const (
 	ReasonHTTPRouteAccepted      = "HTTPRouteAccepted"
+	ReasonBackendTLSNotAccepted  = "BackendTLSNotAccepted"
 	ReasonHTTPRouteNotRequired   = "HTTPRouteNotRequired"
 	ReasonHTTPRouteNotAccepted   = "HTTPRouteNotAccepted"
 	ReasonGatewayAPINotInstalled = "GatewayAPINotInstalled"

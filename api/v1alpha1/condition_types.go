@@ -45,6 +45,23 @@ const (
 	ConditionUpgradeable = "Upgradeable"
 )
 
+// Condition types that a Cinder has only with their field. They are outside the aggregate: existing volumes work without them.
+const (
+	// ConditionRegistered is True when Keystone has what spec.registration asks for.
+	ConditionRegistered = "Registered"
+	// ConditionVolumeTypesReady is True when all volume types match spec.volumeTypes.
+	ConditionVolumeTypesReady = "VolumeTypesReady"
+	// ConditionInternalTenantReady is True when the project of spec.internalTenant.projectName exists and has its quota.
+	ConditionInternalTenantReady = "InternalTenantReady"
+	// ConditionNotificationsReady is True when the bus of spec.notifications takes messages. It needs the reporter.
+	ConditionNotificationsReady = "NotificationsReady"
+)
+
+// CinderOptionalConditions returns the condition types that a Cinder has only with their field. The slice is the caller's.
+func CinderOptionalConditions() []string {
+	return []string{ConditionRegistered, ConditionVolumeTypesReady, ConditionInternalTenantReady, ConditionNotificationsReady}
+}
+
 // Condition types of a CinderBackend and of a CinderBackupBackend.
 const (
 	// ConditionCredentialsReady is True when the storage's credentials are there, or none are needed.

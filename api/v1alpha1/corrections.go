@@ -97,6 +97,10 @@ func Corrections() []Correction {
 			Risk: "Backups, restores and migrations fail for NFS files that belong to another user.",
 		},
 		{
+			Name: "glance-region", Components: []Component{ComponentAPI, ComponentVolume},
+			Risk: "Before 2026.1, Cinder uses the first Glance of the catalog, which can be that of another region.",
+		},
+		{
 			Name: "heartbeat-record", Components: []Component{ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "A pod stays ready while its service cannot write heartbeats.",
 		},
@@ -119,6 +123,10 @@ func Corrections() []Correction {
 		{
 			Name: "nfs-unsupported", Components: []Component{ComponentVolume},
 			Risk: "A request that the NFS driver cannot serve ends in a status of error, also for an attached volume.",
+		},
+		{
+			Name: "notification-queue", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
+			Risk: "While the bus for notifications is down, each operation waits for it, and its notifications are lost.",
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},

@@ -153,9 +153,9 @@ func (s *CinderSpec) EffectiveRegion() string {
 	return strings.TrimSpace(s.Region)
 }
 
-// EffectiveInternalTenant returns the IDs of the internal tenant without white space around them, and nil when unset.
+// EffectiveInternalTenant returns the IDs of the internal tenant without white space around them, and nil if the spec has none.
 func (s *CinderSpec) EffectiveInternalTenant() *InternalTenantSpec {
-	if s.InternalTenant == nil {
+	if s.InternalTenant == nil || s.InternalTenant.ProjectName != "" {
 		return nil
 	}
 	return &InternalTenantSpec{ProjectID: strings.TrimSpace(s.InternalTenant.ProjectID), UserID: strings.TrimSpace(s.InternalTenant.UserID)}

@@ -82,6 +82,8 @@ type ServiceRequest struct {
 	HeaderName, HeaderValue string
 	// BodyLimit is the number of bytes to read of the response. Defaults to 4 KiB.
 	BodyLimit int64
+	// TLS makes the API server use HTTPS. It does not verify the certificate.
+	TLS bool
 }
 
 // ServiceResponse is the response of the Service, or of the API server if it could not reach the

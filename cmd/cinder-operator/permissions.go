@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
@@ -47,6 +48,10 @@ func permissions(scheme *runtime.Scheme, namespace string) ([]clusters.Permissio
 		{Verb: "get", Resource: "namespaces", Name: "kube-system"},
 		// clusters: it reads the addresses of the API servers for network policies
 		{Verb: "get", Group: "discovery.k8s.io", Resource: "endpointslices", Name: "kubernetes", Namespace: "default"},
+	}
+	// controllers/cinder: it tells a Gateway how to verify an API with TLS
+	for _, verb := range []string{"create", "get", "patch"} {
+		all = append(all, clusters.Permission{Verb: verb, Group: gatewayv1.GroupName, Resource: "backendtlspolicies"})
 	}
 	for _, kind := range projection.Kinds() {
 		gvk, err := apiutil.GVKForObject(kind.Object, scheme)

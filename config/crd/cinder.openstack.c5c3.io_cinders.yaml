@@ -80,6 +80,15 @@ spec:
               api:
                 description: api configures the API service.
                 properties:
+                  auditLog:
+                    description: |-
+                      auditLog writes a CADF event for each request with a valid token, and for its
+                      response. Log is the log of the API pods, and Notifications is the bus of
+                      spec.notifications. By default there is no audit log.
+                    enum:
+                    - Log
+                    - Notifications
+                    type: string
                   deployment:
                     description: deployment configures the Deployment.
                     properties:
@@ -888,6 +897,32 @@ spec:
                       lacks the role service. Set it when Nova and all other services that call
                       Cinder have this role. It has no effect without Keystone. Defaults to false.
                     type: boolean
+                  tls:
+                    description: tls makes the API pods serve HTTPS instead of HTTP,
+                      on the same port.
+                    properties:
+                      secretRef:
+                        description: |-
+                          secretRef names a Secret with the keys tls.crt and tls.key, and with ca.crt for a
+                          private authority. A new certificate restarts the API pods, one at a time.
+                        properties:
+                          name:
+                            description: name is the Secret's name.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'must be the name of an object: lower-case
+                                letters, digits, hyphens and dots, with a letter or
+                                digit at both ends'
+                              rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - name
+                        type: object
+                    required:
+                    - secretRef
+                    type: object
                   uwsgi:
                     description: uwsgi configures the uWSGI server.
                     properties:
@@ -2361,6 +2396,17 @@ spec:
                       Defaults to false.
                     type: boolean
                 type: object
+              defaultVolumeType:
+                description: |-
+                  defaultVolumeType is the entry of volumeTypes for volumes that name no type. The API
+                  restarts with it when that type is ready. Defaults to Cinder's type __DEFAULT__. At
+                  most 255 characters.
+                maxLength: 255
+                type: string
+                x-kubernetes-validations:
+                - message: must not be empty, have white space at its ends, or contain
+                    an invisible character
+                  rule: self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')
               deletionProtection:
                 description: |-
                   deletionProtection makes the API server refuse the deletion of this Cinder,
@@ -2534,17 +2580,30 @@ spec:
                     description: projectID is the project's ID (not its name).
                     minLength: 1
                     type: string
+                  projectName:
+                    description: |-
+                      projectName is the name of a project in the domain of the service user's project.
+                      The operator gives it an unlimited quota for volumes, and with spec.registration it
+                      also creates the project. The volumes belong to the service user. At most 255
+                      characters.
+                    maxLength: 255
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be empty, have white space at its ends, or
+                        contain an invisible character
+                      rule: self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')
                   userID:
                     description: userID is the user's ID (not its name).
                     minLength: 1
                     type: string
-                required:
-                - projectID
-                - userID
                 type: object
+                x-kubernetes-validations:
+                - message: set either projectName, or projectID and userID
+                  rule: 'has(self.projectName) ? !has(self.projectID) && !has(self.userID)
+                    : has(self.projectID) && has(self.userID)'
               jobs:
-                description: jobs configures the migration, purge and service-remove
-                  Jobs.
+                description: jobs configures the pods of all Jobs, such as the migration
+                  and the purge.
                 properties:
                   affinity:
                     description: |-
@@ -3225,8 +3284,9 @@ spec:
                 type: object
               maintenance:
                 description: |-
-                  maintenance lets a change that restarts pods or migrates the schema wait for a
-                  window, or for the end of running work. By default a change acts at once.
+                  maintenance lets a change that restarts pods, migrates the schema or changes volume
+                  types wait for a window, or for the end of running work. By default a change acts
+                  at once.
                 properties:
                   waitForIdle:
                     description: |-
@@ -3698,6 +3758,86 @@ spec:
                 x-kubernetes-validations:
                 - message: at least one ingress source must be specified
                   rule: has(self.ingress) && size(self.ingress) > 0
+              notifications:
+                description: |-
+                  notifications sends events about volumes, snapshots and backups to a message bus,
+                  for example for billing. By default Cinder sends none.
+                properties:
+                  queueType:
+                    description: |-
+                      queueType must be the type that the other users of the virtual host give the queue
+                      notifications.info. Defaults to Quorum.
+                    enum:
+                    - Quorum
+                    - Classic
+                    - DurableClassic
+                    type: string
+                  secretRef:
+                    description: |-
+                      secretRef names the Secret with the whole transport URL, such as
+                      rabbit://user:password@host:5672/billing. The key defaults to transport_url.
+                    properties:
+                      key:
+                        description: key is the data key to read. See the parent field
+                          for the default.
+                        type: string
+                      name:
+                        description: name is the Secret's name.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  tls:
+                    description: |-
+                      tls enables TLS for this connection. By default it is not encrypted, whatever
+                      spec.messaging says.
+                    properties:
+                      caBundleSecretRef:
+                        description: |-
+                          caBundleSecretRef names the Secret with the certificate authority. The key
+                          defaults to ca.crt.
+                        properties:
+                          key:
+                            description: key is the data key to read. See the parent
+                              field for the default.
+                            type: string
+                          name:
+                            description: name is the Secret's name.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'must be the name of an object: lower-case
+                                letters, digits, hyphens and dots, with a letter or
+                                digit at both ends'
+                              rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - name
+                        type: object
+                    required:
+                    - caBundleSecretRef
+                    type: object
+                  usageAudit:
+                    description: |-
+                      usageAudit sends a notification for each volume, snapshot and backup after each
+                      period, from a CronJob. Periods are in UTC. By default no usage audit runs.
+                    enum:
+                    - Hourly
+                    - Daily
+                    - Monthly
+                    type: string
+                required:
+                - secretRef
+                type: object
               openStackRelease:
                 description: |-
                   openStackRelease is the OpenStack release of the image, such as 2026.1. To start
@@ -3814,6 +3954,53 @@ spec:
                 description: region is the region name of the services in Keystone's
                   catalog.
                 type: string
+              registration:
+                description: |-
+                  registration lets the operator register this Cinder in Keystone. It requires
+                  keystoneEndpoint and region. By default you do that yourself.
+                properties:
+                  adminSecretRef:
+                    description: |-
+                      adminSecretRef names the Secret with the login of an administrator. It has the keys
+                      username and password, and optionally projectName (admin), userDomainName and
+                      projectDomainName (both Default). Only a Job on the cluster of the pods reads it.
+                      Without the Secret, that Job only checks the registration.
+                    properties:
+                      name:
+                        description: name is the Secret's name.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  internalURL:
+                    description: |-
+                      internalURL is the URL of the internal endpoints, which the hypervisors must reach.
+                      Defaults to publicURL.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a URL with the version of the API, such as
+                        https://cinder.example.org/v3
+                      rule: self.matches(r'^https?://[^\s/@]+(/\S*)?/v3(/[%$]\((project|tenant)_id\)s)?/?$')
+                  publicURL:
+                    description: |-
+                      publicURL is the URL of the public endpoints. Defaults to status.endpoint with the
+                      path v3.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a URL with the version of the API, such as
+                        https://cinder.example.org/v3
+                      rule: self.matches(r'^https?://[^\s/@]+(/\S*)?/v3(/[%$]\((project|tenant)_id\)s)?/?$')
+                required:
+                - adminSecretRef
+                type: object
               reporter:
                 description: reporter configures the Deployment that reads the state
                   of Cinder for the hub.
@@ -5743,6 +5930,154 @@ spec:
                   rule: '!has(self.deployment) || (has(self.deployment.preStopSleepSeconds)
                     ? self.deployment.preStopSleepSeconds : 5) < (has(self.deployment.terminationGracePeriodSeconds)
                     ? self.deployment.terminationGracePeriodSeconds : 900)'
+              volumeTypes:
+                description: |-
+                  volumeTypes are the volume types that the operator creates and keeps as specified.
+                  It never deletes a type, and leaves all other types alone. At most 32.
+                items:
+                  description: |-
+                    VolumeTypeSpec is the whole desired state of a volume type. The operator removes extra
+                    specs, limits, encryption and projects that it does not name.
+                  properties:
+                    access:
+                      description: access makes the type private. By default all projects
+                        may use it.
+                      properties:
+                        projects:
+                          description: projects may use the type. Without projects,
+                            only administrators may. At most 64.
+                          items:
+                            description: ProjectRefSpec names a project.
+                            properties:
+                              domainName:
+                                description: domainName is the name of the project's
+                                  domain. Defaults to Default.
+                                maxLength: 255
+                                type: string
+                                x-kubernetes-validations:
+                                - message: must not be empty, have white space at
+                                    its ends, or contain an invisible character
+                                  rule: self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')
+                              id:
+                                description: id is the ID of the project.
+                                maxLength: 255
+                                type: string
+                                x-kubernetes-validations:
+                                - message: must not be empty, have white space at
+                                    its ends, or contain an invisible character
+                                  rule: self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')
+                              name:
+                                description: name is the name of the project in Keystone.
+                                maxLength: 255
+                                type: string
+                                x-kubernetes-validations:
+                                - message: must not be empty, have white space at
+                                    its ends, or contain an invisible character
+                                  rule: self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')
+                            type: object
+                            x-kubernetes-validations:
+                            - message: set either id, or name with an optional domainName
+                              rule: 'has(self.id) ? !has(self.name) && !has(self.domainName)
+                                : has(self.name)'
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
+                    backend:
+                      description: |-
+                        backend is the name of the CinderBackend that gets the volumes. By default the
+                        scheduler chooses among all backends that match the extra specs.
+                      type: string
+                    description:
+                      description: description is the text that users see. At most
+                        255 characters.
+                      maxLength: 255
+                      type: string
+                    encryption:
+                      description: |-
+                        encryption encrypts the volumes, and needs a key manager. Cinder refuses a change
+                        while the type has volumes.
+                      properties:
+                        cipher:
+                          description: cipher is the algorithm. Defaults to aes-xts-plain64.
+                          type: string
+                        controlLocation:
+                          description: |-
+                            controlLocation says what encrypts the data: front-end is the hypervisor, and
+                            back-end is the storage. Defaults to front-end.
+                          enum:
+                          - front-end
+                          - back-end
+                          type: string
+                        keySize:
+                          description: keySize is the length of the key in bits. Defaults
+                            to 256.
+                          format: int32
+                          minimum: 1
+                          maximum: 2147483647
+                          type: integer
+                        provider:
+                          description: provider is the format. Defaults to luks.
+                          type: string
+                      type: object
+                    extraSpecs:
+                      additionalProperties:
+                        type: string
+                      description: |-
+                        extraSpecs are the properties of the type, such as multiattach: "<is> True". Cinder
+                        refuses a change while the type has volumes. At most 64.
+                      maxProperties: 64
+                      type: object
+                    name:
+                      description: |-
+                        name is the name of the type in Cinder. The operator adopts an existing type with
+                        this name.
+                      maxLength: 255
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must not be empty, have white space at its ends,
+                          or contain an invisible character
+                        rule: self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')
+                    qos:
+                      description: qos limits each volume. A server gets new limits
+                        at its next attachment.
+                      properties:
+                        consumer:
+                          description: |-
+                            consumer enforces the limits: front-end is the hypervisor, and back-end is the
+                            storage. Defaults to front-end.
+                          enum:
+                          - front-end
+                          - back-end
+                          - both
+                          type: string
+                        limits:
+                          additionalProperties:
+                            type: string
+                          description: 'limits are the properties of the QoS spec,
+                            such as total_iops_sec: "500". At most 64.'
+                          maxProperties: 64
+                          type: object
+                          x-kubernetes-validations:
+                          - message: name and consumer are no limits; remove them
+                            rule: '!(''name'' in self) && !(''consumer'' in self)'
+                      required:
+                      - limits
+                      type: object
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .backend
+                    message: conflicts with volume_backend_name in extraSpecs; remove
+                      one of them
+                    rule: '!has(self.backend) || !has(self.extraSpecs) || !(''volume_backend_name''
+                      in self.extraSpecs)'
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
             required:
             - cache
             - database
@@ -5816,6 +6151,26 @@ spec:
               rule: '!self.?availabilityZone.hasValue() || !self.?secretConfig.?DEFAULT.?storage_availability_zone.hasValue()
                 && self.?extraConfig.?DEFAULT.?storage_availability_zone.orValue(self.availabilityZone)
                 in [self.availabilityZone]'
+            - fieldPath: .defaultVolumeType
+              message: must be the name of an entry of volumeTypes that all projects
+                may use
+              rule: '!has(self.defaultVolumeType) || has(self.volumeTypes) && self.volumeTypes.exists(t,
+                t.name == self.defaultVolumeType && !has(t.access))'
+            - fieldPath: .registration
+              message: requires keystoneEndpoint and region
+              rule: '!has(self.registration) || has(self.keystoneEndpoint) && has(self.region)
+                && self.region.matches(''[^[:space:]]'')'
+            - fieldPath: .internalTenant.projectName
+              message: requires keystoneEndpoint; without Keystone, set projectID
+                and userID
+              rule: '!self.?internalTenant.?projectName.hasValue() || has(self.keystoneEndpoint)'
+            - fieldPath: .api.auditLog
+              message: requires keystoneEndpoint, because the log names the user
+              rule: '!self.?api.?auditLog.hasValue() || has(self.keystoneEndpoint)'
+            - fieldPath: .api.auditLog
+              message: Notifications requires spec.notifications
+              rule: '!self.?api.?auditLog.hasValue() || self.api.auditLog == ''Log''
+                || has(self.notifications)'
           status:
             default:
               observedGeneration: -1
@@ -5857,8 +6212,8 @@ spec:
                 x-kubernetes-list-type: map
               change:
                 description: |-
-                  change is the newest change of the specs that restarts pods or migrates the
-                  schema.
+                  change is the newest change of the specs that restarts pods, migrates the
+                  schema or changes volume types.
                 properties:
                   changed:
                     description: |-
@@ -5948,7 +6303,8 @@ spec:
                 description: |-
                   conditions describe the state of each part. Ready is True when all other
                   conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
-                  VolumesHealthy, Upgradeable and UpToDate.
+                  VolumesHealthy, Upgradeable, UpToDate, Registered, VolumeTypesReady,
+                  InternalTenantReady and NotificationsReady.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -6387,6 +6743,24 @@ spec:
                 x-kubernetes-list-map-keys:
                 - backend
                 x-kubernetes-list-type: map
+              volumeTypes:
+                description: volumeTypes are the states of the volume types of the
+                  applied spec.
+                items:
+                  description: VolumeTypeStatus is the state of one entry of spec.volumeTypes.
+                  properties:
+                    message:
+                      description: message says what is wrong, and what to do.
+                      type: string
+                    name:
+                      description: name is the name of the type.
+                      type: string
+                    state:
+                      description: state is Ready, Pending, Refused or NoBackend.
+                      type: string
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               warnings:
                 description: |-
                   warnings are the current problems for which the operator has recorded a

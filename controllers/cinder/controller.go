@@ -32,6 +32,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/setup"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/controllers/orphans"
 	"c5c3.io/cinder-operator/controllers/pipeline"
@@ -113,6 +114,7 @@ type Reconciler struct {
 	changes    *changes.Reconciler
 	database   *database.Reconciler
 	probes     *probes.Prober
+	setup      *setup.Reconciler
 	state      *state.Reconciler
 	conditions conditionMetric
 
@@ -216,6 +218,7 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		protectedAt:   lru.New(maxCached),
 	}
 	r.state = &state.Reconciler{Reports: probes.NewReports(r.probes)}
+	r.setup = setup.New(r.state.Reports.Last, maxCached)
 	version := opts.Version
 	if version != "" {
 		// Like a new build, this option changes the pods of all Cinders.

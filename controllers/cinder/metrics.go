@@ -5,6 +5,7 @@ package cinder
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -30,8 +31,8 @@ func (m conditionMetric) observe(cr *v1alpha1.Cinder) {
 	for _, c := range cr.Status.Conditions {
 		m.WithLabelValues(cr.Name, cr.Namespace, pass.ClusterName(cr), c.Type).Set(conditionValues[c.Status])
 	}
-	if !cr.Spec.ReporterEnabled() {
-		for _, typ := range state.Conditions {
+	for _, typ := range append(v1alpha1.CinderOptionalConditions(), state.Conditions...) {
+		if meta.FindStatusCondition(cr.Status.Conditions, typ) == nil {
 			m.DeleteLabelValues(cr.Name, cr.Namespace, pass.ClusterName(cr), typ)
 		}
 	}

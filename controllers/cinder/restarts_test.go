@@ -97,6 +97,16 @@ var cinderRestarts = []restart{
 	{"spec.internalTenant", "v", "", func(c *v1alpha1.Cinder) {
 		c.Spec.InternalTenant = &v1alpha1.InternalTenantSpec{ProjectID: "p", UserID: "u"}
 	}, nil},
+	{"spec.registration, .volumeTypes", "", "a change of the types waits nevertheless", func(c *v1alpha1.Cinder) {
+		c.Spec.Registration = &v1alpha1.RegistrationSpec{AdminSecretRef: v1alpha1.SecretNameRefSpec{Name: "admin"}}
+		c.Spec.VolumeTypes = []v1alpha1.VolumeTypeSpec{{Name: "standard"}}
+	}, nil},
+	{"spec.notifications", "asvb", "but usageAudit; also for a new URL in its Secret", func(c *v1alpha1.Cinder) {
+		c.Spec.Notifications = &v1alpha1.NotificationsSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "bus"}}
+	}, nil},
+	{"spec.api.auditLog", "a", "so do spec.api.tls, its certificate, and spec.defaultVolumeType", func(c *v1alpha1.Cinder) {
+		c.Spec.API.AuditLog = v1alpha1.AuditToLog
+	}, nil},
 	{"spec.dbPurge", "", "", func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](90)} }, nil},
 	{"spec.maintenance", "", "", openWindow, nil},
 	{"spec.gateway", "", "", func(c *v1alpha1.Cinder) {
@@ -419,6 +429,7 @@ func (s *storage) wantRestarts(line restart, before map[string]string, volumes .
 
 // noLine lists the fields that are not in the table, with the reason.
 var noLine = map[string]string{
+	"Cinder.defaultVolumeType":      "it needs the result of a Job; see setup_test.go",
 	"Cinder.availabilityZone":       "keeps the value in effect",
 	"Cinder.nameTemplates":          "keeps the values in effect",
 	"Cinder.openStackRelease":       "an upgrade, of which the page says more",

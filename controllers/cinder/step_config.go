@@ -42,7 +42,7 @@ func (r *Reconciler) reconcileConfig(ctx context.Context, p *pass.Pass) (ctrl.Re
 // an immutable Secret. If the spec cannot be rendered, the pods keep their last configuration and the
 // pass goes on.
 func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
-	config, err := sharedConfig(ctx, p)
+	config, err := r.sharedConfig(ctx, p)
 	if invalid, ok := errors.AsType[*assembly.InvalidError](err); ok {
 		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", pass.WithNote("the configuration is invalid: "+invalid.Error(), p.Facts.SharedVhostNote))
 		return r.keepMountedConfig(ctx, p)
@@ -68,6 +68,7 @@ func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
 	}
 	p.Facts.ConfigMapName, p.Facts.Config = name, data
 	p.Facts.SecretConfigName, p.Facts.SecretConf = secretName, secretConf
+	p.Facts.NotificationPorts = config.NotificationPorts
 	p.Facts.ConfigKeys = slices.Sorted(maps.Keys(data))
 	if err := errors.Join(
 		p.Scope.PruneRevisions(ctx, &corev1.ConfigMap{}, base, name),
@@ -81,8 +82,11 @@ func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
 }
 
 // sharedConfig reads the inputs of the shared configuration, and renders it.
-func sharedConfig(ctx context.Context, p *pass.Pass) (_ assembly.Config, err error) {
+func (r *Reconciler) sharedConfig(ctx context.Context, p *pass.Pass) (_ assembly.Config, err error) {
 	if p.Facts.CacheServers, err = memcachedServers(ctx, p); err != nil {
+		return assembly.Config{}, err
+	}
+	if p.Facts.SetupOptions, err = r.setup.Options(ctx, p); err != nil {
 		return assembly.Config{}, err
 	}
 	return assembly.SharedConfig(p.Cinder, p.Facts.Facts, func(ref references.Reference) (string, error) {

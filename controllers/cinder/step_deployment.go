@@ -40,6 +40,9 @@ func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctr
 	if err := errors.Join(err, serviceErr, budgetErr); err != nil {
 		return ctrl.Result{}, err
 	}
+	if err := reconcileRouteTLS(ctx, p); err != nil {
+		return ctrl.Result{}, err
+	}
 	if endpoint := network.Endpoint(p.Cinder); endpoint != p.Cinder.Status.Endpoint {
 		p.Cinder.Status.Endpoint = endpoint
 		probes.Reset(p)

@@ -78,6 +78,10 @@ func (r *Reconciler) reconcileHTTPRoute(ctx context.Context, p *pass.Pass) (ctrl
 		p.SetFalse(typ, v1alpha1.ReasonHTTPRouteNotAccepted, "%s%s", message, unsupportedFeatures(live, p.Cinder.Spec.Gateway.ParentRef))
 		return ctrl.Result{}, nil
 	}
+	if p.Facts.RouteTLSProblem != "" {
+		p.SetFalse(typ, v1alpha1.ReasonBackendTLSNotAccepted, "%s", p.Facts.RouteTLSProblem)
+		return ctrl.Result{}, nil
+	}
 	message := routeService.Message
 	if network.TimeoutWasRefused(p.Cinder, live) {
 		message += "; the route has no timeout, because the Gateway or the installed Gateway API does not support one; " +

@@ -46,6 +46,9 @@ func (r *Reconciler) reconcileSecrets(ctx context.Context, p *pass.Pass) (ctrl.R
 	}
 	key := keys[len(keys)-1]
 	p.WarnOfLineBreak(pass.UserPassword{Of: "the database", Secret: secret.Name, Key: key, Value: string(secret.Data[key])})
+	if res, err := reconcileAPICertificate(ctx, p); err != nil || !res.IsZero() {
+		return res, err
+	}
 	return r.reconcileServiceUser(ctx, p)
 }
 
@@ -117,6 +120,10 @@ func reportSecrets(p *pass.Pass, message string) {
 	message = pass.WithNote(pass.WithNote(message, strings.Join(p.Facts.CredentialNotes, "; ")), p.Facts.SharedVhostNote)
 	if p.Facts.HeldBrokerChange != "" {
 		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForMessagingCredentials, "%s", message)
+		return
+	}
+	if p.Facts.CertificateProblem != "" {
+		p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForCertificate, "%s", p.Facts.CertificateProblem)
 		return
 	}
 	p.SetTrue(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonSecretsAvailable, message)

@@ -12,6 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
@@ -85,11 +86,13 @@ func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass
 			{Name: "BackupBackend", Condition: v1alpha1.ConditionBackupBackendReady, StopsOnError: lacksBackends, Run: r.backends.ConfigureBackupBackend},
 			{Name: "Config", Condition: v1alpha1.ConditionSecretsReady, StopsOnError: lacksConfig, Run: r.reconcileConfig},
 			{Name: "Database", Condition: v1alpha1.ConditionDatabaseReady, Run: r.reconcileDatabase},
+			{Name: "Setup", Condition: v1alpha1.ConditionVolumeTypesReady, Run: r.setup.Run},
 			{Name: "Scheduler", Condition: v1alpha1.ConditionSchedulerReady, StopsOnError: (*pass.Pass).Rolling, Run: r.reconcileScheduler},
 			{Name: "VolumeServices", Condition: v1alpha1.ConditionVolumeServicesReady, StopsOnError: (*pass.Pass).Rolling, Run: r.backends.RunVolumeServices},
 			{Name: "BackupService", Condition: v1alpha1.ConditionBackupServiceReady, StopsOnError: (*pass.Pass).Rolling, Run: r.backends.RunBackupService},
 			{Name: "Deployment", Condition: v1alpha1.ConditionDeploymentReady, StopsOnError: (*pass.Pass).Rolling, Run: r.reconcileDeployment},
 			{Name: "DBPurge", Condition: v1alpha1.ConditionDBPurgeReady, StopsOnError: (*pass.Pass).Rolling, Run: r.database.Purge},
+			{Name: "UsageAudit", Condition: v1alpha1.ConditionNotificationsReady, Run: state.RunUsageAudit},
 			{Name: "Reporter", Condition: v1alpha1.ConditionServicesUp, Run: r.state.RunReporter},
 		},
 		Parallel: []step{

@@ -30,9 +30,9 @@ func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 	sequential := []row{
 		{"Secrets", "SecretsReady"}, {"DBConnectionSecret", "SecretsReady"}, {"TransportURLSecret", "SecretsReady"},
 		{"Backends", "BackendsReady"}, {"BackupBackend", "BackupBackendReady"}, {"Config", "SecretsReady"},
-		{"Database", "DatabaseReady"}, {"Scheduler", "SchedulerReady"}, {"VolumeServices", "VolumeServicesReady"},
+		{"Database", "DatabaseReady"}, {"Setup", "VolumeTypesReady"}, {"Scheduler", "SchedulerReady"}, {"VolumeServices", "VolumeServicesReady"},
 		{"BackupService", "BackupServiceReady"}, {"Deployment", "DeploymentReady"}, {"DBPurge", "DBPurgeReady"},
-		{"Reporter", "ServicesUp"},
+		{"UsageAudit", "NotificationsReady"}, {"Reporter", "ServicesUp"},
 	}
 	parallel := []row{
 		{"HTTPRoute", "HTTPRouteReady"}, {"HealthCheck", "CinderAPIReady"}, {"HPA", "HPAReady"},
@@ -46,7 +46,7 @@ func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 	}
 	var conditions []string
 	for _, s := range append(sequential, parallel...) {
-		if s.name != "Reporter" && !slices.Contains(conditions, s.condition) {
+		if !slices.Contains([]string{"Setup", "UsageAudit", "Reporter"}, s.name) && !slices.Contains(conditions, s.condition) {
 			conditions = append(conditions, s.condition)
 		}
 	}

@@ -156,8 +156,20 @@ func (m *member) servicesUp() metav1.Condition {
 	return m.condition(v1alpha1.ConditionServicesUp)
 }
 
+// volumeTypes returns the condition of the volume types if this run changes them, and otherwise True. So a type that
+// Cinder has refused earlier stops no other change.
+func (m *member) volumeTypes() metav1.Condition {
+	const field = "spec.volumeTypes"
+	changed := m.hasRow(changeDigest(field)) || m.change != nil && slices.Contains(m.change.Changed, field)
+	c := meta.FindStatusCondition(m.cinder.Status.Conditions, v1alpha1.ConditionVolumeTypesReady)
+	if c == nil || !changed || m.is(past) {
+		return metav1.Condition{Status: metav1.ConditionTrue}
+	}
+	return *c
+}
+
 func (m *member) healthy() bool {
-	return m.ready() == metav1.ConditionTrue && m.servicesUp().Status == metav1.ConditionTrue
+	return m.ready() == metav1.ConditionTrue && m.servicesUp().Status == metav1.ConditionTrue && m.volumeTypes().Status == metav1.ConditionTrue
 }
 
 // unhealthyBefore reports whether the Cinder could not show that a change is good. A report that is missing
@@ -194,6 +206,9 @@ func (m *member) symptom() string {
 	}
 	if up := m.servicesUp(); up.Status != metav1.ConditionTrue {
 		return "ServicesUp: " + up.Reason
+	}
+	if types := m.volumeTypes(); types.Status != metav1.ConditionTrue {
+		return "VolumeTypesReady: " + types.Reason
 	}
 	return "UpToDate: " + m.condition(v1alpha1.ConditionUpToDate).Reason
 }

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -205,6 +207,8 @@ func (d *decision) watchChange(m *member) {
 		m.set(soaking, whyNone, d.now)
 	case m.schemaFailed() && !m.has(follows): // otherwise the Job may be that of the earlier change
 		d.fail(m, whySchema)
+	case m.applied() && m.volumeTypes().Status == metav1.ConditionFalse:
+		d.fail(m, whyVolumeTypes)
 	case d.reached(m.since().Add(m.wave.deadline)) && d.warm(m.wave):
 		d.fail(m, whyDeadline)
 	}

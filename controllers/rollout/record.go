@@ -112,6 +112,7 @@ const (
 	whyUnhealthyWave
 	whyNoEvidence
 	whyNoRollout
+	whyVolumeTypes
 )
 
 var reasons = map[why]string{
@@ -136,6 +137,7 @@ var reasons = map[why]string{
 	whyNoReport:      "its health is unknown",
 	whyDeadline:      "it was not ready, with its services up, within the progress deadline",
 	whySchema:        "the migration of the schema has failed",
+	whyVolumeTypes:   "its volume types could not be applied",
 	whySoak:          "it became unhealthy during the soak",
 	whyOtherRollout:  "the change has waited for another rollout, so it needs an approval",
 	whyRival:         "a second rollout names its namespace and would hold it, so the change needs an approval",

@@ -47,6 +47,7 @@ func podFilesOf(spec *v1alpha1.CinderSpec, plans ...storage.Plan) *podFiles {
 		render.ConfigDir + "/" + render.KeyPolicy:   spec.PolicyOverrides != nil,
 		render.ConfigDir + "/" + render.KeyLogging:  spec.EffectiveLogging().Format == v1alpha1.LogFormatJSON,
 		render.BrokerCAFile:                         spec.Messaging.TLS != nil,
+		render.NotificationsCAFile:                  spec.Notifications != nil && spec.Notifications.TLS != nil,
 		render.DatabaseCAFile:                       tls.Enabled() && tls.CABundleSecretRef != nil,
 		render.DatabaseCert:                         tls.Enabled() && tls.ClientCertSecretRef != nil,
 		render.DatabaseKeyFile:                      tls.Enabled() && tls.ClientCertSecretRef != nil,

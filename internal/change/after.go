@@ -12,7 +12,7 @@ import (
 
 // Outcome is what the steps of a pass have seen.
 type Outcome struct {
-	// Written says that the schema is migrated and that all Deployments are applied.
+	// Written says that the schema is migrated, that the setup Jobs have ended, and that all Deployments are applied.
 	Written bool
 	// Works says that all services are available with their current configuration.
 	Works bool

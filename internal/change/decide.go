@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -92,7 +93,9 @@ func Decide(in *Input) Plan {
 	if unknown {
 		names = slices.Sorted(maps.Values(in.Services))
 	}
-	if !in.Held() && (next.Installing || len(names) == 0 && (known || held == nil)) {
+	// A change of the volume types restarts nothing, but users see it.
+	harmless := len(names) == 0 && equality.Semantic.DeepEqual(applied.Cinder.VolumeTypes, in.Wanted.Cinder.VolumeTypes)
+	if !in.Held() && (next.Installing || harmless && (known || held == nil)) {
 		if next.Change.Waits() {
 			next.Change, next.Previous = next.Previous, nil // it was reverted
 		}
@@ -154,7 +157,7 @@ func (r *Record) replaceChange(c *Change) {
 }
 
 func (in *Input) situationOf(c *Change, urgent bool) situation {
-	s := situation{urgent: urgent, hasRollout: c.Rollout != nil, goAhead: true}
+	s := situation{urgent: urgent, hasRollout: c.Rollout != nil, goAhead: true, restartsNothing: len(c.Restarts) == 0}
 	if in.Held() {
 		s.held, s.checking = in.Upgrade.Message, in.Upgrade.Pending()
 	}

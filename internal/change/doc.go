@@ -6,7 +6,7 @@
 // Decide returns the Plan of a pass:
 //
 //  1. It finds the specs with which the services run (applied.go). They come from the Record, if the hub can confirm it (trust.go).
-//  2. If the specs on the hub restart no service, they are the plan.
+//  2. If the specs on the hub restart no service and change no volume type, they are the plan.
 //  3. Otherwise the change begins if it is urgent (urgent.go), or if its window, its rollout (rollout.go) and the running work
 //     allow it (wait.go). Until then the plan has the applied specs, so the steps still repair drift and apply rotated credentials.
 //

@@ -38,7 +38,9 @@ func eachWithRenames[T any](applied, wanted map[string]T, list func(*T) []refere
 
 func withRenames[T any](applied, wanted T, list func(*T) []references.Reference, gone Gone) T {
 	was, is := list(&applied), list(&wanted)
-	renamed := slices.DeleteFunc(slices.Clone(was), func(ref references.Reference) bool { return !isRenamed(ref, was, is) })
+	renamed := slices.DeleteFunc(slices.Clone(was), func(ref references.Reference) bool {
+		return ref.Use == references.KeystoneAdmin || !isRenamed(ref, was, is)
+	})
 	if len(renamed) == 0 {
 		return applied
 	}

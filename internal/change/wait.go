@@ -24,6 +24,8 @@ type situation struct {
 	// hasRollout says that a rollout holds the change, and whyNot why it gives no goAhead.
 	hasRollout, goAhead bool
 	whyNot              string
+	// restartsNothing says that the change interrupts no running work.
+	restartsNothing bool
 	// idleSince is the start of the wait for running work; zero if it has not begun.
 	idleSince time.Time
 	// report is the last report, or nil.
@@ -50,7 +52,7 @@ func decideWait(s situation) decision {
 		return decision{state: v1alpha1.ChangeWaitingForWindow, why: "the next maintenance window opens at " + admission.FormatTime(opens), until: opens}
 	case !s.goAhead:
 		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.whyNot}
-	case s.maintenance != nil:
+	case s.maintenance != nil && !s.restartsNothing:
 		since := s.idleSince
 		if since.IsZero() || since.Before(opens) {
 			since = s.now

@@ -37,6 +37,13 @@ type Facts struct {
 	// CABundle has the certificates of spec.caBundle in PEM format.
 	CABundle string
 
+	// APICertificateName is the name of the immutable Secret with the certificate of spec.api.tls.
+	APICertificateName string
+
+	// SetupOptions are the options of [DEFAULT] that a setup Job must confirm first: OptionDefaultVolumeType,
+	// OptionInternalProject and OptionInternalUser.
+	SetupOptions map[string]string
+
 	// These fields are digests of the credentials that the services use. AuthtokenHash is empty
 	// without Keystone.
 	DBConnectionHash string
@@ -53,6 +60,9 @@ type Facts struct {
 	BrokerPort int32
 	// BrokerPorts are all ports of the message broker. An empty list means BrokerPort only.
 	BrokerPorts []int32
+	// NotificationPorts are the ports of the bus for notifications.
+	NotificationPorts []int32
+
 	// CacheServers are the memcached servers from the status of a managed Memcached, as host:port.
 	// An empty list means the servers of spec.cache.
 	CacheServers []string
@@ -72,6 +82,13 @@ type Facts struct {
 	// then owns the replica count.
 	LiveReplicas *int32
 }
+
+// The keys of Facts.SetupOptions.
+const (
+	OptionDefaultVolumeType = "default_volume_type"
+	OptionInternalProject   = "cinder_internal_tenant_project_id"
+	OptionInternalUser      = "cinder_internal_tenant_user_id"
+)
 
 // Backend is a volume backend or a backup target that has a rendered Secret.
 type Backend struct {

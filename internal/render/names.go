@@ -100,6 +100,25 @@ func DBContractName(cinder string) string { return FitName(MaxName, cinder, "db-
 // DBPurgeName returns the name of the CronJob that purges deleted rows.
 func DBPurgeName(cinder string) string { return FitName(MaxCronJobName, cinder, "db-purge") }
 
+// UsageAuditName returns the name of the CronJob of the usage audit.
+func UsageAuditName(cinder string) string { return FitName(MaxCronJobName, cinder, "usage-audit") }
+
+// The setup Jobs. Each value is the end of the Job's name.
+const (
+	SetupRegistration   = "registration"
+	SetupVolumeTypes    = "volume-types"
+	SetupInternalTenant = "internal-tenant"
+)
+
+// SetupName returns the name of a setup Job.
+func SetupName(cinder, task string) string { return FitName(MaxName, cinder, task) }
+
+// APICertificateBase returns the base name of the immutable Secrets with the certificate of the API.
+func APICertificateBase(cinder string) string { return cinder + "-api-certificate" }
+
+// APIAuthorityName returns the name of the ConfigMap with which a Gateway verifies the API.
+func APIAuthorityName(cinder string) string { return cinder + "-api-authority" }
+
 // ServiceRemoveName returns the name of the Job that removes the volume service of a backend from
 // the service registry.
 func ServiceRemoveName(cinder, backend string) string {

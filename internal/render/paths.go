@@ -34,6 +34,12 @@ const (
 
 	BrokerCADir  = "/etc/rabbitmq-ca"
 	BrokerCAFile = BrokerCADir + "/ca.crt"
+
+	NotificationsCADir  = "/etc/notifications-ca"
+	NotificationsCAFile = NotificationsCADir + "/ca.crt"
+
+	APICertificateDir = "/etc/cinder-api-tls"
+	KeystoneAdminDir  = "/etc/keystone-admin"
 )
 
 // Keys of the ConfigMap with the shared configuration.
@@ -65,8 +71,19 @@ const (
 	KeyPassword     = "password"
 )
 
+// KeyTrustedCertificates has the certificate of the API and its authority, in the Secret with that certificate.
+const KeyTrustedCertificates = "trusted.crt"
+
 // APIPort is the port of the API on the pods and on the Service.
 const APIPort int32 = 8776
 
 // HealthPath is the path of the API's health check. It needs no authentication.
 const HealthPath = "/healthcheck"
+
+// Scheme returns the scheme of the API's URLs.
+func Scheme(tls bool) string {
+	if tls {
+		return "https"
+	}
+	return "http"
+}

@@ -64,6 +64,8 @@ func (r *Report) Summary(now time.Time) string {
 	}
 	note(r.Services.ReadOnly, r.Services.Items)
 	note(r.Corrections.Items)
+	note(r.TypeDigests.Items, r.UnservedTypes.Items)
+	note(r.Notifications.Fresh(now), r.Notifications.Error, r.Notifications.Consumed)
 	for _, pool := range r.Pools.Items {
 		percent, known := pool.FullPercent()
 		note(pool.Host, pool.Full, pool.Down, known, math.Round(percent))

@@ -43,6 +43,9 @@ func Parse(body []byte, now time.Time) (*Report, error) {
 	r.Pools.clean(now)
 	r.Work.clean(now)
 	r.Corrections.clean(now)
+	for _, part := range r.parts() {
+		part.clean(now)
+	}
 	return r, nil
 }
 
@@ -55,6 +58,8 @@ func (r *Report) Or(earlier *Report) *Report {
 	keep(&r.Services, earlier.Services, &r.Services.Part)
 	keep(&r.Pools, earlier.Pools, &r.Pools.Part)
 	keep(&r.Work, earlier.Work, &r.Work.Part)
+	keep(&r.UnservedTypes, earlier.UnservedTypes, &r.UnservedTypes.Part)
+	keep(&r.Notifications, earlier.Notifications, &r.Notifications.Part)
 	if r.Corrections.served() {
 		keep(&r.Corrections, earlier.Corrections, &r.Corrections.Part)
 	}
@@ -74,7 +79,7 @@ func (p *Part) clean(now time.Time) {
 		p.ReadAt = now.Add(-seconds(*age))
 	}
 	p.IntervalSeconds = min(max(p.IntervalSeconds, 0), maxSeconds)
-	if !slices.Contains([]Failure{DatabaseFailed, BrokerFailed, SchedulerFailed}, p.Error) {
+	if !slices.Contains([]Failure{DatabaseFailed, BrokerFailed, SchedulerFailed, LoginFailed, QueueFailed}, p.Error) {
 		p.Error = ""
 	}
 }

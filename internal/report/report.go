@@ -27,6 +27,7 @@ type Report struct {
 	Work     Work     `json:"work"`
 	// Corrections is empty in the report of an older reporter.
 	Corrections Corrections `json:"corrections"`
+	Optional
 }
 
 // Complete reports whether the reporter has tried to read every part that it has.
@@ -58,6 +59,9 @@ const (
 	DatabaseFailed  Failure = "database"
 	BrokerFailed    Failure = "broker"
 	SchedulerFailed Failure = "scheduler"
+	// Only the bus for notifications has these two.
+	LoginFailed Failure = "login"
+	QueueFailed Failure = "queue"
 )
 
 // A part is valid for three of its intervals, within these limits.

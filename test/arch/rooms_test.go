@@ -94,10 +94,12 @@ var rooms = []room{
 	{folder: "controllers/annotations", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 	{folder: "controllers/cinder", may: join(belowSteps, []string{
 		"controllers/orphans", "controllers/rollout", steps + "changes", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes", steps + "state",
+		steps + "setup",
 	})},
 	{folder: steps + "deprecated", may: []string{"api/v1alpha1"}},
 	{folder: steps + "pass", may: belowSteps},
 	{folder: steps + "jobs", may: belowSteps},
+	{folder: steps + "setup", may: join(belowSteps, []string{steps + "jobs", "internal/report"})},
 	{folder: steps + "sharing", may: belowSteps},
 	{folder: steps + "probes", may: join(belowSteps, []string{"internal/report"})},
 	{folder: steps + "state", may: join(belowSteps, []string{"internal/report", steps + "jobs", steps + "probes"})},

@@ -41,8 +41,12 @@ func (c *Connection) ServiceProxy(ctx context.Context, req target.ServiceRequest
 	if err := c.Check(); err != nil && !errors.Is(err, transport.ErrUnresponsive) {
 		return out, err
 	}
+	service := req.Name + ":" + req.Port
+	if req.TLS {
+		service = "https:" + service
+	}
 	err = c.callWithDeadline(ctx, func(ctx context.Context) error {
-		at := c.reg.Server.JoinPath("api/v1/namespaces", req.Namespace, "services", req.Name+":"+req.Port, "proxy", req.Path)
+		at := c.reg.Server.JoinPath("api/v1/namespaces", req.Namespace, "services", service, "proxy", req.Path)
 		code, header, body, err := transport.Get(ctx, c.httpClient, at, map[string]string{req.HeaderName: req.HeaderValue}, cmp.Or(req.BodyLimit, serviceBodyLimit))
 		if err != nil {
 			return fmt.Errorf("get Service %s/%s: %w", req.Namespace, req.Name, err)

@@ -4,6 +4,7 @@
 package assembly
 
 import (
+	"fmt"
 	"strings"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -46,6 +47,8 @@ type Config struct {
 	SecretConf string
 	// Extra says what became of spec.extraConfig.
 	Extra conf.Extra
+	// NotificationPorts are the ports of the bus for notifications.
+	NotificationPorts []int32
 }
 
 // InvalidError says that the configuration cannot be rendered until the user changes the spec or an object
@@ -60,7 +63,7 @@ func SharedConfig(c *v1alpha1.Cinder, f render.Facts, read func(references.Refer
 	if ca := c.Spec.CABundle; ca != nil && ca.SecretRef == nil && ca.ConfigMapRef == nil {
 		return Config{}, &InvalidError{"spec.caBundle names no certificates; set secretRef or configMapRef"}
 	}
-	var policy string
+	var policy, notificationsURL string
 	var err error
 	byField := map[string]string{}
 	for _, ref := range references.OfCinder(&c.Spec) {
@@ -69,6 +72,8 @@ func SharedConfig(c *v1alpha1.Cinder, f render.Facts, read func(references.Refer
 			policy, err = read(ref)
 		case references.CABundle:
 			f.CABundle, err = read(ref)
+		case references.Notifications:
+			notificationsURL, err = read(ref)
 		case references.Option:
 			byField[ref.Field()], err = read(ref)
 		}
@@ -87,5 +92,22 @@ func SharedConfig(c *v1alpha1.Cinder, f render.Facts, read func(references.Refer
 	if config.SecretConf, err = conf.Secret(&c.Spec, values); err != nil {
 		return Config{}, &InvalidError{err.Error()}
 	}
+	if spec := c.Spec.Notifications; spec != nil {
+		if err := config.addNotifications(spec, strings.TrimSpace(notificationsURL)); err != nil {
+			return Config{}, &InvalidError{fmt.Sprintf("Secret %s of spec.notifications: %s", spec.SecretRef.Name, err)}
+		}
+	}
 	return config, nil
+}
+
+// addNotifications appends the URL to secret.conf, so it takes precedence over a URL in spec.secretConfig.
+func (c *Config) addNotifications(spec *v1alpha1.NotificationsSpec, transportURL string) error {
+	transport, err := urls.ParseTransport(transportURL)
+	if err != nil {
+		return err
+	}
+	text, err := conf.NotificationsSecret(spec, transportURL)
+	c.SecretConf += text
+	c.NotificationPorts = transport.Ports
+	return err
 }

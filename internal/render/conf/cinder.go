@@ -35,6 +35,9 @@ func Scheduler(c *v1alpha1.Cinder) (string, error) {
 func base(c *v1alpha1.Cinder, f render.Facts) *ini.Document {
 	doc := ini.New()
 	setDefaults(doc, c)
+	for name, value := range f.SetupOptions {
+		doc.Set(ini.DefaultSection, name, value)
+	}
 	for _, section := range []string{"cinder_sys_admin", "privsep_osbrick"} {
 		doc.Set(section, "capabilities", "")
 		doc.Set(section, "helper_command", "privsep-helper --config-file "+render.SharedConf+" --config-dir "+render.ConfigDir)
@@ -42,7 +45,7 @@ func base(c *v1alpha1.Cinder, f render.Facts) *ini.Document {
 	doc.Set("coordination", "backend_url", "file://"+render.StateDir+"/coordination")
 	setDatabase(doc, c)
 	doc.Set("oslo_concurrency", "lock_path", render.StateDir+"/tmp")
-	doc.Set("oslo_messaging_notifications", "driver", "noop")
+	setNotifications(doc, c)
 	for _, key := range []string{"rabbit_quorum_queue", "rabbit_transient_quorum_queue", "use_queue_manager"} {
 		doc.Set("oslo_messaging_rabbit", key, "true")
 	}
@@ -100,8 +103,8 @@ func setDefaults(doc *ini.Document, c *v1alpha1.Cinder) {
 		set("glance_api_servers", strings.TrimSpace(c.Spec.GlanceEndpoint))
 	}
 	if t := c.Spec.EffectiveInternalTenant(); t != nil {
-		set("cinder_internal_tenant_project_id", t.ProjectID)
-		set("cinder_internal_tenant_user_id", t.UserID)
+		set(render.OptionInternalProject, t.ProjectID)
+		set(render.OptionInternalUser, t.UserID)
 	}
 	if logging.Format == v1alpha1.LogFormatJSON {
 		// With this option oslo.log ignores default_log_levels, so logging.ini sets the levels.

@@ -36,6 +36,7 @@ func setIdentity(doc *ini.Document, c *v1alpha1.Cinder) {
 			set("region_name", region)
 		}
 	}
+	setRegion(doc, c)
 	doc.Set("nova", "interface", "internal")
 	// Without a timeout, a Nova that does not answer would hold a volume and its lock forever.
 	doc.Set("nova", "timeout", "120")
@@ -70,6 +71,18 @@ func sharedPassword(section string) string {
 		next = "set spec.secretConfig.nova.password"
 	}
 	return " (this user logs in with the password of spec.serviceUser; " + next + ")"
+}
+
+// setRegion names the region of Glance and Barbican, in case Cinder looks for them in the catalog.
+func setRegion(doc *ini.Document, c *v1alpha1.Cinder) {
+	region := c.Spec.EffectiveRegion()
+	if region == "" {
+		return
+	}
+	doc.Set("glance", "region_name", region)
+	if specSets(&c.Spec, sectionKeyManager, "backend") {
+		doc.Set("barbican", "barbican_region_name", region)
+	}
 }
 
 // setTokenValidation sets how the API checks the tokens of clients.

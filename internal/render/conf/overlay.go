@@ -34,10 +34,11 @@ var tunable = []string{
 	"[DEFAULT] service_down_time",
 	// The schema allows these three only with the value of their field.
 	"[DEFAULT] snapshot_name_template", "[DEFAULT] storage_availability_zone", "[DEFAULT] volume_name_template",
-	"[barbican] send_service_user_token", "[barbican_service_user] auth_section",
+	"[barbican] barbican_region_name", "[barbican] send_service_user_token", "[barbican_service_user] auth_section",
 	"[database] max_overflow", "[database] max_pool_size", "[database] pool_timeout",
-	"[glance] auth_section",
+	"[glance] auth_section", "[glance] region_name",
 	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] service_type",
+	"[oslo_messaging_notifications] retry",
 	"[oslo_middleware] enable_proxy_headers_parsing",
 }
 

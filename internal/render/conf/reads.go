@@ -11,6 +11,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/ini"
 )
 
 // SameFor reports whether a process reads the same values from two revisions of the shared
@@ -99,6 +100,16 @@ func renderedOptions(text string) iter.Seq[setting] {
 	}
 }
 
+// DefaultOption returns the value of an option of [DEFAULT] in a rendered cinder.conf, or an empty string.
+func DefaultOption(cinderConf, name string) string {
+	for option := range renderedOptions(cinderConf) {
+		if option.section == ini.DefaultSection && option.name == name {
+			return strings.ReplaceAll(render.Unquote(option.value), `\$`, "$")
+		}
+	}
+	return ""
+}
+
 // reads reports whether a process reads an option. It returns true for every option that it does
 // not know, because a needless restart is safer than an old value. loggedIn is the result of
 // ReadsIdentity.
@@ -120,7 +131,7 @@ func reads(process v1alpha1.Component, section, option string, loggedIn bool) bo
 		return volume // the volume service creates the volumes of the image cache
 	case option == "glance_api_servers" || option == "glance_ca_certificates_file":
 		return api || volume
-	case strings.HasPrefix(option, "osapi_"):
+	case strings.HasPrefix(option, "osapi_"), option == render.OptionDefaultVolumeType:
 		return api
 	case strings.HasPrefix(option, "scheduler_"):
 		return process == v1alpha1.ComponentScheduler

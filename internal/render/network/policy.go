@@ -45,7 +45,7 @@ type Peers struct {
 
 // Policy renders the NetworkPolicy for all pods of a Cinder, including the pods of Jobs. It returns
 // nil without spec.networkPolicy. The egress rules have a fixed order: DNS, database, memcached,
-// message broker, Keystone, Glance, Barbican, other addresses of OpenStack, the storage, and then the
+// message brokers, Keystone, Glance, Barbican, other addresses of OpenStack, the storage, and then the
 // rules of the spec. The error is ErrNoIngress, or it names the field with an invalid port or
 // network.
 func Policy(c *v1alpha1.Cinder, f render.Facts, peers Peers) (*networkingv1.NetworkPolicy, error) {
@@ -127,6 +127,9 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 		networkingv1.NetworkPolicyEgressRule{Ports: tcp(cache...)},
 		networkingv1.NetworkPolicyEgressRule{Ports: tcp(f.EffectiveBrokerPorts()...)})
 
+	if len(f.NotificationPorts) > 0 {
+		rules = append(rules, networkingv1.NetworkPolicyEgressRule{Ports: tcp(f.NotificationPorts...)})
+	}
 	services, err := openStackRules(c)
 	if err != nil {
 		return nil, err

@@ -133,5 +133,8 @@ func Endpoint(c *v1alpha1.Cinder) string {
 // ServiceEndpoint returns the URL of the API's Service inside the cluster, without a trailing
 // slash.
 func ServiceEndpoint(c *v1alpha1.Cinder) string {
-	return "http://" + c.Name + "." + c.Namespace + ".svc.cluster.local:8776"
+	return render.Scheme(c.Spec.APITLS() != nil) + "://" + ServiceHost(c) + ":8776"
 }
+
+// ServiceHost returns the host name of the API's Service.
+func ServiceHost(c *v1alpha1.Cinder) string { return c.Name + "." + c.Namespace + ".svc.cluster.local" }

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/storage"
@@ -45,6 +47,12 @@ const (
 	Option
 	// Storage is an input of a storage driver.
 	Storage
+	// Notifications is the URL of the bus for notifications.
+	Notifications
+	// APICertificate is the certificate of the API.
+	APICertificate
+	// KeystoneAdmin is the login of an administrator. Only a Job may read it, and it need not exist.
+	KeystoneAdmin
 )
 
 // Reference is a field of a spec that names a Secret or a ConfigMap.
@@ -85,6 +93,18 @@ func OfCinder(spec *v1alpha1.CinderSpec) []Reference {
 	}
 	if user := spec.ServiceUser; user != nil {
 		add(ServiceUser, Secret, user.SecretRef.Name, user.SecretRef.EffectiveKey(v1alpha1.DefaultPasswordKey), "serviceUser", "secretRef")
+	}
+	if r := spec.Registration; r != nil {
+		add(KeystoneAdmin, Secret, r.AdminSecretRef.Name, "", "registration", "adminSecretRef")
+	}
+	if n := spec.Notifications; n != nil {
+		add(Notifications, Secret, n.SecretRef.Name, n.SecretRef.EffectiveKey(render.KeyTransportURL), "notifications", "secretRef")
+	}
+	if n := spec.Notifications; n != nil && n.TLS != nil {
+		add(Unread, Secret, n.TLS.CABundleSecretRef.Name, "", "notifications", "tls", "caBundleSecretRef")
+	}
+	if tls := spec.APITLS(); tls != nil {
+		add(APICertificate, Secret, tls.SecretRef.Name, corev1.TLSCertKey, "api", "tls", "secretRef")
 	}
 	if policy := spec.PolicyOverrides; policy != nil && policy.ConfigMapRef != nil {
 		add(Policy, ConfigMap, policy.ConfigMapRef.Name, render.KeyPolicy, "policyOverrides", "configMapRef")
@@ -142,5 +162,5 @@ func Names(refs []Reference, kind Kind) []string {
 
 // Read returns the references whose objects the operator reads.
 func Read(refs []Reference) []Reference {
-	return slices.DeleteFunc(slices.Clone(refs), func(ref Reference) bool { return ref.Use == Unread })
+	return slices.DeleteFunc(slices.Clone(refs), func(ref Reference) bool { return ref.Use == Unread || ref.Use == KeystoneAdmin })
 }

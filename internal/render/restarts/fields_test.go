@@ -38,6 +38,11 @@ var restartsNothing = slices.Concat(
 	below("Cinder.jobs", "resources", "priorityClassName", "nodeSelector.*", "tolerations.0", "affinity", "podLabels.*", "podAnnotations.*"),
 	below("Cinder.reporter", "enabled", "resources"),
 	below("Cinder.dbPurge", "retentionDays", "schedule", "suspend"),
+	below("Cinder", "notifications.usageAudit", "registration.adminSecretRef.name", "registration.publicURL", "registration.internalURL"),
+	// A Job applies them. change.Decide lets them wait nevertheless.
+	below("Cinder.volumeTypes.0", "name", "description", "backend", "extraSpecs.*", "qos.consumer", "qos.limits.*"),
+	below("Cinder.volumeTypes.0.encryption", "provider", "cipher", "keySize", "controlLocation"),
+	below("Cinder.volumeTypes.0.access.projects.0", "id", "name", "domainName"),
 	// The HTTPRoute and the NetworkPolicy.
 	below("Cinder.gateway", "parentRef.name", "parentRef.namespace", "parentRef.sectionName", "hostname", "requestTimeoutSeconds", "annotations.*"),
 	below("Cinder.networkPolicy", "ingress.0.namespaceSelector", "ingress.0.podSelector", "additionalEgress.0"),

@@ -88,7 +88,16 @@ func standInFacts(c *v1alpha1.Cinder) (render.Facts, error) {
 			f.TransportURLHash = content(ref)
 		case references.ServiceUser:
 			f.AuthtokenHash = content(ref)
+		case references.APICertificate:
+			f.APICertificateName = content(ref)
 		}
+	}
+	f.SetupOptions = map[string]string{}
+	if name := c.Spec.DefaultVolumeType; name != "" {
+		f.SetupOptions[render.OptionDefaultVolumeType] = string(name)
+	}
+	if name := c.Spec.InternalProjectName(); name != "" {
+		f.SetupOptions[render.OptionInternalProject] = standIn(string(name))
 	}
 	if ref := c.Spec.Messaging.ClusterRef; ref != nil {
 		f.TransportURLHash = standIn("RabbitmqCluster", ref.Name)
@@ -123,6 +132,9 @@ func renderStorage(s assembly.Storage, children *memory) (render.Backend, error)
 
 // content returns the stand-in for the value of a reference. It is valid as a password and as a policy file.
 func content(ref references.Reference) string {
+	if ref.Use == references.Notifications {
+		return "rabbit://user:password@host:5672/" + standIn(ref.Name, ref.Key)
+	}
 	return "key_" + standIn(string(ref.Kind), ref.Name, ref.Key) + ": value"
 }
 

@@ -18,6 +18,9 @@ import (
 // with an underscore are shared code.
 const correctionsDir = "corrections/"
 
+// setupFiles are the patterns of the files of the setup Jobs. They share one module with the reporter.
+const setupFiles = "cinder_setup/* reporter/type_digests.py"
+
 // Pod has the properties of a pod that decide which files it runs.
 type Pod struct {
 	Component v1alpha1.Component
@@ -25,6 +28,12 @@ type Pod struct {
 	Storage storage.ProbeTest
 	// Keystone says that the API checks tokens.
 	Keystone bool
+	// AuditLog says that the API writes an audit log.
+	AuditLog bool
+	// Notifications says that the Cinder has spec.notifications.
+	Notifications bool
+	// IgnoresGlanceRegion says that the Cinder has a region, and that its release would take any Glance.
+	IgnoresGlanceRegion bool
 	// HostAccess says that the pod is root on its node.
 	HostAccess bool
 	// Script is the script that a Job runs, if any.
@@ -52,11 +61,16 @@ var runBy = []struct {
 	// The class of a backend of the type Driver may be any subclass of the NFS driver.
 	{"corrections/_nfs.py corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},
 	{"keystone corrections/keystone_url.py corrections/access_rules.py", func(p Pod) bool { return p.Keystone }},
+	{"cinder_audit.py audit-map.conf", func(p Pod) bool { return p.AuditLog }},
+	{"corrections/notification_queue.py", func(p Pod) bool { return p.Notifications }},
+	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
 	{"corrections/_refusals.py", in(api, volume, backup)},
 	{"start sudo sitecustomize.py corrections/*", in(api, scheduler, volume, backup)},
 	{"backend-usage", func(p Pod) bool { return p.Script == "backend-usage" }},
 	{"check-heartbeats", func(p Pod) bool { return p.Script == "check-heartbeats" }},
+	{"cinder_usage.py", func(p Pod) bool { return p.Script == "cinder_usage.py" }},
+	{setupFiles, func(p Pod) bool { return p.Script == "cinder_setup" }},
 }
 
 func in(components ...v1alpha1.Component) func(Pod) bool {

@@ -31,7 +31,7 @@ import (
 // The last pattern matches the Python packages without their subfolders. The name of a folder would
 // leave out the files that begin with an underscore.
 //
-//go:embed backend-usage check-heartbeats health host-access.conf keystone on-host start sudo *.py */*.py
+//go:embed audit-map.conf backend-usage check-heartbeats health host-access.conf keystone on-host start sudo *.py */*.py
 var embedded embed.FS
 
 // fileDetaching has a line with the host name of each backend that is being detached. The script health
@@ -131,9 +131,11 @@ var files = sync.OnceValue(func() map[string]string {
 		}
 	}
 	data := map[string]string{fileProbes: string(must(json.Marshal(probes)))}
-	for _, path := range slices.Concat(must(fs.Glob(embedded, "*")), must(fs.Glob(embedded, correctionsDir+"*"))) {
-		if !must(fs.Stat(embedded, path)).IsDir() {
-			data[path] = string(must(embedded.ReadFile(path)))
+	for _, pattern := range append(strings.Fields(setupFiles), "*", correctionsDir+"*") {
+		for _, path := range must(fs.Glob(embedded, pattern)) {
+			if !must(fs.Stat(embedded, path)).IsDir() {
+				data[path] = string(must(embedded.ReadFile(path)))
+			}
 		}
 	}
 	return data

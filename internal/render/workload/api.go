@@ -4,6 +4,7 @@
 package workload
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -25,20 +26,32 @@ const PortName = "api"
 // keystoneScript has the probes of an API with Keystone.
 const keystoneScript = render.ScriptsDir + "/keystone"
 
+// loopbackPort is where an API with TLS also serves plain HTTP, for that script alone.
+const loopbackPort = "8777"
+
+// auditDrivers has the driver of oslo.messaging for each destination of the audit log.
+var auditDrivers = map[v1alpha1.AuditDestination]string{v1alpha1.AuditToLog: "log", v1alpha1.AuditToNotifications: "messagingv2"}
+
 // API renders the Deployment of the API. It does not set AnnotationInstalledRelease: an upgrade
 // rolls out the API last, so the API starts with the new RPC versions of its peers.
 func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m := serviceMounts(c, f)
-	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentAPI, Keystone: c.Spec.KeystoneEnabled()})
+	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentAPI, Keystone: c.Spec.KeystoneEnabled(), AuditLog: c.Spec.AuditLog() != ""})
+	if c.Spec.APITLS() != nil {
+		m.add(volumeAPICertificate, render.APICertificateDir, true, secret(f.APICertificateName))
+	}
+	if to := c.Spec.AuditLog(); to != "" {
+		m.env = append(m.env, corev1.EnvVar{Name: "OS_AUDIT_MIDDLEWARE_NOTIFICATIONS__DRIVER", Value: auditDrivers[to]})
+	}
 	// The CORS middleware reads the configuration separately, from this path. The mount hides a
 	// file that the image may have there.
 	m.mounts = append(m.mounts, corev1.VolumeMount{
 		Name: volumeConfig, MountPath: render.DefaultConf, SubPath: render.KeyCinderConf, ReadOnly: true,
 	})
-	liveness, readiness := healthcheck(15, 4), healthcheck(10, 3)
+	liveness, readiness := healthcheck(c, 15, 4), healthcheck(c, 10, 3)
 	if c.Spec.KeystoneEnabled() {
-		askKeystone(liveness, "alive", 60)
-		askKeystone(readiness, "ready", 180)
+		askKeystone(c, liveness, "alive", 60)
+		askKeystone(c, readiness, "ready", 180)
 	}
 	return deployment(c, f, service{
 		name:      c.Name,
@@ -51,7 +64,7 @@ func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 			Command:        uwsgi(c),
 			Env:            append(credentials(c), m.env...),
 			Ports:          []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},
-			StartupProbe:   healthcheck(5, 60),
+			StartupProbe:   healthcheck(c, 5, 60),
 			LivenessProbe:  liveness,
 			ReadinessProbe: readiness,
 			VolumeMounts:   m.mounts,
@@ -73,9 +86,7 @@ func APIReplicas(c *v1alpha1.Cinder, live *int32) int32 {
 func uwsgi(c *v1alpha1.Cinder) []string {
 	settings := c.Spec.EffectiveUWSGI()
 	number := func(n int32) string { return strconv.Itoa(int(n)) }
-	command := []string{
-		start, "uwsgi",
-		"--http", ":" + number(render.APIPort),
+	command := slices.Concat([]string{start, "uwsgi"}, listeners(c), []string{
 		"--master",
 		// By default uWSGI reloads on SIGTERM, and --die-on-term makes it stop. The hook lets each
 		// worker finish its current request, so that no operation is interrupted. The client does
@@ -99,7 +110,7 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 		"--http-timeout", number(requestTimeout(c)),
 		"--processes", number(settings.Processes),
 		"--threads", number(settings.Threads),
-	}
+	})
 	if settings.HTTPKeepAlive && settings.HTTPKeepAliveTimeout != nil {
 		command = append(command, "--http-keepalive="+number(*settings.HTTPKeepAliveTimeout))
 	} else {
@@ -110,9 +121,27 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 	if settings.Harakiri != nil {
 		command = append(command, "--harakiri", number(*settings.Harakiri))
 	}
+	module := "cinder.wsgi.api"
+	if c.Spec.AuditLog() != "" {
+		module = "cinder_audit"
+	}
 	return append(command,
-		"--module", "cinder.wsgi.api:application",
+		"--module", module+":application",
 		"--pyargv", strings.Join(sharedConfAlone(), " "))
+}
+
+func listeners(c *v1alpha1.Cinder) []string {
+	port := ":" + strconv.Itoa(int(render.APIPort))
+	if c.Spec.APITLS() == nil {
+		return []string{"--http", port}
+	}
+	const dir = render.APICertificateDir + "/"
+	// uWSGI's default list has ciphers without forward secrecy. These also need at least TLS 1.2.
+	const ciphers = "ECDHE+AESGCM:ECDHE+CHACHA20"
+	return []string{
+		"--https", strings.Join([]string{port, dir + corev1.TLSCertKey, dir + corev1.TLSPrivateKeyKey, ciphers}, ","),
+		"--http", "127.0.0.1:" + loopbackPort,
+	}
 }
 
 // requestTimeout returns the seconds that a request may take. It is at least the default of a route,
@@ -127,10 +156,14 @@ func requestTimeout(c *v1alpha1.Cinder) int32 {
 
 // healthcheck returns a probe of the API's health check. The health check does not depend on the
 // database or the message broker, so it is safe as a liveness probe.
-func healthcheck(period, failures int32) *corev1.Probe {
+func healthcheck(c *v1alpha1.Cinder, period, failures int32) *corev1.Probe {
+	scheme := corev1.URISchemeHTTP
+	if c.Spec.APITLS() != nil {
+		scheme = corev1.URISchemeHTTPS
+	}
 	return &corev1.Probe{
 		ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{
-			Path: render.HealthPath, Port: intstr.FromString(PortName), Scheme: corev1.URISchemeHTTP,
+			Path: render.HealthPath, Port: intstr.FromString(PortName), Scheme: scheme,
 		}},
 		PeriodSeconds:    period,
 		TimeoutSeconds:   5,
@@ -140,16 +173,26 @@ func healthcheck(period, failures int32) *corev1.Probe {
 
 // askKeystone changes a probe, so that it gets its answer from the script keystone. The script has
 // its own timeouts, and waits up to two minutes between two refused logins.
-func askKeystone(probe *corev1.Probe, question string, timeout int32) {
+func askKeystone(c *v1alpha1.Cinder, probe *corev1.Probe, question string, timeout int32) {
+	port := strconv.Itoa(int(render.APIPort))
+	if c.Spec.APITLS() != nil {
+		port = loopbackPort
+	}
 	probe.ProbeHandler = corev1.ProbeHandler{Exec: &corev1.ExecAction{
-		Command: append([]string{keystoneScript, question, strconv.Itoa(int(render.APIPort))}, sharedConfAlone()...),
+		Command: append([]string{keystoneScript, question, port}, sharedConfAlone()...),
 	}}
 	probe.TimeoutSeconds = timeout
 }
 
 // Service renders the Service of the API. Its selector contains the component, so it never selects
 // the pod of a Job.
-func Service(c *v1alpha1.Cinder) *corev1.Service { return httpService(c, c.Name, render.ComponentAPI) }
+func Service(c *v1alpha1.Cinder) *corev1.Service {
+	service := httpService(c, c.Name, render.ComponentAPI)
+	if c.Spec.APITLS() != nil {
+		service.Spec.Ports[0].AppProtocol = new("https")
+	}
+	return service
+}
 
 func httpService(c *v1alpha1.Cinder, name, component string) *corev1.Service {
 	return &corev1.Service{

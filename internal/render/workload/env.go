@@ -4,8 +4,10 @@
 package workload
 
 import (
+	"encoding/json"
 	"slices"
 	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -61,6 +63,12 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 			Key:                  key,
 		},
 	}}
+}
+
+// JSONVariable returns a variable with a value in JSON. The text has no dollar sign, which Kubernetes would expand.
+func JSONVariable(name string, value any) corev1.EnvVar {
+	text, _ := json.Marshal(value) //nolint:errchkjson // the values are parts of a spec
+	return corev1.EnvVar{Name: name, Value: strings.ReplaceAll(string(text), "$", `\u0024`)}
 }
 
 // busEnv returns the environment variables of a process that gets its work from the message bus.

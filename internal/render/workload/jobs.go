@@ -9,7 +9,6 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -81,9 +80,9 @@ const backendUsage = render.ScriptsDir + "/backend-usage"
 // checkHeartbeats is the path of the script that looks for other services in a database.
 const checkHeartbeats = render.ScriptsDir + "/check-heartbeats"
 
-// exitInUse is the exit code of backendUsage if the host still has volumes or snapshots, and of
-// checkHeartbeats if it finds any. A retry would give the same result. So the Job fails at once, with the reason
-// batchv1.JobReasonPodFailurePolicy.
+// exitInUse is the exit code of backendUsage if the host still has volumes or snapshots, of checkHeartbeats if it finds
+// any, and of a setup Job that refuses an item. A retry would give the same result. So the Job fails at once, with the
+// reason batchv1.JobReasonPodFailurePolicy.
 const exitInUse int32 = 10
 
 // detachDeadline is the number of seconds that a Job may take while a backend is detached. A Job
@@ -228,28 +227,6 @@ func FoundVolumes(j *batchv1.Job) bool {
 	return false
 }
 
-// DBPurge renders the CronJob that purges rows which Cinder marked as deleted long ago. A new run
-// does not start while the previous one is active. The deadline ends a run that hangs, so that the
-// failure becomes visible.
-func DBPurge(c *v1alpha1.Cinder, f render.Facts) *batchv1.CronJob {
-	settings := c.Spec.EffectiveDBPurge()
-	template := job(c, f, jobIntent{command: manage("db", "purge", strconv.Itoa(int(settings.RetentionDays)))})
-	template.Spec.ActiveDeadlineSeconds = ptr.To[int64](3600)
-	return &batchv1.CronJob{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"},
-		ObjectMeta: meta(c, render.DBPurgeName(c.Name), render.Labels(c.Name, render.ComponentJob)),
-		Spec: batchv1.CronJobSpec{
-			Schedule:          settings.Schedule,
-			Suspend:           ptr.To(settings.Suspend),
-			ConcurrencyPolicy: batchv1.ForbidConcurrent,
-			JobTemplate: batchv1.JobTemplateSpec{
-				ObjectMeta: metav1.ObjectMeta{Labels: template.Labels},
-				Spec:       template.Spec,
-			},
-		},
-	}
-}
-
 func manage(args ...string) []string {
 	return slices.Concat([]string{"cinder-manage"}, sharedConfAlone(), args)
 }
@@ -271,6 +248,8 @@ type jobIntent struct {
 	deadline int64
 	// failsAtOnce are the exit codes after which the Job fails without a retry.
 	failsAtOnce []int32
+	// adminSecret is the name of a Secret to mount at render.KeystoneAdminDir, if it exists.
+	adminSecret string
 }
 
 func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
@@ -278,6 +257,11 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 	m := podMounts(c, f)
 	if intent.script != "" {
 		m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentJob, Script: path.Base(intent.script)})
+	}
+	if intent.adminSecret != "" {
+		source := secret(intent.adminSecret)
+		source.Secret.Optional = new(true)
+		m.add(volumeKeystoneAdmin, render.KeystoneAdminDir, true, source)
 	}
 	settings := c.Spec.EffectiveJob()
 	if intent.env == nil {

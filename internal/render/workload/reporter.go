@@ -59,12 +59,28 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token, codeHash string) *appsv
 	metav1.SetMetaDataAnnotation(&template.ObjectMeta, render.AnnotationCodeHash, codeHash)
 	pod := &template.Spec
 	pod.Containers[0].Resources, pod.Containers[0].Lifecycle = c.Spec.EffectiveReporterResources(), nil
+	pod.Containers[0].Env = append(pod.Containers[0].Env, optionalParts(c)...)
 	// The rules that keep schedulers apart would also keep the reporter away from them.
 	pod.TopologySpreadConstraints = nil
 	if pod.Affinity != nil {
 		pod.Affinity = &corev1.Affinity{NodeAffinity: pod.Affinity.NodeAffinity}
 	}
 	return d
+}
+
+// optionalParts returns the variables that switch more parts of the report on.
+func optionalParts(c *v1alpha1.Cinder) (env []corev1.EnvVar) {
+	var names []v1alpha1.OpenStackName
+	for _, t := range c.Spec.VolumeTypes {
+		names = append(names, t.Name)
+	}
+	if len(names) > 0 {
+		env = append(env, JSONVariable("REPORT_VOLUME_TYPES", names))
+	}
+	if c.Spec.Notifications != nil {
+		env = append(env, JSONVariable("REPORT_NOTIFICATIONS", true))
+	}
+	return env
 }
 
 // ReporterService renders the Service through which the hub reads the report.

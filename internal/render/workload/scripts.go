@@ -20,6 +20,8 @@ const scriptsMode int32 = 0o555
 // addScripts mounts the files that a pod runs, and names its disabled corrections. Call it after the storage, which decides about host access.
 func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod) {
 	pod.HostAccess = len(m.host) > 0
+	pod.Notifications = c.Spec.Notifications != nil
+	pod.IgnoresGlanceRegion = c.Spec.OpenStackRelease < "2026.1" && c.Spec.KeystoneEnabled() && c.Spec.EffectiveRegion() != ""
 	var items []corev1.KeyToPath
 	for _, path := range pod.Paths() {
 		if key, known := f.ScriptKeys[path]; known {

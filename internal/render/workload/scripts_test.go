@@ -42,6 +42,12 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 	f.Backends, f.Backup = []render.Backend{rendertest.Backend(array, "secret", "key")}, rendertest.BackupTarget(rendertest.NFSBackup("b"), "secret", "")
 	all["backup-host"], _ = workload.Backup(c, f)
 
+	company := rendertest.KeystoneCinder()
+	company.Spec.OpenStackRelease, company.Spec.Region = "2025.1", "north"
+	company.Spec.Notifications, company.Spec.API = &v1alpha1.NotificationsSpec{}, &v1alpha1.APISpec{AuditLog: v1alpha1.AuditToLog}
+	all["api-company"] = workload.API(company, f)
+	all["audit"] = workload.UsageAudit(company, f)
+	all["setup"] = workload.Setup(c, f, render.SetupVolumeTypes, nil, "")
 	all["first-sync"] = workload.FirstDBSync(c, f, nil, "")
 	all["usage"] = workload.BackendUsage(c, f, array, "")
 	all["remove"] = workload.ServiceRemove(c, f, array, false)
@@ -52,7 +58,7 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 
 func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 	const (
-		api       = " api api-keystone "
+		api       = " api api-company api-keystone "
 		scheduler = " scheduler "
 		volume    = " volume-ceph volume-host volume-nfs "
 		backup    = " backup-ceph backup-host backup-nfs backup-s3 backup-swift "
@@ -60,26 +66,32 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		maybeNFS  = "volume-host volume-nfs"
 	)
 	restarts := map[string]string{
-		"start":                         services,
-		"sudo":                          services,
-		"sitecustomize.py":              services,
-		"health":                        scheduler + volume + backup,
-		"cinder_heartbeat.py":           scheduler + volume + backup,
-		"cinder_driver.py":              scheduler + volume + backup,
-		"detaching":                     scheduler + volume + backup, // the operator never changes its key
-		"probes.json":                   volume + backup,
-		"cinder_objects.py":             "backup-s3 backup-swift",
-		"keystone":                      "api-keystone",
-		"on-host":                       "backup-host volume-host",
-		"host-access.conf":              "backup-host volume-host",
-		"backend-usage":                 "remove usage",
-		"check-heartbeats":              "first-sync",
-		"corrections/_nfs.py":           maybeNFS,
-		"corrections/_refusals.py":      api + volume + backup,
-		"corrections/swift_login.py":    "backup-swift",
-		"corrections/backup_folders.py": "backup-host backup-nfs",
-		"corrections/keystone_url.py":   "api-keystone",
-		"corrections/access_rules.py":   "api-keystone",
+		"start":                             services,
+		"sudo":                              services,
+		"sitecustomize.py":                  services,
+		"health":                            scheduler + volume + backup,
+		"cinder_heartbeat.py":               scheduler + volume + backup,
+		"cinder_driver.py":                  scheduler + volume + backup,
+		"detaching":                         scheduler + volume + backup, // the operator never changes its key
+		"probes.json":                       volume + backup,
+		"cinder_objects.py":                 "backup-s3 backup-swift",
+		"keystone":                          "api-company api-keystone",
+		"on-host":                           "backup-host volume-host",
+		"host-access.conf":                  "backup-host volume-host",
+		"backend-usage":                     "remove usage",
+		"cinder_audit.py":                   "api-company",
+		"audit-map.conf":                    "api-company",
+		"corrections/glance_region.py":      "api-company",
+		"corrections/notification_queue.py": "api-company",
+		"cinder_usage.py":                   "audit",
+		"reporter/type_digests.py":          "setup",
+		"check-heartbeats":                  "first-sync",
+		"corrections/_nfs.py":               maybeNFS,
+		"corrections/_refusals.py":          api + volume + backup,
+		"corrections/swift_login.py":        "backup-swift",
+		"corrections/backup_folders.py":     "backup-host backup-nfs",
+		"corrections/keystone_url.py":       "api-company api-keystone",
+		"corrections/access_rules.py":       "api-company api-keystone",
 	}
 	byComponent := map[v1alpha1.Component]string{
 		v1alpha1.ComponentAPI: api, v1alpha1.ComponentScheduler: scheduler, v1alpha1.ComponentVolume: volume, v1alpha1.ComponentBackup: backup,
@@ -115,6 +127,9 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		want := restarts[file]
 		if want == "" && strings.HasPrefix(file, "corrections/_") {
 			want = services
+		}
+		if strings.HasPrefix(file, "cinder_setup/") {
+			want = "setup"
 		}
 		slices.Sort(got)
 		if len(got) == 0 {

@@ -31,6 +31,9 @@ const (
 	volumeTemp            = "tmp"
 	volumeDatabaseTLS     = "db-tls"
 	volumeBrokerCA        = "rabbitmq-ca"
+	volumeNotificationsCA = "notifications-ca"
+	volumeAPICertificate  = "api-certificate"
+	volumeKeystoneAdmin   = "keystone-admin"
 )
 
 // mounts collects the volumes of a pod and the mounts of its container. add creates both, so
@@ -68,11 +71,18 @@ func podMounts(c *v1alpha1.Cinder, f render.Facts, keys ...corev1.KeyToPath) *mo
 	m.add(volumeState, render.StateDir, false, emptyDir())
 	m.add(volumeTemp, render.TempDir, false, emptyDir())
 	m.addDatabaseTLS(c)
-	if tls := c.Spec.Messaging.TLS; tls != nil {
-		m.add(volumeBrokerCA, render.BrokerCADir, true, secret(tls.CABundleSecretRef.Name,
-			corev1.KeyToPath{Key: tls.CABundleSecretRef.EffectiveKey(v1alpha1.DefaultCABundleKey), Path: "ca.crt"}))
+	m.addBrokerCA(volumeBrokerCA, render.BrokerCADir, c.Spec.Messaging.TLS)
+	if n := c.Spec.Notifications; n != nil {
+		m.addBrokerCA(volumeNotificationsCA, render.NotificationsCADir, n.TLS)
 	}
 	return m
+}
+
+func (m *mounts) addBrokerCA(volume, dir string, tls *v1alpha1.MessagingTLSSpec) {
+	if tls != nil {
+		m.add(volume, dir, true, secret(tls.CABundleSecretRef.Name,
+			corev1.KeyToPath{Key: tls.CABundleSecretRef.EffectiveKey(v1alpha1.DefaultCABundleKey), Path: "ca.crt"}))
+	}
 }
 
 func (m *mounts) addDatabaseTLS(c *v1alpha1.Cinder) {
@@ -159,6 +169,12 @@ func MountedBackend(template corev1.PodTemplateSpec) string {
 // mount, or an empty string.
 func MountedBackup(template corev1.PodTemplateSpec) string {
 	return mountedSecret(template, volumeBackupConfig)
+}
+
+// MountedAPICertificate returns the name of the Secret with the certificate that the pods of the API serve. It is
+// empty if they serve plain HTTP.
+func MountedAPICertificate(template corev1.PodTemplateSpec) string {
+	return mountedSecret(template, volumeAPICertificate)
 }
 
 func mountedSecret(template corev1.PodTemplateSpec, volume string) string {

@@ -4,7 +4,7 @@
 # rule: one-line
 # expect: spec.region: must not contain a newline or carriage return
 # protects: the options that only the operator may set, from a line of the author's own
-# says: [keystone_authtoken] region_name: the value carries a control character
+# says: [glance] region_name: the value carries a control character
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -14,8 +14,6 @@
 # expect: spec.serviceUser.secretRef: Required value
 # expect: spec.keyManager.type: Required value
 # expect: spec.keyManager.barbican.endpoint: Required value
-# expect: spec.internalTenant.projectID: Required value
-# expect: spec.internalTenant.userID: Required value
 # expect: spec.gateway.parentRef: Required value
 # expect: spec.gateway.hostname: Required value
 # expect: spec.networkPolicy.ingress[0].namespaceSelector: Required value

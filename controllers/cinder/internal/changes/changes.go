@@ -119,7 +119,7 @@ func (r *Run) outcome() change.Outcome {
 	}
 	return change.Outcome{
 		Detaching: detaching,
-		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady),
+		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady) && p.Facts.SettingUp == "",
 		Works:     change.Available(*p.Conditions()) && !p.Facts.KeepsOldConfig,
 		Fault:     p.Facts.Fault,
 		RolledOut: p.Facts.RolledOut,

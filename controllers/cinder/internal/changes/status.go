@@ -108,6 +108,9 @@ func waitingMessage(cr *v1alpha1.Cinder, subject string, c *change.Change) strin
 }
 
 func list(items []string) string {
+	if len(items) == 0 {
+		return "no service"
+	}
 	if len(items) <= maxListed {
 		return strings.Join(items, ", ")
 	}

@@ -154,6 +154,7 @@ func credentialsOf(p *pass.Pass, obj client.Object) map[string]string {
 		files[render.KeyCABundle] = obj.Data[render.KeyCABundle]
 	case *corev1.Secret:
 		files[render.KeySecretConf] = string(obj.Data[render.KeySecretConf])
+		files[corev1.TLSCertKey] = string(obj.Data[corev1.TLSCertKey])
 		for _, b := range p.Facts.AllStorage() {
 			for _, f := range b.Pod.Files {
 				if value, ok := obj.Data[f.Key]; ok && f.Secret {

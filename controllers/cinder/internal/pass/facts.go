@@ -4,6 +4,7 @@
 package pass
 
 import (
+	"crypto/x509"
 	"slices"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -43,6 +44,15 @@ type Facts struct {
 
 	// ReleaseStateChanged says that this pass has recorded another release, phase or schema.
 	ReleaseStateChanged bool
+	// SettingUp says which setup Job has not applied the current spec yet; empty if none.
+	SettingUp string
+	// APICertificate is that of spec.api.tls, or nil. APIAuthority has its ca.crt, or is empty.
+	APICertificate *x509.Certificate
+	APIAuthority   string
+	// CertificateProblem says why the API keeps its last certificate, and RouteTLSProblem why a Gateway cannot verify it.
+	CertificateProblem, RouteTLSProblem string
+	// UsageAuditError says why the CronJob of the usage audit could not be applied.
+	UsageAuditError string
 	// Fault says that the pods of a service or of a schema Job fail. Pass.NoteFault writes it.
 	Fault bool
 	// RolledOut has the names of the Deployments whose rollout is complete.

@@ -6,6 +6,8 @@ package pass
 import (
 	"context"
 	"fmt"
+	"strings"
+	"unicode"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -101,4 +103,16 @@ func LogUnread(ctx context.Context, err error) {
 	if err != nil {
 		log.FromContext(ctx).V(1).Info("A message lacks its details", "cause", err.Error())
 	}
+}
+
+// Redact makes a text from a pod safe for the status: it has one line, and no credential of the Cinder.
+func (p *Pass) Redact(ctx context.Context, text string) (string, error) {
+	if text == "" {
+		return "", nil
+	}
+	redactor, err := p.redactor(ctx)
+	if err != nil {
+		return "", err
+	}
+	return strings.Join(strings.FieldsFunc(redactor.Text(text), func(c rune) bool { return !unicode.IsPrint(c) }), " "), nil
 }

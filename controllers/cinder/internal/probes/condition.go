@@ -7,26 +7,33 @@ import (
 	"cmp"
 	"context"
 
+	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 // Report reports the result of the last health probe. The probes run in the
 // background, and request a pass when the result changes.
-func (h *Prober) Report(_ context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (h *Prober) Report(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionCinderAPIReady
 	name := client.ObjectKeyFromObject(p.Cinder)
 	if p.Cinder.Status.Endpoint == "" {
 		p.SetFalse(typ, v1alpha1.ReasonEndpointNotReady, "Service %s on %s does not exist yet; it is created with the API's Deployment", name, p.Target)
 		return ctrl.Result{}, nil
 	}
+	// The pods of a paused Cinder need not match its spec.
+	live := &appsv1.Deployment{}
+	if err := p.Scope.GetShared(ctx, p.Cinder.Name, live); client.IgnoreNotFound(err) != nil {
+		return ctrl.Result{}, err
+	}
 	conds := *p.Conditions()
 	found := h.result(
-		api{cinder: name, uid: p.Cinder.UID, target: p.Target, endpoint: p.Cinder.Status.Endpoint},
+		api{cinder: name, uid: p.Cinder.UID, target: p.Target, endpoint: p.Cinder.Status.Endpoint, tls: workload.MountedAPICertificate(live.Spec.Template) != ""},
 		meta.IsStatusConditionTrue(conds, typ), meta.IsStatusConditionTrue(conds, v1alpha1.ConditionDeploymentReady))
 	switch {
 	case found == nil:

@@ -5,6 +5,7 @@ package probes
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -48,11 +49,11 @@ func (h *Prober) probeAPI(ctx context.Context, a api) (probe, error) {
 	probing, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	if h.Direct(a.target) {
-		url := fmt.Sprintf("http://%s.%s.svc:%d%s", a.cinder.Name, a.cinder.Namespace, render.APIPort, healthPath)
+		url := fmt.Sprintf("%s://%s.%s.svc:%d%s", render.Scheme(a.tls), a.cinder.Name, a.cinder.Namespace, render.APIPort, healthPath)
 		return directProbe(probing, h.http, url), nil
 	}
 	resp, err := a.target.ServiceProxy(probing, clusters.ServiceRequest{
-		Namespace: a.cinder.Namespace, Name: a.cinder.Name, Port: strconv.Itoa(int(render.APIPort)), Path: healthPath,
+		Namespace: a.cinder.Namespace, Name: a.cinder.Name, Port: strconv.Itoa(int(render.APIPort)), Path: healthPath, TLS: a.tls,
 	})
 	switch _, unavailable := clusters.AsUnavailable(err); {
 	case err == nil && resp.FromProxy:
@@ -171,7 +172,10 @@ func fromProxy(resp clusters.ServiceResponse) probe {
 // probe: a kept connection would always reach the same API pod.
 func newProbeClient() *http.Client {
 	return &http.Client{
-		Transport: &http.Transport{DisableKeepAlives: true, DialContext: (&net.Dialer{Timeout: probeTimeout}).DialContext},
+		Transport: &http.Transport{
+			DisableKeepAlives: true, DialContext: (&net.Dialer{Timeout: probeTimeout}).DialContext,
+			TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // like the kubelet; a health probe sends no credential
+		},
 		// Do not follow redirects: a redirect means that the API is not healthy.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

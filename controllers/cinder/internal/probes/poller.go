@@ -33,6 +33,8 @@ type api struct {
 	target clusters.Target
 	// endpoint is that of the API, and token that of the reporter.
 	endpoint, token string
+	// tls says that the API serves HTTPS.
+	tls bool
 }
 
 // poller asks one server of each Cinder in a separate goroutine, so that a server that does not

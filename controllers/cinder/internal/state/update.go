@@ -23,7 +23,7 @@ import (
 )
 
 // Conditions are the types of the conditions that come from the report.
-var Conditions = []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable}
+var Conditions = []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable, v1alpha1.ConditionNotificationsReady}
 
 // Update writes status.services, status.corrections and the Conditions. It reads only from memory while
 // the reporter works. If a read fails, the status stays as it is: the steps report the same failure.
@@ -43,6 +43,9 @@ func (r *Reconciler) Update(ctx context.Context, p *pass.Pass) {
 		}
 	case p.Scope != nil:
 		pass.LogUnread(ctx, r.update(ctx, p))
+	}
+	if cr.Spec.Notifications == nil {
+		meta.RemoveStatusCondition(p.Conditions(), v1alpha1.ConditionNotificationsReady)
 	}
 	if !cr.Spec.ReporterEnabled() {
 		for _, typ := range Conditions {
@@ -85,7 +88,15 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 		}
 	}
 	cr.Status.Services, cr.Status.Corrections = statuses, v.corrections(cr.Status.Corrections, pending)
-	for _, c := range []metav1.Condition{v.servicesUp(), v.volumesHealthy(), v.upgradeable()} {
+	conditions := []metav1.Condition{v.servicesUp(), v.volumesHealthy(), v.upgradeable()}
+	if cr.Spec.Notifications != nil {
+		problem, err := usageAuditProblem(ctx, p)
+		if err != nil {
+			return err
+		}
+		conditions = append(conditions, v.notificationsReady(problem))
+	}
+	for _, c := range conditions {
 		if pending && c.Status == metav1.ConditionUnknown {
 			if meta.FindStatusCondition(*p.Conditions(), c.Type) != nil {
 				// A restart of the operator must not change the status.

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The reporter reads the state of one Cinder, and serves its last result to the hub.
 
-One thread reads the database, one asks the scheduler, and the main thread serves HTTP. They share
-only the report, so none of them waits for another.
+One thread reads the database, one asks the scheduler, one checks the bus for notifications, and the
+main thread serves HTTP. They share only results, so none of them waits for another.
 
     main       configuration and wiring
     readers    when each part is read
@@ -14,6 +14,9 @@ only the report, so none of them waits for another.
     database   the connection to the database
     scheduler  the call to the scheduler
 
-Only main, database and scheduler need the libraries of Cinder's image. No module imports Cinder
-itself, because its modules move between releases. The Go package internal/report parses the report.
+type_digests, unserved_types and notifications read the parts that only some Cinders have.
+
+Only main, database, scheduler and notifications need the libraries of Cinder's image. No module
+imports Cinder itself, because its modules move between releases.
+The Go package internal/report parses the report.
 """

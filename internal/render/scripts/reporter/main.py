@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import asyncio
+import itertools
+import json
 import logging
 import os
 import sys
@@ -16,12 +18,16 @@ from typing import Any
 
 from oslo_config import cfg
 
-from . import scheduler, server
+from . import notifications, scheduler, server, type_digests, unserved_types
 from .database import Database
-from .readers import DatabaseReader, PoolReader
+from .readers import BusCall, DatabaseReader, PoolReader, read_part
 from .report import Report, describe
 
 LOG = logging.getLogger("reporter")
+
+Step = Callable[[], None]
+# The optional parts are read in every third round.
+SELDOM = 3
 
 
 def set_up_logging() -> None:
@@ -50,11 +56,46 @@ def load_config(arguments: list[str]) -> Any:
     return conf
 
 
-def repeat(step: Callable[[], None]) -> None:
-    """Run step for ever, with a pause after each run."""
-    while True:
-        step()
+def repeat(often: list[Step], seldom: list[Step]) -> None:
+    """Run the steps for ever, with a pause after each round."""
+    for count in itertools.count():
+        for step in often + (seldom if count % SELDOM == 0 else []):
+            step()
         time.sleep(Report.INTERVAL)
+
+
+def type_steps(report: Report, database: Database, pools: PoolReader) -> list[Step]:
+    """Return the step for spec.volumeTypes."""
+    names = json.loads(os.environ.get("REPORT_VOLUME_TYPES", "[]"))
+    if not names:
+        return []
+    digests = report.add("typeDigests")
+    unserved = report.add("unservedTypes")
+
+    def step() -> None:
+        read_part(
+            digests,
+            lambda: {"items": type_digests.read(database.query, names)},
+            "database",
+        )
+        # A scheduler without pools has just started, or ServicesUp says what is wrong.
+        if known := pools.last:
+            read_part(
+                unserved,
+                lambda: {"items": unserved_types.read(database.query, names, known)},
+                "database",
+            )
+
+    return [step]
+
+
+def notification_steps(report: Report, conf: Any) -> list[Step]:
+    """Return the step for spec.notifications."""
+    if "REPORT_NOTIFICATIONS" not in os.environ:
+        return []
+    part = report.add("notifications")
+    check = BusCall(lambda: notifications.check(conf), notifications.DEADLINE)
+    return [lambda: read_part(part, check, "broker")]
 
 
 def main() -> int:
@@ -79,12 +120,15 @@ def main() -> int:
         )
         return 1
     get_pools = scheduler.Scheduler(conf).get_pools
+    pools = PoolReader(report, get_pools, ratio, scheduler.DEADLINE)
+    types = type_steps(report, database, pools)
     listener = server.listen(int(os.environ.get("REPORT_PORT", "8776")))
-    for step in (
-        DatabaseReader(report, database, down_time).step,
-        PoolReader(report, get_pools, ratio, scheduler.DEADLINE).step,
+    for steps in (
+        ([DatabaseReader(report, database, down_time).step], types),
+        ([pools.step], []),
+        ([], notification_steps(report, conf)),
     ):
-        threading.Thread(target=repeat, args=(step,), daemon=True).start()
+        threading.Thread(target=repeat, args=steps, daemon=True).start()
     token_sha256 = os.environ.get("REPORT_TOKEN_SHA256", "")
     asyncio.run(server.Server(report.render, token_sha256).serve(listener))
     return 0

@@ -11,10 +11,10 @@ from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from datetime import datetime, timedelta, timezone
-from typing import Any, Protocol
+from typing import Any, Generic, Protocol, TypeVar
 
 from . import capacity, queries
-from .report import Clock, ReadError, Report, Source, describe
+from .report import Clock, Data, Part, ReadError, Report, Source, describe
 
 # The pause after reading work is this many times the duration of the read. That is 0.67 % of one
 # database thread, and leaves room below 1 % for the services and for reads that vary.
@@ -23,6 +23,7 @@ PAUSE_FACTOR = 150
 MAX_PAUSE = 3300
 
 Pools = Sequence[Mapping[str, Any]]
+T = TypeVar("T")
 
 
 class Database(Protocol):
@@ -45,6 +46,36 @@ def utc_now() -> datetime:
 def as_read_error(error: Exception, source: Source) -> ReadError:
     """Return error, or blame source for an answer that the reporter does not understand."""
     return error if isinstance(error, ReadError) else ReadError(source, describe(error))
+
+
+def read_part(part: Part, read: Callable[[], Data], source: Source) -> None:
+    """Store the result of one read, or its failure."""
+    try:
+        data = read()
+    except Exception as error:  # noqa: BLE001 - the report shows every failure
+        part.fail(as_read_error(error, source), Report.INTERVAL)
+    else:
+        part.succeed(data, Report.INTERVAL)
+
+
+class BusCall(Generic[T]):
+    """Gives a function a deadline, with at most one call under way.
+
+    oslo.messaging connects without a deadline, whatever the timeout of a call is.
+    """
+
+    def __init__(self, function: Callable[[], T], deadline: float) -> None:
+        self._function = function
+        self._deadline = deadline
+        self._caller = ThreadPoolExecutor(max_workers=1)
+        self._call: Future[T] | None = None
+
+    def __call__(self) -> T:
+        if self._call is None or self._call.done():
+            self._call = self._caller.submit(self._function)
+        if not wait([self._call], self._deadline).done:
+            raise ReadError("broker", "no connection")
+        return self._call.result()
 
 
 class DatabaseReader:
@@ -93,13 +124,11 @@ class DatabaseReader:
             database.close()
 
     def _read_corrections(self) -> None:
-        part = self._report.corrections
-        try:
-            items = queries.corrections(self._database.query, utc_now())
-        except Exception as error:  # noqa: BLE001 - the report shows every failure
-            part.fail(as_read_error(error, "database"), Report.INTERVAL)
-        else:
-            part.succeed({"items": items}, Report.INTERVAL)
+        read_part(
+            self._report.corrections,
+            lambda: {"items": queries.corrections(self._database.query, utc_now())},
+            "database",
+        )
 
     def _read_work(self) -> None:
         began = self._clock()
@@ -122,7 +151,7 @@ class DatabaseReader:
 
 
 class PoolReader:
-    """Asks the scheduler for its pools, with at most one call under way."""
+    """Asks the scheduler for its pools."""
 
     def __init__(
         self,
@@ -132,31 +161,20 @@ class PoolReader:
         deadline: float,
     ) -> None:
         self._report = report
-        self._get_pools = get_pools
+        self._get_pools = BusCall(get_pools, deadline)
         self._default_ratio = default_ratio
-        self._deadline = deadline
-        # oslo.messaging connects without a deadline, whatever the timeout of a call is.
-        self._caller = ThreadPoolExecutor(max_workers=1)
-        self._call: Future[Pools] | None = None
+        # The last answer of the scheduler.
+        self.last: Pools = []
 
     def step(self) -> None:
         """Ask once."""
         if self._scheduler_is_away():
             return
-        part = self._report.pools
-        try:
-            data = capacity.pools(self._ask(), self._default_ratio)
-        except Exception as error:  # noqa: BLE001 - the report shows every failure
-            part.fail(as_read_error(error, "scheduler"), Report.INTERVAL)
-        else:
-            part.succeed(data, Report.INTERVAL)
+        read_part(self._report.pools, self._read, "scheduler")
 
-    def _ask(self) -> Pools:
-        if self._call is None or self._call.done():
-            self._call = self._caller.submit(self._get_pools)
-        if not wait([self._call], self._deadline).done:
-            raise ReadError("broker", "no connection")
-        return self._call.result()
+    def _read(self) -> Data:
+        self.last = self._get_pools()
+        return capacity.pools(self.last, self._default_ratio)
 
     def _scheduler_is_away(self) -> bool:
         """Return whether the last call got no answer, and no scheduler has a heartbeat.

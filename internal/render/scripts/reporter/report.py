@@ -20,7 +20,7 @@ MAX_LIST_BYTES = 80 * 1024
 MAX_CORRECTIONS_BYTES = 12 * 1024
 
 Data = dict[str, Any]
-Source = Literal["database", "broker", "scheduler"]
+Source = Literal["database", "broker", "scheduler", "login", "queue"]
 Clock = Callable[[], float]
 
 
@@ -105,7 +105,7 @@ class Part:
 
 
 class Report:
-    """The four parts. Ages come from a monotonic clock, so the hub's clock may differ."""
+    """All parts. Ages come from a monotonic clock, so the hub's clock may differ."""
 
     # The shortest pauses between two reads, in seconds.
     INTERVAL = 10
@@ -118,6 +118,13 @@ class Report:
         self.pools = Part("pools", {"items": []}, self.INTERVAL, clock)
         self.work = Part("work", work, self.WORK_INTERVAL, clock)
         self.corrections = Part("corrections", {"items": []}, self.INTERVAL, clock)
+        self._clock = clock
+        self._optional: dict[str, Part] = {}
+
+    def add(self, name: str) -> Part:
+        """Add a part that only some Cinders have. Call it before the threads start."""
+        self._optional[name] = Part(name, {}, self.INTERVAL, self._clock)
+        return self._optional[name]
 
     def render(self) -> bytes:
         """Return the JSON of the report. It reads only memory."""
@@ -128,5 +135,6 @@ class Report:
                 "pools": self.pools.render(),
                 "work": self.work.render(),
                 "corrections": self.corrections.render(),
+                **{name: part.render() for name, part in self._optional.items()},
             }
         )

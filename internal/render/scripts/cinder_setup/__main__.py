@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""python3 -m cinder_setup TASK OPTION...: applies the items in SETUP_ITEM_0, SETUP_ITEM_1 and so on.
+
+The options name the configuration files. The termination message has a result for each item.
+"""
+
+import importlib
+import json
+import os
+import signal
+import sys
+import warnings
+
+from . import Refusal
+
+EXIT_REFUSED = 10
+# Kubernetes cuts a longer termination message.
+MAX_MESSAGE = 4096
+
+
+def encode(results: list[dict[str, str]]) -> str:
+    """Return the results as JSON. The log has the whole text of a refusal that does not fit."""
+    for length in range(1000, 0, -10):
+        for result in results:
+            if len(result.get("refusal", "")) > length:
+                result["refusal"] = result["refusal"][:length] + "..."
+        text = json.dumps(results, separators=(",", ":"))
+        if len(text) <= MAX_MESSAGE:
+            break
+    return text
+
+
+def main(name: str, *options: str) -> int:
+    task = importlib.import_module("cinder_setup." + name.replace("-", "_"))
+    importlib.import_module("oslo_config.cfg").CONF(list(options), project="cinder")
+    results: list[dict[str, str]] = []
+    while item := os.environ.get(f"SETUP_ITEM_{len(results)}"):
+        try:
+            results.append({"value": task.apply(json.loads(item))})
+        except Refusal as refusal:
+            results.append({"refusal": str(refusal)})
+        print(item, results[-1], flush=True)
+    with open("/dev/termination-log", "w", encoding="ascii") as file:
+        file.write(encode(results))
+    return EXIT_REFUSED if any("refusal" in result for result in results) else 0
+
+
+if __name__ == "__main__":
+    # The kernel drops a signal that the first process of a container does not handle.
+    signal.signal(signal.SIGTERM, lambda *_: os._exit(1))
+    warnings.simplefilter("ignore")
+    sys.exit(main(*sys.argv[1:]))
