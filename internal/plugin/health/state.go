@@ -62,9 +62,11 @@ func (c *checker) checkState(cinder *v1alpha1.Cinder) {
 	}
 }
 
-// conditionChecks has the value of Finding.Check for each condition from the reporter.
+// conditionChecks has the value of Finding.Check for each of inspect.ReportConditions.
 var conditionChecks = map[string]string{
 	v1alpha1.ConditionServicesUp: "Services", v1alpha1.ConditionVolumesHealthy: "Volumes", v1alpha1.ConditionUpgradeable: "Upgrade",
+	v1alpha1.ConditionRegistered: "Setup", v1alpha1.ConditionVolumeTypesReady: "Setup", v1alpha1.ConditionInternalTenantReady: "Setup",
+	v1alpha1.ConditionNotificationsReady: "Notifications",
 }
 
 // reportLag is how long a report may still show a service as down after its pod has become ready.

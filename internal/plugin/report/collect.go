@@ -252,9 +252,9 @@ func (c *collector) children(ctx context.Context) {
 	})
 }
 
-// namedSecrets returns the names of all Secrets that the specs refer to.
+// namedSecrets returns the names of all Secrets that the specs refer to, except that of Keystone's administrator.
 func namedSecrets(s *inspect.Subject) []string {
-	refs := references.OfCinder(&s.Cinder.Spec)
+	refs := slices.DeleteFunc(references.OfCinder(&s.Cinder.Spec), func(r references.Reference) bool { return r.Use == references.KeystoneAdmin })
 	for i := range s.Backends {
 		refs = append(refs, references.OfBackend(&s.Backends[i].Spec)...)
 	}

@@ -24,6 +24,7 @@ import (
 // NewCommand returns the command "kubectl cinder test".
 func NewCommand(env *cli.Env) *cobra.Command {
 	var step time.Duration
+	var byType bool
 	cmd := &cobra.Command{
 		Use:   "test NAME",
 		Short: "Create and delete a volume on each backend of a Cinder",
@@ -31,6 +32,8 @@ func NewCommand(env *cli.Env) *cobra.Command {
 and creates and deletes a volume of 1 GiB on each backend through the API. The service user
 needs the role admin, because only a volume type can choose a backend. These types are private
 and temporary. The Job also removes the volumes and types that earlier runs have left.
+
+With --volume-types, it creates a volume of each type in spec.volumeTypes instead.
 
 The exit code is 0 if every backend passes, and 1 otherwise. If you interrupt the command,
 the Job finishes the test and is removed 10 minutes later.`,
@@ -46,10 +49,16 @@ the Job finishes the test and is removed 10 minutes later.`,
 				return err
 			}
 			r.step = step
+			if byType {
+				if err := r.chooseTypes(); err != nil {
+					return err
+				}
+			}
 			return r.test(cmd.Context())
 		},
 	}
 	cmd.Flags().DurationVar(&step, "timeout", 2*time.Minute, "How long to wait for each step: the start of the pod, and the creation and the deletion of each volume")
+	cmd.Flags().BoolVar(&byType, "volume-types", false, "Test each type of spec.volumeTypes instead of each backend")
 	env.AddTargetFlag(cmd.Flags())
 	return cmd
 }

@@ -42,9 +42,10 @@ func runTime(step time.Duration, backends int) time.Duration {
 // newJob renders the Job from the pod template of the purge. That template has the image, the
 // configuration, the credentials and the pod settings that the operator gives to Jobs, whichever
 // version of the operator runs.
-func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []*v1alpha1.CinderBackend, step time.Duration) *batchv1.Job {
-	hosts := make([]string, len(backends))
-	for i, backend := range backends {
+func (r *run) newJob(name string) *batchv1.Job {
+	c, purge := r.s.Cinder, r.purge
+	hosts := make([]string, len(r.backends))
+	for i, backend := range r.backends {
 		hosts[i] = backend.ServiceHost() + "#" + backend.EffectiveNames().VolumeBackendName
 	}
 	labels := render.SelectorLabels(c.Name, render.ComponentJob)
@@ -53,10 +54,18 @@ func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []
 	for key, value := range labels {
 		metav1.SetMetaDataLabel(&template.ObjectMeta, key, value)
 	}
-	workload.OwnContainer(&template.Spec).Command = []string{
+	container := workload.OwnContainer(&template.Spec)
+	if len(r.types) > 0 {
+		container.Env = append(container.Env, workload.JSONVariable("TEST_VOLUME_TYPES", r.types))
+	}
+	certificate := r.apiCertificate()
+	if certificate != "" {
+		trust(&template.Spec, certificate)
+	}
+	container.Command = []string{
 		"python3", "-c", script,
-		fmt.Sprintf("http://%s.%s.svc:%d", c.Name, c.Namespace, render.APIPort),
-		strconv.FormatFloat(step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),
+		fmt.Sprintf("%s://%s.%s.svc:%d", render.Scheme(certificate != ""), c.Name, c.Namespace, render.APIPort),
+		strconv.FormatFloat(r.step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),
 		"--config-file", render.SharedConf, "--config-dir", render.SecretConfigDir,
 	}
 	return &batchv1.Job{
@@ -65,11 +74,29 @@ func newJob(c *v1alpha1.Cinder, purge *batchv1.CronJob, name string, backends []
 		},
 		Spec: batchv1.JobSpec{
 			BackoffLimit:            ptr.To[int32](0),
-			ActiveDeadlineSeconds:   ptr.To(int64(runTime(step, len(backends)).Seconds())),
+			ActiveDeadlineSeconds:   ptr.To(int64(runTime(r.step, r.volumes()).Seconds())),
 			TTLSecondsAfterFinished: ptr.To(keepSeconds),
 			Template:                *template,
 		},
 	}
+}
+
+// apiCertificate returns the name of the Secret with the certificate of the API, or an empty string.
+func (r *run) apiCertificate() string {
+	for i := range r.s.Deployments {
+		if d := &r.s.Deployments[i]; d.Name == r.s.Cinder.Name {
+			return workload.MountedAPICertificate(d.Spec.Template)
+		}
+	}
+	return ""
+}
+
+// trust gives a pod the certificate of the API and its authority, without the key.
+func trust(pod *corev1.PodSpec, secret string) {
+	container := workload.OwnContainer(pod)
+	container.Env = append(container.Env, corev1.EnvVar{Name: "TEST_API_CERTIFICATES", ValueFrom: &corev1.EnvVarSource{
+		SecretKeyRef: &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Key: render.KeyTrustedCertificates},
+	}})
 }
 
 // ownedBy returns a reference for the garbage collector only. A controller would treat the object as

@@ -49,18 +49,19 @@ func (r *run) print(res result) error {
 	if res.Warning != "" {
 		r.progress.Warn("%s", line(res.Warning))
 	}
-	table, failed := output.Table{Header: []string{"BACKEND", "RESULT", "MESSAGE"}}, 0
+	kind, names := r.subjects()
+	table, failed := output.Table{Header: []string{strings.ToUpper(kind), "RESULT", "MESSAGE"}}, 0
 	for i, b := range res.Backends {
 		if b.Error == "" {
-			table.Add(r.backends[i].Name, output.Cell{Text: "Passed", Style: output.Good}, fmt.Sprintf("created and deleted a volume in %ds", b.Seconds))
+			table.Add(names[i], output.Cell{Text: "Passed", Style: output.Good}, fmt.Sprintf("created and deleted a volume in %ds", b.Seconds))
 			continue
 		}
 		failed++
-		table.Add(r.backends[i].Name, output.Cell{Text: "Failed", Style: output.Bad}, line(b.Error))
+		table.Add(names[i], output.Cell{Text: "Failed", Style: output.Bad}, line(b.Error))
 	}
 	table.Print(r.env.Out, output.NewPainter(r.env.Out))
 	if failed > 0 {
-		return fmt.Errorf("Cinder %s fails the test on %d of %d backends\nNext: %s", key, failed, len(r.backends), r.statusCommand())
+		return fmt.Errorf("Cinder %s fails the test on %d of %d %ss\nNext: %s", key, failed, len(names), kind, r.statusCommand())
 	}
 	return nil
 }

@@ -34,7 +34,9 @@ type run struct {
 	s        *inspect.Subject
 	purge    *batchv1.CronJob
 	backends []*v1alpha1.CinderBackend
-	step     time.Duration
+	// types are tested instead of the backends, if there are any.
+	types []volumeType
+	step  time.Duration
 
 	job *batchv1.Job
 	// pods are the pods of the Job at the last successful read.
@@ -53,14 +55,14 @@ func (r *run) test(ctx context.Context) error {
 		return err
 	}
 	if err == nil {
-		err = r.progress.Wait(ctx, runTime(r.step, len(r.backends)), "the test", r.until("it still runs",
+		err = r.progress.Wait(ctx, runTime(r.step, r.volumes()), "the test", r.until("it still runs",
 			func(c corev1.ContainerState) bool { return c.Terminated != nil }))
 	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("interrupted; Job %s finishes the test and deletes its volumes, and is then removed", r.job.Name)
 	}
 	if err == nil {
-		if result, ok := parse(podstatus.TerminationMessage(r.pods), len(r.backends)); ok {
+		if result, ok := parse(podstatus.TerminationMessage(r.pods), r.volumes()); ok {
 			r.remove(ctx)
 			return r.print(result)
 		}
@@ -76,7 +78,7 @@ func (r *run) start(ctx context.Context) error {
 	cinder, on := r.s.Cinder, r.s.On
 	const random = 5
 	name := render.FitName(render.MaxName-1-random, cinder.Name, "test") + "-" + rand.String(random)
-	r.job = newJob(cinder, r.purge, name, r.backends, r.step)
+	r.job = r.newJob(name)
 
 	policies := &networkingv1.NetworkPolicyList{}
 	if err := on.List(ctx, policies, client.InNamespace(cinder.Namespace), r.s.Owned()); err != nil {

@@ -11,6 +11,9 @@ The options name the configuration files of Cinder.
 Only a volume type can choose a backend. So each volume gets a private type, and both
 have one name that ends with a random number. The name also says when they expire.
 Until then other runs leave them alone, because their own run may still use them.
+
+TEST_VOLUME_TYPES lists existing types to test instead of the backends.
+TEST_API_CERTIFICATES has the certificates to trust, if the API serves HTTPS.
 """
 
 # The script is an argument of the container. It must have no dollar sign, which
@@ -21,6 +24,7 @@ import os
 import re
 import secrets
 import signal
+import ssl
 import sys
 import time
 from collections.abc import Callable
@@ -98,6 +102,19 @@ class API:
     url: str
     login: Login
 
+    def connect(self) -> http.client.HTTPConnection:
+        url = urlsplit(self.url)
+        if url.scheme == "http":
+            return http.client.HTTPConnection(url.netloc, timeout=REQUEST_TIMEOUT)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.load_verify_locations(cadata=os.environ["TEST_API_CERTIFICATES"])
+        # The Secret need not have an authority, and the certificate may have only the public name.
+        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+        context.check_hostname = False
+        return http.client.HTTPSConnection(
+            url.netloc, timeout=REQUEST_TIMEOUT, context=context
+        )
+
     def call(self, method: str, path: str, body: Object | None = None) -> Object:
         """Send one request, and return the body of the answer."""
         headers = {
@@ -107,9 +124,7 @@ class API:
             # The first version that can delete a volume in the state error_deleting.
             "OpenStack-API-Version": "volume 3.23",
         }
-        connection = http.client.HTTPConnection(
-            urlsplit(self.url).netloc, timeout=REQUEST_TIMEOUT
-        )
+        connection = self.connect()
         try:
             payload = json.dumps(body) if body else None
             connection.request(method, "/v3" + path, payload, headers)
@@ -186,16 +201,16 @@ class Test:
             raise Failure(f"the volume service {host} is down")
         return str(service["zone"])
 
-    def check(self, host: str) -> None:
-        """Create a volume on one backend, and delete it."""
+    def check(self, host: str, type_name: str) -> None:
+        """Create a volume of a type, or else on a host, and delete it."""
         if self.stopped:
             raise Failure("the Job was stopped before this backend")
-        zone = self.zone(host)
+        zone = self.zone(host) if host else None
         expires = int(time.time() + 2 * self.seconds + MARGIN)
         name = f"{MARK}-{expires}-{secrets.token_hex(6)}"
         problems = []
         try:
-            self.create(name, host, zone)
+            self.create(name, host, zone, type_name)
         except Failure as failure:
             problems.append(str(failure))
         # A request without an answer may have created its object, too.
@@ -208,18 +223,22 @@ class Test:
         if problems:
             raise Failure("; ".join(problems))
 
-    def create(self, name: str, host: str, zone: str) -> None:
-        """Create a volume type and a volume, and wait until the volume is available."""
+    def create(self, name: str, host: str, zone: str | None, type_name: str) -> None:
+        """Create a volume type and a volume, and wait until the volume is available.
+
+        With type_name, the new type only tells a later run to remove the volume.
+        """
         common = {"name": name, "description": DESCRIPTION}
         body: Object = common | {
             "os-volume-type-access:is_public": False,
-            "extra_specs": {"volume_backend_name": self.backend_names[host]},
+            "extra_specs": {"volume_backend_name": self.backend_names.get(host, name)},
         }
         volume_type = self.api.call("POST", "/types", {"volume_type": body})
         body = common | {
             "size": 1,
-            "volume_type": volume_type["volume_type"]["id"],
+            "volume_type": type_name or volume_type["volume_type"]["id"],
             "availability_zone": zone,
+            "metadata": {MARK: type_name or name},
         }
         volume = self.api.call("POST", "/volumes", {"volume": body})["volume"]
 
@@ -236,6 +255,8 @@ class Test:
             raise Failure("the Job was stopped while the volume was being created")
         if volume["status"] != "available":
             raise Failure(f"the volume is not created: {self.reason(volume)}")
+        if type_name:
+            return
         actual = (volume.get("os-vol-host-attr:host") or host).partition("#")[0]
         if (
             actual != host
@@ -278,8 +299,9 @@ class Test:
         return [
             v
             for v in self.api.call("GET", f"/volumes/detail?name={name}")["volumes"]
-            if (v["name"], v["volume_type"], v["description"], v["user_id"], v["size"])
-            == (name, name, DESCRIPTION, self.api.login.user_id, 1)
+            if (v["name"], v["description"], v["user_id"], v["size"])
+            == (name, DESCRIPTION, self.api.login.user_id, 1)
+            and v["volume_type"] == v.get("metadata", {}).get(MARK, name)
         ]
 
     def delete(self, path: str) -> None:
@@ -365,10 +387,13 @@ def main(url: str, seconds: str, result_file: str, hosts: str, *options: str) ->
     else:
         # Old volumes go first, because they count against the quota.
         test.remove_expired(result)
-        for host in (entry.partition("#")[0] for entry in hosts.split(",")):
+        subjects = json.loads(os.environ.get("TEST_VOLUME_TYPES", "[]")) or [
+            {"host": entry.partition("#")[0], "name": ""} for entry in hosts.split(",")
+        ]
+        for subject in subjects:
             start = time.monotonic()
             try:
-                test.check(host)
+                test.check(subject["host"], subject["name"])
                 result["backends"].append({"seconds": round(time.monotonic() - start)})
             except Failure as failure:
                 result["backends"].append({"error": str(failure)})

@@ -80,6 +80,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	t.warnings(root)
 	t.satellites(root)
 	t.services(root)
+	t.volumeTypes(root)
 	t.corrections(root)
 	if c.Spec.TargetClusterRef == nil {
 		t.children(root.Add(output.Plain, "On the hub"))
