@@ -283,6 +283,11 @@ e2e-nova: lab-assets real-operator ## Servers of Nova use volumes on Ceph and NF
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance tempest compute >/dev/null
 	@UNMANAGED=1 $(FLEET_TEST) -run TestNova $(TESTFLAGS)
 
+.PHONY: e2e-setup
+e2e-setup: lab-assets real-operator ## Volume types, the catalog, notifications and the audit log from a manifest, with TLS everywhere behind Traefik.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance >/dev/null
+	@traefik="$$(command -v traefik || hack/conda-tool.sh traefik)"; TRAEFIK="$${traefik}" UNMANAGED=1 $(FLEET_TEST) -run TestSetup $(TESTFLAGS)
+
 .PHONY: e2e-quick-start
 e2e-quick-start: lab-assets e2e-operator ## The commands of docs/quick-start.md on real nodes, up to a volume (as root on Debian).
 	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; \

@@ -8,7 +8,7 @@
 
 set -euo pipefail
 
-declare -rA versions=([mypy]=2.3.0 [ruff]=0.16.9 [shellcheck]=0.11.0 [tilt]=0.36.3)
+declare -rA versions=([mypy]=2.3.0 [ruff]=0.16.9 [shellcheck]=0.11.0 [tilt]=0.36.3 [traefik]=3.7.1)
 
 name=${1:?usage: conda-tool.sh NAME}
 if [[ -z ${versions[${name}]:-} ]]; then

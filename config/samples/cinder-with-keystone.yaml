@@ -26,6 +26,10 @@ spec:
   messaging:
     secretRef:
       name: cinder-messaging
+  defaultVolumeType: standard
+  volumeTypes:
+  - name: standard
+    backend: nfs-a
   keystoneEndpoint: http://keystone.openstack.svc.cluster.local:5000/v3
   serviceUser:
     username: cinder
@@ -36,6 +40,10 @@ spec:
       name: cinder-keystone
       key: password
   region: RegionOne
+  # The operator creates the service user and the endpoints with this login.
+  registration:
+    adminSecretRef:
+      name: keystone-admin
   api:
     # Nova's user needs the role service: see docs/how-to/connect-nova.md.
     serviceTokenRolesRequired: true

@@ -30,3 +30,7 @@ spec:
   messaging:
     secretRef:
       name: cinder-messaging
+  defaultVolumeType: standard
+  volumeTypes:
+  - name: standard
+    backend: nfs-a

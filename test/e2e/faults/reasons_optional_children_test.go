@@ -29,17 +29,24 @@ func (f *caseFixture) optionalChildren() {
 	f.reconcileAgain()
 	f.waitCinder(isTrue(v1alpha1.ConditionVPAReady, v1alpha1.ReasonVPAReady))
 
-	route := newUnstructured("HTTPRoute", routeVersion, f.ns, "cinder")
-	harness.Eventually(f, harness.ReadyTimeout, "the HTTPRoute exists", func(ctx context.Context) error {
-		return f.cluster.Client.Get(ctx, client.ObjectKeyFromObject(route), route)
-	})
-	setStatus(f, f.cluster, route, acceptedRoute(route))
+	route := f.acceptRoute()
 	f.waitCinder(isTrue(v1alpha1.ConditionHTTPRouteReady, v1alpha1.ReasonHTTPRouteAccepted))
 
 	f.changeCinder(func(c *v1alpha1.Cinder) { c.Spec.Gateway, c.Spec.Scheduler = nil, nil })
 	f.waitCinder(isTrue(v1alpha1.ConditionHTTPRouteReady, v1alpha1.ReasonHTTPRouteNotRequired), isTrue(v1alpha1.ConditionVPAReady, v1alpha1.ReasonVPANotRequired))
 	f.cluster.WaitGone(f, harness.ReadyTimeout, route)
 	f.cluster.WaitGone(f, harness.ReadyTimeout, newUnstructured("VerticalPodAutoscaler", vpaVersion, f.ns, "cinder-scheduler"))
+}
+
+// acceptRoute plays the Gateway.
+func (f *caseFixture) acceptRoute() *unstructured.Unstructured {
+	f.Helper()
+	route := newUnstructured("HTTPRoute", routeVersion, f.ns, "cinder")
+	harness.Eventually(f, harness.ReadyTimeout, "the HTTPRoute exists", func(ctx context.Context) error {
+		return f.cluster.Client.Get(ctx, client.ObjectKeyFromObject(route), route)
+	})
+	setStatus(f, f.cluster, route, acceptedRoute(route))
+	return route
 }
 
 // acceptedRoute returns the status of a route that its Gateway has accepted.

@@ -117,6 +117,19 @@ var reasonTable = slices.Concat(
 	isFalse(v1alpha1.ConditionVolumesHealthy, v1alpha1.ReasonVolumesStranded, v1alpha1.ReasonWorkStuck),
 	isTrue(v1alpha1.ConditionUpgradeable, v1alpha1.ReasonNoStaleServices),
 	isFalse(v1alpha1.ConditionUpgradeable, v1alpha1.ReasonStaleServices),
+	// These three conditions share their reasons.
+	isTrue(v1alpha1.ConditionVolumeTypesReady, v1alpha1.ReasonSetupComplete),
+	isTrue(v1alpha1.ConditionInternalTenantReady, v1alpha1.ReasonSetupComplete),
+	isUnknown(v1alpha1.ConditionVolumeTypesReady, v1alpha1.ReasonSetupInProgress),
+	isFalse(v1alpha1.ConditionVolumeTypesReady, v1alpha1.ReasonSetupJobFailed),
+	isFalse(v1alpha1.ConditionRegistered, v1alpha1.ReasonSetupRefused),
+
+	isTrue(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonBusAvailable),
+	isFalse(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonBusUnavailable, v1alpha1.ReasonNoConsumer, v1alpha1.ReasonUsageAuditFailed),
+
+	isFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForCertificate),
+	isFalse(v1alpha1.ConditionHTTPRouteReady, v1alpha1.ReasonBackendTLSNotAccepted),
+
 	isTrue(v1alpha1.ConditionUpToDate, v1alpha1.ReasonUpToDate),
 	isFalse(v1alpha1.ConditionUpToDate, v1alpha1.ReasonUpgradeHeld, v1alpha1.ReasonInvalidWindow, v1alpha1.ReasonWaitingForWindow, v1alpha1.ReasonWaitingForWave,
 		v1alpha1.ReasonWaitingForIdle, v1alpha1.ReasonPaused, v1alpha1.ReasonTargetClusterUnavailable, v1alpha1.ReasonChangeInProgress),

@@ -84,7 +84,7 @@ func TestGitOpsSamples_MatchTheCRDsOfFluxAndArgoCD(t *testing.T) {
 }
 
 func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
-	g := newGitOps(t)
+	g := newGitOps(t, "gitops")
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: g.namespace, Name: name} }
 	canary, region := &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-1")}, &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-2")}
 	first, second := &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-1")}, &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-2")}
@@ -145,9 +145,9 @@ type gitOps struct {
 	argoCD *corev1.ConfigMap
 }
 
-func newGitOps(t *testing.T) *gitOps {
+func newGitOps(t *testing.T, namespace string) *gitOps {
 	t.Helper()
-	g := &gitOps{T: t, dir: t.TempDir(), namespace: "gitops"}
+	g := &gitOps{T: t, dir: t.TempDir(), namespace: namespace}
 	if err := os.CopyFS(g.dir, os.DirFS(lab.Root("config", "samples", "gitops"))); err != nil {
 		t.Fatal(err)
 	}

@@ -48,7 +48,7 @@ func newCloud(t *testing.T) *cloud {
 		f.rabbitmqctl(t, "add_vhost", "cinder")
 		f.target.Create(t, &corev1.Secret{ObjectMeta: named("cinder-logins"), StringData: f.createLogins(t, "cinder", "cinder")})
 	}
-	f.deployFile(t, "cinder-for-servers.yaml", backends)
+	f.deployFile(t, "cinder-for-servers.yaml")
 	f.startGlance(t)
 	f.startCompute(t)
 
@@ -138,7 +138,6 @@ func (f *fixture) fromThePage(t *testing.T, language, word string) string {
 	}
 	return strings.NewReplacer(
 		"\n$ ", "\n",
-		"https://cinder.example.org", f.status(t).Endpoint,
 		"https://keystone.example.org", "http://keystone.openstack.svc:5000",
 	).Replace(text.String())
 }

@@ -16,7 +16,7 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// The Python tests of the corrections run in each image of Cinder that the tier has.
+// The Python tests of the corrections and of the setup Jobs run in each image of Cinder that the tier has.
 func TestCorrections(t *testing.T) {
 	scripts, err := filepath.Abs("../../../internal/render/scripts")
 	if err != nil {
@@ -29,12 +29,15 @@ func TestCorrections(t *testing.T) {
 	}
 	for _, image := range images {
 		t.Run(strings.Split(filepath.Base(image), "-")[1], func(t *testing.T) {
-			// The tests share the image, so it is mounted read-only. The process has only a loopback interface.
-			command(t, "unshare", "--mount", "--net", "sh", "-ec", `
+			// Each package changes the configuration of its process.
+			for _, pkg := range []string{"corrections", "cinder_setup"} {
+				// The tests share the image, so it is mounted read-only. The process has only a loopback interface.
+				command(t, "unshare", "--mount", "--net", "sh", "-ec", `
 				mount --bind -o ro "$1" "$1"; mount --bind "$2" "$1/mnt"; mount --bind "$3" "$1/tmp"
 				mount --bind /dev "$1/dev"; mount -t proc proc "$1/proc"; ip link set lo up
-				exec chroot "$1" env -i PATH=/mnt:/usr/sbin:/usr/bin PYTHONPATH=/mnt python3 -B -W ignore -m unittest discover -t /mnt -s /mnt/corrections/tests`,
-				"sh", filepath.Join(image, "root"), scripts, t.TempDir())
+				exec chroot "$1" env -i PATH=/mnt:/usr/sbin:/usr/bin PYTHONPATH=/mnt python3 -B -W ignore -m unittest discover -t /mnt -s "/mnt/$4/tests"`,
+					"sh", filepath.Join(image, "root"), scripts, t.TempDir(), pkg)
+			}
 		})
 	}
 }

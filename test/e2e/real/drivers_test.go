@@ -35,7 +35,8 @@ func TestDrivers(t *testing.T) {
 			"ceph.conf": "[global]\nmon_host = 198.18.0.102\nlog_file = /dev/null\n",
 		}
 	})
-	f.deployFile(t, "drivers.yaml", []string{"nfs-driver", "rbd-driver", "array"})
+	f.deployFile(t, "drivers.yaml")
+	f.createVolumeTypes(t, "nfs-driver", "rbd-driver", "array")
 
 	f.run(t, "a volume on the mock of an array", func(t *testing.T) { f.usesTheArray(t, a) })
 	f.run(t, "the log has no secret option", f.hidesSecretOptions)

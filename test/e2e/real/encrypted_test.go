@@ -4,32 +4,16 @@
 package real
 
 import (
-	"net/http"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/gophercloud/gophercloud/v2"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/snapshots"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 )
 
+// encryptedSuffix follows the name of the backend in the encrypted types of testdata/cinder-for-servers.yaml.
 const encryptedSuffix = "-encrypted"
-
-// encryptedType returns the name of a type for a backend. It has the encryption of docs/how-to/encrypt-volumes.md.
-func (c *cloud) encryptedType(t *testing.T, backend string) string {
-	t.Helper()
-	opts := volumetypes.CreateOpts{Name: backend + encryptedSuffix, ExtraSpecs: map[string]string{"volume_backend_name": backend}}
-	created, err := volumetypes.Create(t.Context(), c.admin.api, opts).Extract()
-	if gophercloud.ResponseCodeIs(err, http.StatusConflict) {
-		return opts.Name
-	}
-	must(t, err)
-	encryption := volumetypes.CreateEncryptionOpts{Provider: "luks", Cipher: "aes-xts-plain64", KeySize: 256, ControlLocation: "front-end"}
-	must(t, volumetypes.CreateEncryption(t.Context(), c.admin.api, created.ID, encryption).Err)
-	return opts.Name
-}
 
 // storageHas searches all bytes of a volume on its storage.
 func (c *cloud) storageHas(t *testing.T, v volume, text string) bool {
@@ -43,9 +27,9 @@ func (c *cloud) storageHas(t *testing.T, v volume, text string) bool {
 
 func (g *guest) usesAnEncryptedVolume(t *testing.T, backend string) {
 	c := g.cloud
-	v, data := g.newDisk(t, c.encryptedType(t, backend))
+	v, data := g.newDisk(t, backend+encryptedSuffix)
 	// Nova refuses to move it.
-	c.retype(t, v, c.encryptedType(t, otherBackend[backend]))
+	c.retype(t, v, otherBackend[backend]+encryptedSuffix)
 	c.waitMigration(t, v, backend, "in-use error")
 	g.detach(t, v)
 	if c.storageHas(t, v, plainText) {
@@ -54,7 +38,7 @@ func (g *guest) usesAnEncryptedVolume(t *testing.T, backend string) {
 	g.checkCopy(t, v.backend, volumes.CreateOpts{SourceVolID: v.id}, data)
 	g.checkBackup(t, v, data)
 	if v.onCeph() {
-		c.retype(t, v, c.encryptedType(t, "nfs-a"))
+		c.retype(t, v, "nfs-a"+encryptedSuffix)
 		c.waitMoved(t, v, "nfs-a")
 	} else {
 		expectRefusal(t, snapshots.Create(t.Context(), c.api, snapshots.CreateOpts{VolumeID: v.id}).Err, "encrypted")
@@ -65,7 +49,7 @@ func (g *guest) usesAnEncryptedVolume(t *testing.T, backend string) {
 }
 
 func (c *cloud) bootsFromAnEncryptedVolume(t *testing.T, backend string) {
-	g, root := c.bootFromVolume(t, c.encryptedType(t, backend))
+	g, root := c.bootFromVolume(t, backend+encryptedSuffix)
 	if c.storageHas(t, root, "console=ttyS0") {
 		t.Error("the storage has plain text of the image")
 	}
@@ -79,7 +63,7 @@ func (g *guest) restoresEncryptedVolumesFromCeph(t *testing.T) {
 	c.switchToCephBackups(t)
 	c.waitCephBackups(t)
 	for backend := range otherBackend {
-		v, data := g.newDisk(t, c.encryptedType(t, backend))
+		v, data := g.newDisk(t, backend+encryptedSuffix)
 		g.detach(t, v)
 		g.checkBackup(t, v, data)
 		c.delete(t, v.resource)

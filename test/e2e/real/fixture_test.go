@@ -85,11 +85,11 @@ func newFleet(t *testing.T, extraImages ...string) *fixture {
 // deploy applies the Cinder with its backends, and waits until it is Ready.
 func (f *fixture) deploy(t *testing.T, changes ...func(*v1alpha1.Cinder)) {
 	t.Helper()
-	f.deployFile(t, "cinder.yaml", backends, changes...)
+	f.deployFile(t, "cinder.yaml", changes...)
 }
 
 // deployFile is deploy for any file of testdata.
-func (f *fixture) deployFile(t *testing.T, file string, backends []string, changes ...func(*v1alpha1.Cinder)) {
+func (f *fixture) deployFile(t *testing.T, file string, changes ...func(*v1alpha1.Cinder)) {
 	t.Helper()
 	began := time.Now()
 	f.logIn(t)
@@ -107,7 +107,6 @@ func (f *fixture) deployFile(t *testing.T, file string, backends []string, chang
 	f.waitReady(t)
 	t.Logf("the Cinder is Ready after %s", time.Since(began).Round(time.Second))
 	f.api = &gophercloud.ServiceClient{ProviderClient: f.keystone.ProviderClient, Endpoint: f.serviceURL(t, "cinder") + "/v3/"}
-	f.createVolumeTypes(t, backends...)
 }
 
 // run runs a case, and checks that it has damaged no volume and no backup. A failure ends the whole

@@ -175,7 +175,6 @@ func (f *fixture) keepsThePodsWhileKeystoneIsSilent(t *testing.T, front *keyston
 }
 
 func (f *fixture) followsAccessRules(t *testing.T) {
-	f.addToCatalog(t, "cinder", "block-storage", "http://cinder.openstack.svc:8776/v3")
 	for _, service := range []string{"volumev3", "block-storage"} {
 		credential, err := credentials.Create(t.Context(), f.keystone, f.keystoneID(t, "users", "admin"), credentials.CreateOpts{
 			Name:        fmt.Sprint(service, time.Now().Unix()),

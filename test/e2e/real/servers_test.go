@@ -44,7 +44,7 @@ func (f *fixture) logInAs(t *testing.T, user, password, project string) *gopherc
 	return &gophercloud.ServiceClient{ProviderClient: provider, Endpoint: endpoint}
 }
 
-// createServiceUser does the first step of docs/how-to/use-keystone.md.
+// createServiceUser creates the user by hand, as a site does whose regions share it.
 func (f *fixture) createServiceUser(t *testing.T) {
 	t.Helper()
 	f.createUser(t, "cinder", "first", "service", "service", "admin")

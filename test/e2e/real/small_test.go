@@ -50,7 +50,6 @@ func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, 
 	createExports(t, f.export(smallBackend), f.lab.Path("exports", "nfs.example.org", smallBackups))
 	f.lab.Deploy(t, f.cinder)
 	f.waitReady(t)
-	f.createVolumeTypes(t, smallBackend)
 	return f, operator
 }
 
@@ -68,6 +67,7 @@ func newSmallLab(t *testing.T, storageNodeImage string, changes ...func(*v1alpha
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
 	f.cinder.Spec.Database.Host = databaseIP
 	f.cinder.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}} // it starts sooner
+	f.cinder.Spec.VolumeTypes = []v1alpha1.VolumeTypeSpec{{Name: smallBackend, Backend: smallBackend}}
 	for _, change := range changes {
 		change(f.cinder)
 	}

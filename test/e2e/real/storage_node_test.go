@@ -67,7 +67,6 @@ func deployOnStorageNode(t *testing.T, f *fixture) storageNode {
 		f.lab.Hub.Create(t, obj)
 	}
 	f.lab.WaitReady(t, 2*timeout, f.cinder)
-	f.createVolumeTypes(t, smallBackend)
 	return s
 }
 

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 	"github.com/gophercloud/gophercloud/v2/openstack/image/v2/images"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -64,12 +63,9 @@ type tempestResult struct{ Name, Status string }
 func (f *fixture) runTempest(t *testing.T, args ...string) []tempestResult {
 	t.Helper()
 	f.startPod(t, "tempest")
-	f.addToCatalog(t, "cinder", "block-storage", f.status(t).Endpoint+"/v3")
 	// Most tests use the default type, and need snapshots.
-	specs := volumetypes.ExtraSpecsOpts{"volume_backend_name": "rbd-a"}
-	if err := volumetypes.CreateExtraSpecs(t.Context(), f.api, f.sql(t, "SELECT id FROM cinder.volume_types WHERE name = '__DEFAULT__'"), specs).Err; err != nil {
-		t.Fatal(err)
-	}
+	f.declareTypes(t, v1alpha1.VolumeTypeSpec{Name: "__DEFAULT__", Backend: "rbd-a"})
+	f.waitSetUp(t, v1alpha1.ConditionVolumeTypesReady)
 	cmd := f.slowKubectl(t, append([]string{"exec", "tempest", "--", "bash", "/start/tempest.sh"}, args...)...)
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()

@@ -15,7 +15,6 @@ import (
 	"github.com/gophercloud/gophercloud/v2"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/backups"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -126,17 +125,6 @@ func (f *fixture) expectAllAvailable(t *testing.T) {
 	for _, s := range slices.Concat(answer.Volumes, answer.Backups) {
 		if s.Status != "available" {
 			t.Errorf("a volume or a backup is not available: %+v", s)
-		}
-	}
-}
-
-// createVolumeTypes creates a type for each backend, with the same name.
-func (f *fixture) createVolumeTypes(t *testing.T, backends ...string) {
-	t.Helper()
-	for _, name := range backends {
-		opts := volumetypes.CreateOpts{Name: name, ExtraSpecs: map[string]string{"volume_backend_name": name}}
-		if err := volumetypes.Create(t.Context(), f.api, opts).Err; err != nil && !gophercloud.ResponseCodeIs(err, http.StatusConflict) {
-			t.Fatal(err)
 		}
 	}
 }

@@ -27,6 +27,13 @@ spec:
   messaging:
     secretRef:
       name: cinder-messaging
+  defaultVolumeType: standard
+  volumeTypes:
+  - name: standard
+    backend: volumes
+    qos:
+      limits:
+        total_iops_sec: "500"
 ---
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

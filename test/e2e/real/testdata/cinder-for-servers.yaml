@@ -17,6 +17,13 @@ spec:
   serviceUser: {username: cinder, secretRef: {name: cinder-keystone}}
   api: {serviceTokenRolesRequired: true}
   keyManager: {type: Barbican, barbican: {endpoint: "http://compute.openstack.svc:9311"}}
+  registration: {adminSecretRef: {name: keystone-admin}}
+  volumeTypes:
+    - {name: nfs-a, backend: nfs-a}
+    - {name: nfs-b, backend: nfs-b}
+    - {name: rbd-a, backend: rbd-a}
+    - {name: nfs-a-encrypted, backend: nfs-a, encryption: {}}
+    - {name: rbd-a-encrypted, backend: rbd-a, encryption: {}}
   extraConfig:
     DEFAULT: {quota_volumes: "200", quota_backups: "100"}
 ---

@@ -14,6 +14,12 @@ spec:
   cache: {servers: ["memcached.openstack.svc:11211"]}
   keystoneEndpoint: http://keystone.openstack.svc:5000/v3
   serviceUser: {username: cinder, projectName: service, secretRef: {name: cinder-keystone}}
+  region: RegionOne
+  registration: {adminSecretRef: {name: keystone-admin}}
+  volumeTypes:
+    - {name: nfs-a, backend: nfs-a}
+    - {name: nfs-b, extraSpecs: {volume_backend_name: nfs-b}} # a test detaches this backend
+    - {name: rbd-a, backend: rbd-a}
   # The tests judge the defaults. If a test needs another setting than a quota, change the default.
   extraConfig:
     DEFAULT: {quota_volumes: "200", quota_backups: "100"}

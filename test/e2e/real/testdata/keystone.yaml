@@ -27,3 +27,8 @@ apiVersion: v1
 kind: Service
 metadata: {name: memcached}
 spec: {selector: {app: keystone}, ports: [{port: 11211}]}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: keystone-admin}
+stringData: {username: admin, password: admin, projectName: service}

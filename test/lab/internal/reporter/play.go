@@ -27,6 +27,8 @@ const (
 	stranded        = "stranded"
 	staleRow        = "stale-row"
 	removedBackup   = "removed-backup"
+	noBus           = "no-bus"
+	noConsumer      = "no-consumer"
 )
 
 // missing is the fault missing=CORRECTION: the image lacks what that correction needs.
@@ -34,7 +36,7 @@ const missing = "missing"
 
 var (
 	serviceFaults = []string{down, disabled, frozen, full, noPool}
-	cinderFaults  = []string{readOnly, silentScheduler, stuck, stranded, staleRow, removedBackup}
+	cinderFaults  = []string{readOnly, silentScheduler, stuck, stranded, staleRow, removedBackup, noBus, noConsumer}
 )
 
 // Usage lists the faults.

@@ -66,6 +66,10 @@ func compose(cluster, cinder string, running []service, play Play) object {
 	if !scheduling || play.has(silentScheduler) {
 		poolsPart["ageSeconds"], poolsPart["error"], poolsPart["items"] = nil, "scheduler", []object{}
 	}
+	bus := object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "consumed": !play.has(noConsumer)}
+	if play.has(noBus) {
+		bus["error"] = "broker"
+	}
 	return object{
 		"version":  1,
 		"services": object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "readOnly": play.has(readOnly), "items": services},
@@ -74,7 +78,8 @@ func compose(cluster, cinder string, running []service, play Play) object {
 			"ageSeconds": 12, "intervalSeconds": 30, "error": nil, "hosts": hosts, "states": states,
 			"failures": object{"noValidBackend": refused, "other": 0},
 		},
-		"corrections": object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "items": corrections(cinder, running, play)},
+		"notifications": bus,
+		"corrections":   object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "items": corrections(cinder, running, play)},
 	}
 }
 
