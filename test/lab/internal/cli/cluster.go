@@ -31,6 +31,19 @@ func newOperation(o *options, operation, short string) *cobra.Command {
 	}
 }
 
+func newNodeOperation(o *options, operation, short string) *cobra.Command {
+	return &cobra.Command{
+		Use:   operation + " CLUSTER NODE",
+		Short: short,
+		Args:  cobra.ExactArgs(2),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return o.withClient(cmd, func(ctx context.Context, client *control.Client) error {
+				return client.Node(ctx, args[0], control.Node{Name: args[1], Operation: operation})
+			})
+		},
+	}
+}
+
 func newBlackHole(o *options) *cobra.Command {
 	var kind string
 	cmd := &cobra.Command{

@@ -73,6 +73,9 @@ func New() *cobra.Command {
 		newOperation(o, control.Resume, "Let a paused API server go on"),
 		newOperation(o, control.Wipe, "Lose a cluster with everything that it stored: a new, empty one takes its address"),
 		newBlackHole(o), newHealth(o), newReport(o), newWebhook(o),
+		newNodeOperation(o, control.CutOff, "Take the network from a real node; its pods go on"),
+		newNodeOperation(o, control.SwitchOff, "End a real node and its pods, as a loss of power does"),
+		newNodeOperation(o, control.BringBack, "Connect or start a real node again"),
 		newJobEnd(o), newAccount(o), newCRDs(o), newKubectl(o), newExec(o),
 	)
 	return root

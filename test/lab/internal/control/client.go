@@ -68,6 +68,11 @@ func (c *Client) BlackHole(ctx context.Context, cluster string, hole BlackHole) 
 	return c.call(ctx, http.MethodPost, at(PathBlackHole, cluster), hole, nil)
 }
 
+// Node begins or ends the outage of a real node.
+func (c *Client) Node(ctx context.Context, cluster string, node Node) error {
+	return c.call(ctx, http.MethodPost, at(PathNode, cluster), node, nil)
+}
+
 // Health decides how pods answer.
 func (c *Client) Health(ctx context.Context, cluster string, health Health) error {
 	return c.call(ctx, http.MethodPost, at(PathHealth, cluster), health, nil)

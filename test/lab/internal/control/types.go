@@ -14,6 +14,7 @@ const (
 	PathDown      = "/v1/down"
 	PathOperation = "/v1/clusters/{cluster}/{operation}"
 	PathBlackHole = "/v1/clusters/{cluster}/black-hole"
+	PathNode      = "/v1/clusters/{cluster}/node"
 	PathHealth    = "/v1/clusters/{cluster}/health"
 	PathReport    = "/v1/clusters/{cluster}/report"
 	PathWebhook   = "/v1/clusters/{cluster}/webhook"
@@ -61,6 +62,19 @@ type Cluster struct {
 type BlackHole struct {
 	// Kind is "tcp" or "tls".
 	Kind string `json:"kind"`
+}
+
+// The operations on a real node.
+const (
+	CutOff    = "cut-off"
+	SwitchOff = "switch-off"
+	BringBack = "bring-back"
+)
+
+// Node is the body of PathNode.
+type Node struct {
+	Name      string `json:"name"`
+	Operation string `json:"operation"`
 }
 
 // Health is the body of PathHealth.

@@ -10,6 +10,7 @@
 # node.sh clean    removes the control groups of a node that has ended, and its
 #                  connection
 # node.sh disconnect  removes only the connection
+# node.sh unplug   lets no packet through the connection, until node.sh plug
 #
 # The node has namespaces of its own. It runs in the files of a Debian image, and
 # keeps its changes in memory. Everything in it ends with this script, and the
@@ -70,8 +71,15 @@ held() {
 
 connect() {
   create_link
-  ip route add "${ADDRESS}" dev "${LINK}" src "${MACHINE}"
-  ip route add "${PODS}" via "${ADDRESS}" dev "${LINK}" src "${MACHINE}" onlink
+  plug
+}
+
+unplug() { ip link set "${LINK}" down; }
+
+plug() {
+  ip link set "${LINK}" up
+  ip route replace "${ADDRESS}" dev "${LINK}" src "${MACHINE}"
+  ip route replace "${PODS}" via "${ADDRESS}" dev "${LINK}" src "${MACHINE}" onlink
   # The machine passes on what nodes send to each other.
   echo 1 >"/proc/sys/net/ipv4/conf/${LINK}/forwarding"
 }

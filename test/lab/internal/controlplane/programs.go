@@ -98,7 +98,7 @@ func (c *Cluster) apiServerArgs() []string {
 		"--service-account-signing-key-file=" + c.creds.path("sa.key"),
 		"--authorization-mode=Node,RBAC",
 		"--enable-admission-plugins=NodeRestriction",
-		// It taints new nodes until the node lifecycle controller, which does not run here, sees them ready.
+		// It taints new nodes until the node lifecycle controller, which fake nodes lack, sees them ready.
 		"--disable-admission-plugins=TaintNodesByCondition",
 		"--allow-privileged=true",
 		"--audit-policy-file=" + c.file("audit.yaml"),
@@ -132,7 +132,7 @@ func (c *Cluster) controllerManagerArgs() []string {
 	kubeconfig := c.creds.path(programControllerManager + ".kubeconfig")
 	enabled := strings.Join(controllers, ",")
 	if c.opts.RealNodes.Count > 0 {
-		enabled += ",persistentvolume-binder-controller"
+		enabled += ",persistentvolume-binder-controller,node-lifecycle-controller,taint-eviction-controller"
 	}
 	return []string{
 		"--kubeconfig=" + kubeconfig,

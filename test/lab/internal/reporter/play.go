@@ -27,6 +27,7 @@ const (
 	stranded        = "stranded"
 	staleRow        = "stale-row"
 	removedBackup   = "removed-backup"
+	noLocks         = "no-locks"
 	noBus           = "no-bus"
 	noConsumer      = "no-consumer"
 )
@@ -36,7 +37,7 @@ const missing = "missing"
 
 var (
 	serviceFaults = []string{down, disabled, frozen, full, noPool}
-	cinderFaults  = []string{readOnly, silentScheduler, stuck, stranded, staleRow, removedBackup, noBus, noConsumer}
+	cinderFaults  = []string{readOnly, silentScheduler, stuck, stranded, staleRow, removedBackup, noLocks, noBus, noConsumer}
 )
 
 // Usage lists the faults.

@@ -70,6 +70,10 @@ func compose(cluster, cinder string, running []service, play Play) object {
 	if play.has(noBus) {
 		bus["error"] = "broker"
 	}
+	locks := object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil}
+	if play.has(noLocks) {
+		locks["error"] = "locks"
+	}
 	return object{
 		"version":  1,
 		"services": object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "readOnly": play.has(readOnly), "items": services},
@@ -78,6 +82,7 @@ func compose(cluster, cinder string, running []service, play Play) object {
 			"ageSeconds": 12, "intervalSeconds": 30, "error": nil, "hosts": hosts, "states": states,
 			"failures": object{"noValidBackend": refused, "other": 0},
 		},
+		"locks":         locks,
 		"notifications": bus,
 		"corrections":   object{"ageSeconds": 3, "intervalSeconds": 10, "error": nil, "items": corrections(cinder, running, play)},
 	}

@@ -39,6 +39,7 @@ func newServer(ctx context.Context, l *lab, down func()) *http.Server {
 	mux.HandleFunc("POST "+control.PathBlackHole, onCluster(ctx, l, func(ctx context.Context, m *labCluster, body control.BlackHole) error {
 		return m.BlackHole(ctx, controlplane.State("black-hole-"+body.Kind))
 	}))
+	mux.HandleFunc("POST "+control.PathNode, onCluster(ctx, l, operateNode))
 	mux.HandleFunc("POST "+control.PathHealth, onCluster(ctx, l, func(_ context.Context, m *labCluster, body control.Health) error {
 		return m.egress.Rules.Set(body)
 	}))
@@ -70,6 +71,18 @@ func newServer(ctx context.Context, l *lab, down func()) *http.Server {
 		})(w, r)
 	})
 	return &http.Server{Handler: mux, ReadHeaderTimeout: time.Minute}
+}
+
+func operateNode(ctx context.Context, m *labCluster, node control.Node) error {
+	switch node.Operation {
+	case control.CutOff:
+		return m.CutOffNode(ctx, node.Name)
+	case control.SwitchOff:
+		return m.SwitchOffNode(ctx, node.Name)
+	case control.BringBack:
+		return m.BringBackNode(ctx, node.Name)
+	}
+	return fmt.Errorf("%w: there is no operation %q", errNotFound, node.Operation)
 }
 
 // onCluster decodes the body, finds the cluster and runs an operation on it. The operation goes on when its client
