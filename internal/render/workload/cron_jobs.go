@@ -20,6 +20,12 @@ func DBPurge(c *v1alpha1.Cinder, f render.Facts) *batchv1.CronJob {
 	purge := cronJob(c, f, settings.Schedule, jobIntent{
 		name: render.DBPurgeName(c.Name), command: manage("db", "purge", strconv.Itoa(int(settings.RetentionDays))), deadline: 3600,
 	})
+	// A volume that names the row of a removed service would make each purge fail.
+	pod := &purge.Spec.JobTemplate.Spec.Template.Spec
+	repair := pod.Containers[0].DeepCopy()
+	repair.Name = "update-service"
+	repair.Command = manage("volume", "update_service")
+	pod.InitContainers = []corev1.Container{*repair}
 	purge.Spec.Suspend = new(settings.Suspend)
 	return purge
 }

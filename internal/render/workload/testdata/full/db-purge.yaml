@@ -107,6 +107,75 @@ spec:
               name: rabbitmq-ca
               readOnly: true
           enableServiceLinks: false
+          initContainers:
+          - command:
+            - cinder-manage
+            - --config-file
+            - /etc/cinder/cinder.conf.d/cinder.conf
+            - --config-dir
+            - /etc/cinder/secret.conf.d
+            - volume
+            - update_service
+            env:
+            - name: OS_DATABASE__CONNECTION
+              valueFrom:
+                secretKeyRef:
+                  key: connection
+                  name: cinder-db-connection
+            - name: OS_DEFAULT__TRANSPORT_URL
+              valueFrom:
+                secretKeyRef:
+                  key: transport_url
+                  name: cinder-transport-url
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-service-user
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-service-user
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-service-user
+            image: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
+            imagePullPolicy: IfNotPresent
+            name: update-service
+            resources:
+              limits:
+                memory: 368Mi
+              requests:
+                cpu: 70m
+                memory: 368Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+              runAsNonRoot: true
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+            - mountPath: /etc/cinder/cinder.conf.d
+              name: config
+              readOnly: true
+            - mountPath: /etc/cinder/secret.conf.d
+              name: secret-config
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+            - mountPath: /tmp
+              name: tmp
+            - mountPath: /etc/cinder-db-tls
+              name: db-tls
+              readOnly: true
+            - mountPath: /etc/rabbitmq-ca
+              name: rabbitmq-ca
+              readOnly: true
           nodeSelector:
             role: control
           priorityClassName: high

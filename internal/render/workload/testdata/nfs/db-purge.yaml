@@ -94,6 +94,69 @@ spec:
             - mountPath: /tmp
               name: tmp
           enableServiceLinks: false
+          initContainers:
+          - command:
+            - cinder-manage
+            - --config-file
+            - /etc/cinder/cinder.conf.d/cinder.conf
+            - --config-dir
+            - /etc/cinder/secret.conf.d
+            - volume
+            - update_service
+            env:
+            - name: OS_DATABASE__CONNECTION
+              valueFrom:
+                secretKeyRef:
+                  key: connection
+                  name: cinder-db-connection
+            - name: OS_DEFAULT__TRANSPORT_URL
+              valueFrom:
+                secretKeyRef:
+                  key: transport_url
+                  name: cinder-transport-url
+            - name: OS_KEYSTONE_AUTHTOKEN__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-service-user
+            - name: OS_SERVICE_USER__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-service-user
+            - name: OS_NOVA__PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cinder-service-user
+            image: registry.example.org/openstack/cinder:2026.1
+            imagePullPolicy: Always
+            name: update-service
+            resources:
+              limits:
+                memory: 368Mi
+              requests:
+                cpu: 70m
+                memory: 368Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+              runAsNonRoot: true
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+            - mountPath: /etc/cinder/cinder.conf.d
+              name: config
+              readOnly: true
+            - mountPath: /etc/cinder/secret.conf.d
+              name: secret-config
+              readOnly: true
+            - mountPath: /var/lib/cinder
+              name: state
+            - mountPath: /tmp
+              name: tmp
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
