@@ -4,7 +4,6 @@
 package podstatus
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -20,8 +19,8 @@ const maxProbeFailure = time.Minute
 // eventReason says why a pod does not run, from its events: a failed probe of a running container,
 // or an error before the containers start.
 func eventReason(pod *corev1.Pod, events []corev1.Event) Cause {
-	if e := newestEvent(events, "NodeNotReady"); e != nil && pod.Status.Phase == corev1.PodRunning {
-		return Cause{NodeNotReady, fmt.Sprintf("node %s of a pod is not ready", pod.Spec.NodeName)}
+	if e := newestEvent(events, "NodeNotReady"); e != nil && pod.Status.Phase == corev1.PodRunning && !eventTime(e).Before(unreadySince(pod)) {
+		return lostNode(pod)
 	}
 	running := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil })
 	if running {

@@ -44,10 +44,13 @@ func TerminatingPod(pods []corev1.Pod, now time.Time) Cause {
 	if first == nil {
 		return Cause{}
 	}
+	if OnLostNode(first) {
+		return lostNode(first)
+	}
 	until := first.DeletionTimestamp.Time
 	if now.After(until.Add(terminationTolerance)) {
-		return Cause{Terminating, fmt.Sprintf("a pod on node %s should have terminated by %s but still exists; if that node has failed, power it off first and then taint it with %s=nodeshutdown:NoExecute",
-			first.Spec.NodeName, formatTime(until), corev1.TaintNodeOutOfService)}
+		return Cause{Terminating, fmt.Sprintf("a pod on node %s should have terminated by %s but still exists; %s",
+			first.Spec.NodeName, formatTime(until), FenceHint)}
 	}
 	return Cause{Terminating, fmt.Sprintf("an old pod is terminating since %s and may finish its work until %s", formatTime(since), formatTime(until))}
 }
@@ -63,6 +66,9 @@ func Healthy(pod *corev1.Pod) bool {
 
 // podReason says why a pod does not run, from its status; empty if only its events can tell.
 func podReason(pod *corev1.Pod, now time.Time) Cause {
+	if OnLostNode(pod) {
+		return lostNode(pod)
+	}
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Message != "" {
 			return Cause{Unschedulable, "a pod cannot be scheduled on any node: " + unschedulable(c.Message)}
