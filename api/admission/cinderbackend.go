@@ -82,7 +82,7 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 
 // AsksForParent reports whether ValidateCinderBackend needs the Cinder of the backend.
 func AsksForParent(obj, old *v1alpha1.CinderBackend) bool {
-	return obj.Spec.Driver != nil || obj.Spec.Image != nil || obj.Spec.Names != nil || obj.Spec.AvailabilityZone != "" || newImageCache(obj, old)
+	return obj.Spec.Replicas != nil || obj.Spec.Driver != nil || obj.Spec.Image != nil || obj.Spec.Names != nil || obj.Spec.AvailabilityZone != "" || newImageCache(obj, old)
 }
 
 // newImageCache reports whether a request enables the image cache, or changes an enabled one.
@@ -103,6 +103,12 @@ func (c *check) backendPod(path *field.Path, obj *v1alpha1.CinderBackend, parent
 		} else if parent != nil && image.Release() != parent.Spec.OpenStackRelease {
 			c.warn("spec.image.tag belongs to release %s, but Cinder %q has release %s: the volume service changes to this image only when the Cinder runs the same release",
 				image.Release(), parent.Name, parent.Spec.OpenStackRelease)
+		}
+	}
+	if parent != nil {
+		// This is no error, because the same commit may change the Cinder.
+		if _, refusal := obj.EffectiveReplicas(&parent.Spec); refusal != "" {
+			c.warn("%s: this backend runs one pod, because %s", path.Child("replicas"), refusal)
 		}
 	}
 	if d := obj.Spec.Deployment; d != nil {

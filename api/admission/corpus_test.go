@@ -119,7 +119,7 @@ func TestCorpus_WebhooksRepeatTheRulesOfTheSchemas(t *testing.T) {
 // onlyInSchema reports whether a violation is in the block of a storage other than NFS and RBD, or in
 // another field that the schemas of older charts drop. So admission need not repeat its rules.
 func onlyInSchema(expected string) bool {
-	if regexp.MustCompile(`^spec\.(names|nameTemplates|availabilityZone|nfs\.snapshots|nfs\.additionalExports)\b`).MatchString(expected) {
+	if regexp.MustCompile(`^spec\.(coordination|replicas|names|nameTemplates|availabilityZone|nfs\.snapshots|nfs\.additionalExports)\b`).MatchString(expected) {
 		return true
 	}
 	if regexp.MustCompile(`^spec\.(volumeTypes|defaultVolumeType|registration|notifications|api\.tls|api\.auditLog|internalTenant(:|\.projectName))`).MatchString(expected) {

@@ -40,18 +40,30 @@ func (c *check) deployment(path *field.Path, cinder *v1alpha1.Cinder, component 
 
 	switch component {
 	case v1alpha1.ComponentVolume, v1alpha1.ComponentBackup:
+		c.storageReplicas(path.Child("replicas"), &cinder.Spec, component)
 		c.singleton(path, d)
 	default:
 		c.spread(path.Child("topologySpreadConstraints"), cinder, component, d.TopologySpreadConstraints)
 	}
 }
 
-// singleton checks the settings that only the volume and backup services restrict. Each of these
-// services has a fixed host name in Cinder, so two pods must never run at the same time.
-func (c *check) singleton(path *field.Path, d *v1alpha1.DeploymentSpec) {
-	if d.Replicas != nil && *d.Replicas != 1 {
-		c.invalid(path.Child("replicas"), *d.Replicas, "volume/backup deployments run exactly one replica (the NFS drivers refuse active/active)")
+// storageReplicas checks the replicas of the volume services or of the backup service.
+func (c *check) storageReplicas(path *field.Path, spec *v1alpha1.CinderSpec, component v1alpha1.Component) {
+	const refusal = "volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); "
+	switch replicas := spec.EffectiveReplicas(component); {
+	case replicas == 1:
+	case component == v1alpha1.ComponentVolume:
+		c.invalid(path, replicas, refusal+"for several pods, set spec.replicas of a CinderBackend")
+	case spec.Coordination == nil:
+		c.invalid(path, replicas, refusal+"several backup pods need spec.coordination")
+	case replicas > v1alpha1.MaxReplicas:
+		c.invalid(path, replicas, "must be at most %d", v1alpha1.MaxReplicas)
 	}
+}
+
+// singleton checks the settings that only the volume and backup services restrict. Each of their
+// replicas has a fixed host name in Cinder, so two of its pods must never run at the same time.
+func (c *check) singleton(path *field.Path, d *v1alpha1.DeploymentSpec) {
 	if s := d.Strategy; s != nil {
 		recreate := s.Type == appsv1.RecreateDeploymentStrategyType || (s.Type == "" && s.RollingUpdate == nil)
 		if !recreate {

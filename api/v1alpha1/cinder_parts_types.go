@@ -41,10 +41,10 @@ type SchedulerSpec struct {
 	Deployment *DeploymentSpec `json:"deployment,omitempty"`
 }
 
-// VolumeSpec configures the volume services. Each volume service runs in exactly
-// one pod. A new pod starts only when the old one is gone.
+// VolumeSpec configures the volume services. Each CinderBackend sets its own number
+// of replicas. A new pod of a replica starts only when the old one is gone.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.deployment) || !has(self.deployment.replicas) || self.deployment.replicas == 1",message="volume/backup deployments run exactly one replica (the NFS drivers refuse active/active)",fieldPath=".deployment.replicas"
+// +kubebuilder:validation:XValidation:rule="!has(self.deployment) || !has(self.deployment.replicas) || self.deployment.replicas == 1",message="volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); for several pods, set spec.replicas of a CinderBackend",fieldPath=".deployment.replicas"
 // +kubebuilder:validation:XValidation:rule="!has(self.deployment) || !has(self.deployment.strategy) || (has(self.deployment.strategy.type) ? self.deployment.strategy.type == 'Recreate' : !has(self.deployment.strategy.rollingUpdate))",message="volume/backup deployments must use the Recreate strategy",fieldPath=".deployment.strategy"
 // +kubebuilder:validation:XValidation:rule="!has(self.deployment) || (has(self.deployment.preStopSleepSeconds) ? self.deployment.preStopSleepSeconds : 5) < (has(self.deployment.terminationGracePeriodSeconds) ? self.deployment.terminationGracePeriodSeconds : 900)",message="preStopSleepSeconds must be strictly less than terminationGracePeriodSeconds",fieldPath=".deployment"
 type VolumeSpec struct {
@@ -59,10 +59,10 @@ type VolumeSpec struct {
 	ImageConversion *ImageConversionSpec `json:"imageConversion,omitempty"`
 }
 
-// BackupSpec configures the backup service. It runs in exactly one pod. A new pod
-// starts only when the old one is gone.
+// BackupSpec configures the backup service. Several replicas need spec.coordination.
+// A new pod of a replica starts only when the old one is gone.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.deployment) || !has(self.deployment.replicas) || self.deployment.replicas == 1",message="volume/backup deployments run exactly one replica (the NFS drivers refuse active/active)",fieldPath=".deployment.replicas"
+// +kubebuilder:validation:XValidation:rule="self.?deployment.?replicas.orValue(1) <= 5",message="must be at most 5",fieldPath=".deployment.replicas"
 // +kubebuilder:validation:XValidation:rule="!has(self.deployment) || !has(self.deployment.strategy) || (has(self.deployment.strategy.type) ? self.deployment.strategy.type == 'Recreate' : !has(self.deployment.strategy.rollingUpdate))",message="volume/backup deployments must use the Recreate strategy",fieldPath=".deployment.strategy"
 // +kubebuilder:validation:XValidation:rule="!has(self.deployment) || (has(self.deployment.preStopSleepSeconds) ? self.deployment.preStopSleepSeconds : 5) < (has(self.deployment.terminationGracePeriodSeconds) ? self.deployment.terminationGracePeriodSeconds : 3600)",message="preStopSleepSeconds must be strictly less than terminationGracePeriodSeconds",fieldPath=".deployment"
 type BackupSpec struct {

@@ -23,6 +23,8 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:XValidation:rule="!self.?internalTenant.?projectName.hasValue() || has(self.keystoneEndpoint)",message="requires keystoneEndpoint; without Keystone, set projectID and userID",fieldPath=".internalTenant.projectName"
 // +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || has(self.keystoneEndpoint)",message="requires keystoneEndpoint, because the log names the user",fieldPath=".api.auditLog"
 // +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || self.api.auditLog == 'Log' || has(self.notifications)",message="Notifications requires spec.notifications",fieldPath=".api.auditLog"
+// +kubebuilder:validation:XValidation:rule="has(self.coordination) || self.?backup.?deployment.?replicas.orValue(1) == 1",message="volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); several backup pods need spec.coordination",fieldPath=".backup.deployment.replicas"
+// +kubebuilder:validation:XValidation:rule="!has(self.coordination) || self.?reporter.?enabled.orValue(true)",message="requires the reporter, which watches the lock server and the replicas",fieldPath=".coordination"
 type CinderSpec struct {
 	// openStackRelease is the OpenStack release of the image, such as 2026.1. To start
 	// an upgrade, set the next release here and change the image. The operator needs
@@ -87,6 +89,11 @@ type CinderSpec struct {
 	// for example for billing. By default Cinder sends none.
 	// +optional
 	Notifications *NotificationsSpec `json:"notifications,omitempty"`
+
+	// coordination names a lock server: etcd or Valkey. With it, the backup service and
+	// some backends can have several replicas. By default each pod has locks of its own.
+	// +optional
+	Coordination *CoordinationSpec `json:"coordination,omitempty"`
 
 	// api configures the API service.
 	// +optional
@@ -435,6 +442,10 @@ type VolumeServiceStatus struct {
 	// <host>@<section>.
 	// +required
 	Host string `json:"host"`
+
+	// replicas is the desired number of pods. It is left out for one pod.
+	// +optional
+	Replicas int32 `json:"replicas,omitempty"`
 
 	// migrationWarning says which entries in spec.migrateTo of the CinderBackend
 	// cannot be used, and what to do.

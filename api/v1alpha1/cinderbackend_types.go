@@ -31,6 +31,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.availabilityZone) || oldSelf.?extraOptions.?backend_availability_zone.orValue(self.availabilityZone) in [self.availabilityZone]",message="can be added only with the value that backend_availability_zone in extraOptions has had",fieldPath=".availabilityZone"
 // +kubebuilder:validation:XValidation:rule="self.type != 'NFS' || !self.?names.?cluster.hasValue()",message="Cinder's NFS driver does not start in a cluster; remove this field",fieldPath=".names.cluster"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?nfs.?snapshots.orValue(false) || self.?nfs.?snapshots.orValue(false)",message="cannot be switched off, because Cinder could not delete the existing snapshots",fieldPath=".nfs.snapshots"
+// +kubebuilder:validation:XValidation:rule="self.type != 'NFS' || self.?replicas.orValue(1) == 1",message="must be 1, because Cinder's NFS driver does not support active/active",fieldPath=".replicas"
 type CinderBackendSpec struct {
 	// cinderRef names the Cinder in this namespace that serves the backend. It
 	// cannot be changed.
@@ -76,6 +77,14 @@ type CinderBackendSpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`has(self.tag) && self.tag.matches(r'^\d{4}\.[12]([^0-9].*)?$')`,message="must start with the OpenStack release of the image, such as 2026.1-vendor; for an image with another tag, also set its digest",fieldPath=".tag"
 	Image *ImageSpec `json:"image,omitempty"`
+
+	// replicas is the number of pods of this volume service, from 1 to 5. Several pods need
+	// spec.coordination of the Cinder, and a driver that supports active/active, such as
+	// that of Ceph. Otherwise one pod runs, and the Cinder is not Ready. Defaults to 1.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=5
+	Replicas *int32 `json:"replicas,omitempty"`
 
 	// deployment has the resources, the placement and the metadata of the pod of this
 	// volume service.

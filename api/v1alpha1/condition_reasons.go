@@ -183,6 +183,7 @@ const (
 const (
 	ReasonAllServicesUp             = "AllServicesUp"
 	ReasonDatabaseReadOnly          = "DatabaseReadOnly"
+	ReasonLockServerUnavailable     = "LockServerUnavailable"
 	ReasonServiceDown               = "ServiceDown"
 	ReasonSchedulerNotAnswering     = "SchedulerNotAnswering"
 	ReasonServiceDisabled           = "ServiceDisabled"

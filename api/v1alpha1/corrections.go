@@ -77,6 +77,14 @@ func Corrections() []Correction {
 			Risk: "Volumes in another zone than the backup service cannot be backed up.",
 		},
 		{
+			Name: "ceph-monitors", Components: []Component{ComponentVolume},
+			Risk: "A volume service on Ceph runs out of memory if many volumes are attached or backed up at once.",
+		},
+		{
+			Name: "cluster-membership", Components: []Component{ComponentVolume},
+			Risk: "A backend that has had several replicas refuses some retypes, and a new replica ignores a failover.",
+		},
+		{
 			Name: "database-pool", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "The services can exceed their limit of database connections.",
 		},
@@ -127,6 +135,26 @@ func Corrections() []Correction {
 		{
 			Name: "notification-queue", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "While the bus for notifications is down, each operation waits for it, and its notifications are lost.",
+		},
+		{
+			Name: "replica-calls", Components: []Component{ComponentBackup},
+			Risk: "A backup or a restore waits half an hour for a volume replica that has died, and then fails.",
+		},
+		{
+			Name: "replica-choice", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
+			Risk: "Backups go to a replica that has stopped, and wait or fail there.",
+		},
+		{
+			Name: "replica-start", Components: []Component{ComponentScheduler, ComponentBackup},
+			Risk: "A replica that starts sets new volumes and backups to error.",
+		},
+		{
+			Name: "replica-stop", Components: []Component{ComponentScheduler, ComponentVolume, ComponentBackup},
+			Risk: "A replica that stops still gets requests, which wait or fail.",
+		},
+		{
+			Name: "shared-locks", Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
+			Risk: "A replica that stops gives up the locks of its running work, and an outage of the lock server leaves volumes stuck.",
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},

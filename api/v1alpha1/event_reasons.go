@@ -38,6 +38,7 @@ const (
 	EventServiceRemoved                = "ServiceRemoved"
 	EventServiceRemoveJobFailed        = "ServiceRemoveJobFailed"
 	EventBackupCleanupFailed           = "BackupCleanupFailed"
+	EventReplicaCleanupFailed          = "ReplicaCleanupFailed"
 	EventReporterNotApplied            = "ReporterNotApplied"
 	EventDBSyncEmissionDeferred        = "DBSyncEmissionDeferred"
 	EventDBPurgeEmissionDeferred       = "DBPurgeEmissionDeferred"

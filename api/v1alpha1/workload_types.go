@@ -20,8 +20,8 @@ import (
 // and a later version may change them.
 type DeploymentSpec struct {
 	// replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
-	// other services. Volume and backup services allow only 1. With autoscaling, this
-	// is the default minimum.
+	// other services. spec.volume allows only 1, and spec.backup up to 5 with
+	// spec.coordination. With autoscaling, this is the default minimum.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Replicas *int32 `json:"replicas,omitempty"`

@@ -1474,6 +1474,15 @@ spec:
                 - pool
                 - user
                 type: object
+              replicas:
+                description: |-
+                  replicas is the number of pods of this volume service, from 1 to 5. Several pods need
+                  spec.coordination of the Cinder, and a driver that supports active/active, such as
+                  that of Ceph. Otherwise one pod runs, and the Cinder is not Ready. Defaults to 1.
+                format: int32
+                maximum: 5
+                minimum: 1
+                type: integer
               type:
                 description: type is NFS, RBD, or Driver for any other driver of Cinder.
                   It cannot be changed.
@@ -1526,6 +1535,9 @@ spec:
               message: cannot be switched off, because Cinder could not delete the
                 existing snapshots
               rule: '!oldSelf.?nfs.?snapshots.orValue(false) || self.?nfs.?snapshots.orValue(false)'
+            - fieldPath: .replicas
+              message: must be 1, because Cinder's NFS driver does not support active/active
+              rule: self.type != 'NFS' || self.?replicas.orValue(1) == 1
           status:
             default:
               observedGeneration: -1

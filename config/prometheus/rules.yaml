@@ -324,7 +324,7 @@ spec:
     - alert: CinderServiceDown
       expr: |-
         count by (namespace, cinder, target_cluster) (
-          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason=~"DatabaseReadOnly|LockServerUnavailable"}
           or
           (
             cinder_operator_service_state{state=~"Down|UnknownToScheduler"}
@@ -344,7 +344,7 @@ spec:
         summary: A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is down
         description: >-
           A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has not worked for 5 minutes
-          {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='ServicesUp', reason=~'DatabaseReadOnly|SchedulerNotAnswering', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
+          {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='ServicesUp', reason=~'DatabaseReadOnly|LockServerUnavailable|SchedulerNotAnswering', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
           {{- range printf "cinder_operator_service_state{state=~'Down|UnknownToScheduler', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query | sortByLabel "backend" }} The {{ .Labels.service }} service{{ with .Labels.backend }} of {{ . }}{{ end }} is {{ .Labels.state }}.{{ end }}
           Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
         runbook_url: docs/runbooks/CinderServiceDown.md

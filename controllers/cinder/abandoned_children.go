@@ -62,21 +62,28 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 		d := spec.DeploymentSpecOf(component)
 		add(projection.VerticalPodAutoscaler.Kind, name, d != nil && d.VerticalAutoscaling != nil)
 	}
+	replicas := func(component v1alpha1.Component, backend string, count int) {
+		for _, replica := range render.Replicas(cr.Name, backend, count) {
+			workload(component, replica.Name())
+			add("PodDisruptionBudget", replica.Name(), replica.Index == 0 && count > 1)
+		}
+	}
 	workload(v1alpha1.ComponentAPI, cr.Name)
 	workload(v1alpha1.ComponentScheduler, render.SchedulerName(cr.Name))
 	for _, v := range cr.Status.VolumeServices {
-		workload(v1alpha1.ComponentVolume, render.VolumeName(cr.Name, v.Backend))
+		replicas(v1alpha1.ComponentVolume, v.Backend, int(v.Replicas))
 	}
 	backup := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady)
 	withBackup := backup != nil && backup.Reason != v1alpha1.ReasonBackupNotConfigured
 	if withBackup {
-		workload(v1alpha1.ComponentBackup, render.BackupName(cr.Name))
+		replicas(v1alpha1.ComponentBackup, "", spec.BackupReplicas())
 	}
 	for _, gvk := range []string{projection.MariaDBDatabase.Kind, projection.MariaDBUser.Kind, projection.MariaDBGrant.Kind} {
 		add(gvk, cr.Name, managed)
 	}
 	add("Service", cr.Name, true)
 	add("PodDisruptionBudget", cr.Name, true)
+	add("PodDisruptionBudget", render.SchedulerName(cr.Name), spec.Coordination != nil && spec.EffectiveReplicas(v1alpha1.ComponentScheduler) > 1)
 	add("HorizontalPodAutoscaler", cr.Name, spec.Autoscaling != nil)
 	add("HTTPRoute", cr.Name, spec.Gateway != nil)
 	add("NetworkPolicy", cr.Name, spec.NetworkPolicy != nil)

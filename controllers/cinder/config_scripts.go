@@ -33,7 +33,10 @@ import (
 func applyScripts(ctx context.Context, p *pass.Pass) error {
 	var detaching []string
 	for _, b := range p.Facts.DeletedBackends() {
-		detaching = append(detaching, b.ServiceHost())
+		count, _ := b.EffectiveReplicas(&p.Cinder.Spec)
+		for _, replica := range render.Replicas(p.Cinder.Name, b.Name, count) {
+			detaching = append(detaching, replica.Host(b.ServiceHost()))
+		}
 	}
 	cached, revisions, err := scriptConfigMaps(ctx, p)
 	if err != nil {

@@ -65,7 +65,7 @@ func (r *Reconciler) observers(cr *v1alpha1.Cinder) []observer {
 	return []observer{
 		service(schedulerService, &appsv1.Deployment{ObjectMeta: named(render.SchedulerName(cr.Name))}),
 		observerOf(backends.VolumeServices, missingVolumeServices),
-		service(backends.BackupService, &appsv1.Deployment{ObjectMeta: named(render.BackupName(cr.Name))}),
+		service(backends.BackupService, replicaDeployments(cr, "", cr.Spec.BackupReplicas())...),
 		service(apiService,
 			&appsv1.Deployment{ObjectMeta: named(cr.Name)}, &corev1.Service{ObjectMeta: named(cr.Name)}, &policyv1.PodDisruptionBudget{ObjectMeta: named(cr.Name)}),
 		{v1alpha1.ConditionCinderAPIReady, nil, r.observeHealth},
@@ -188,6 +188,14 @@ func getChild(ctx context.Context, p *pass.Pass, child client.Object) (string, e
 	return fmt.Sprintf("%s %s/%s does not exist on %s; %s", kind, p.Cinder.Namespace, name, p.Target, next), nil
 }
 
+// replicaDeployments returns the Deployments of a service, as objects that have only a name.
+func replicaDeployments(cr *v1alpha1.Cinder, backend string, count int) (all []client.Object) {
+	for _, replica := range render.Replicas(cr.Name, backend, count) {
+		all = append(all, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: replica.Name()}})
+	}
+	return all
+}
+
 // missingVolumeServices checks the volume services in the status.
 func missingVolumeServices(ctx context.Context, p *pass.Pass) (string, error) {
 	if c := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionVolumeServicesReady); len(p.Cinder.Status.VolumeServices) == 0 && c.Status != metav1.ConditionTrue {
@@ -195,14 +203,14 @@ func missingVolumeServices(ctx context.Context, p *pass.Pass) (string, error) {
 	}
 	var missing []string
 	for _, v := range p.Cinder.Status.VolumeServices {
-		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: render.VolumeName(p.Cinder.Name, v.Backend)}}
-		text, err := missingChildren(ctx, p, d)
+		replicas := replicaDeployments(p.Cinder, v.Backend, int(v.Replicas))
+		text, err := missingChildren(ctx, p, replicas...)
 		switch {
 		case err != nil:
 			return "", err
 		case text != "" && v.Detaching != "":
 			// The detach may have stopped the service on purpose.
-			missing = append(missing, fmt.Sprintf("Deployment %s is not available, and CinderBackend %s is being deleted: %s", d.Name, v.Backend, v.Detaching))
+			missing = append(missing, fmt.Sprintf("Deployment %s is not available, and CinderBackend %s is being deleted: %s", replicas[0].GetName(), v.Backend, v.Detaching))
 		case text != "":
 			missing = append(missing, text)
 		}

@@ -181,6 +181,10 @@ var otherRestarts = []restart{
 	{"CinderBackend spec.availabilityZone, .names.cluster", "v", "when you add them", nil, func(s *storage) {
 		s.edit(s.rbd, func() { s.rbd.Spec.AvailabilityZone = "nova" })
 	}},
+	{"spec.coordination", "asvb", "also for a new URL in its Secret", nil, func(s *storage) {
+		s.secret("locks", map[string]string{"backend_url": "redis://valkey"})
+		s.update(withLockServer)
+	}},
 	{"CinderBackend spec.migrateTo", "v", "only the source", nil, func(s *storage) {
 		s.edit(s.rbd, func() { s.rbd.Spec.MigrateTo = []string{"nfs-a"} })
 	}},

@@ -68,7 +68,7 @@ func (r *Reconciler) renderConfig(ctx context.Context, p *pass.Pass) error {
 	}
 	p.Facts.ConfigMapName, p.Facts.Config = name, data
 	p.Facts.SecretConfigName, p.Facts.SecretConf = secretName, secretConf
-	p.Facts.NotificationPorts = config.NotificationPorts
+	p.Facts.SecretPorts = config.SecretPorts
 	p.Facts.ConfigKeys = slices.Sorted(maps.Keys(data))
 	if err := errors.Join(
 		p.Scope.PruneRevisions(ctx, &corev1.ConfigMap{}, base, name),

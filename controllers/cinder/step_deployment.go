@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -25,7 +26,7 @@ var apiService = pass.Service{
 	Waiting: v1alpha1.ReasonWaitingForDeployment, Message: "the API is available",
 }
 
-// reconcileDeployment applies the API Deployment, its Service and its PodDisruptionBudget. During
+// reconcileDeployment applies the API Deployment, its Service and all PodDisruptionBudgets. During
 // an upgrade the API rolls out last. So when it is ready, this step checks all Deployments and ends
 // the rollout phase.
 func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
@@ -36,8 +37,7 @@ func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctr
 	rollout, err := p.AppliedRollout(ctx, live, err)
 	missing := rollout.Message
 	_, serviceErr := pass.Apply(ctx, p, workload.Service(p.Cinder))
-	_, budgetErr := pass.Apply(ctx, p, workload.PDB(p.Cinder))
-	if err := errors.Join(err, serviceErr, budgetErr); err != nil {
+	if err := errors.Join(err, serviceErr, applyBudgets(ctx, p)); err != nil {
 		return ctrl.Result{}, err
 	}
 	if err := reconcileRouteTLS(ctx, p); err != nil {
@@ -60,6 +60,24 @@ func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctr
 		return res, nil
 	}
 	return database.FinishRollout(p), nil
+}
+
+// applyBudgets applies the PodDisruptionBudgets, and deletes those of services that have only one pod.
+func applyBudgets(ctx context.Context, p *pass.Pass) error {
+	var live policyv1.PodDisruptionBudgetList
+	errs := []error{p.Scope.ListShared(ctx, &live, nil)}
+	needed := map[string]bool{}
+	for _, budget := range append(workload.ReplicaBudgets(p.Cinder, p.Facts.Facts), workload.PDB(p.Cinder)) {
+		needed[budget.Name] = true
+		_, err := pass.Apply(ctx, p, budget)
+		errs = append(errs, err)
+	}
+	for _, budget := range live.Items {
+		if !needed[budget.Name] {
+			errs = append(errs, p.DeleteChild(ctx, budget.DeepCopy()))
+		}
+	}
+	return errors.Join(errs...)
 }
 
 // applyAPIDeployment applies the API Deployment. With autoscaling, it keeps the number of replicas

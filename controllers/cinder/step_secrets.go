@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/references"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
@@ -49,7 +50,27 @@ func (r *Reconciler) reconcileSecrets(ctx context.Context, p *pass.Pass) (ctrl.R
 	if res, err := reconcileAPICertificate(ctx, p); err != nil || !res.IsZero() {
 		return res, err
 	}
+	if res, err := awaitLockServerSecrets(ctx, p); err != nil || !res.IsZero() {
+		return res, err
+	}
 	return r.reconcileServiceUser(ctx, p)
+}
+
+// awaitLockServerSecrets keeps the services from a restart into pods that cannot mount their certificates, or lack the URL.
+func awaitLockServerSecrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	for _, ref := range references.OfCinder(&p.Cinder.Spec) {
+		if ref.Use != references.LockServer && ref.Use != references.LockServerTLS {
+			continue
+		}
+		_, message, err := p.ReadCredentials(ctx, ref.Name, ref.Key)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		if message != "" {
+			return p.WaitForSecrets(v1alpha1.ReasonConfigError, ref.Field()+": "+message)
+		}
+	}
+	return ctrl.Result{}, nil
 }
 
 // checkSecretStore checks the secret store. If it returns an empty reason, the pass can go on. The

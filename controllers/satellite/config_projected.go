@@ -19,8 +19,10 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
+	"c5c3.io/cinder-operator/projection"
 )
 
 func waitingForProjection(format string, args ...any) conditionResult {
@@ -68,6 +70,9 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 			return conditionResult{}, err
 		}
 		if maps.EqualFunc(live.Data, files, func(data []byte, text string) bool { return string(data) == text }) {
+			if behind, err := replicaWithout(ctx, scope, r.kind.replicas(parent.Name, s.GetName()), secret); err != nil || behind != "" {
+				return waitingForProjection("Deployment %s/%s on %s gets the current configuration when the other replicas are available", s.GetNamespace(), behind, target), err
+			}
 			return conditionResult{
 				metav1.ConditionTrue, v1alpha1.ReasonConfigProjected,
 				fmt.Sprintf("Deployment %s/%s on %s names Secret %s", s.GetNamespace(), name, target, secret),
@@ -80,6 +85,18 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 			"Deployment %s/%s on %s keeps its last configuration while a change waits; UpToDate of Cinder %s says why", s.GetNamespace(), name, target, parent.Name)}, nil
 	}
 	return waitingForProjection("Deployment %s/%s on %s does not use the current configuration yet", s.GetNamespace(), name, target), nil
+}
+
+// replicaWithout returns the name of a Deployment after the first that does not mount a Secret, or an empty string.
+func replicaWithout(ctx context.Context, scope *projection.Scope, replicas []render.Replica, secret string) (string, error) {
+	for _, replica := range replicas[1:] {
+		d := &appsv1.Deployment{}
+		err := scope.Get(ctx, replica.Name(), d)
+		if _, mounted := workload.MountedFiles(d.Spec.Template)[secret]; !mounted && !apierrors.IsNotFound(err) {
+			return replica.Name(), err
+		}
+	}
+	return "", nil
 }
 
 // changeWaits reports whether the Cinder lets a change wait for a window, a wave or running work.

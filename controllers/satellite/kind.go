@@ -21,11 +21,14 @@ type kind struct {
 	hasFinalizer bool
 	object       func() client.Object
 	list         func() client.ObjectList
-	// deployment returns the name of the Deployment that mounts the configuration.
-	deployment func(cinder, name string) string
+	// replicas returns all replicas that can mount the configuration.
+	replicas func(cinder, name string) []render.Replica
 	// revisionBase returns the name prefix of the Secrets with the configuration.
 	revisionBase func(cinder, name string) string
 }
+
+// deployment returns the name of the Deployment of the first replica.
+func (k kind) deployment(cinder, name string) string { return k.replicas(cinder, name)[0].Name() }
 
 func backends() kind {
 	return kind{
@@ -33,7 +36,7 @@ func backends() kind {
 		hasFinalizer: true,
 		object:       func() client.Object { return &v1alpha1.CinderBackend{} },
 		list:         func() client.ObjectList { return &v1alpha1.CinderBackendList{} },
-		deployment:   render.VolumeName,
+		replicas:     render.AllReplicas,
 		revisionBase: render.BackendBase,
 	}
 }
@@ -43,7 +46,7 @@ func backupBackends() kind {
 		name:         v1alpha1.KindCinderBackupBackend,
 		object:       func() client.Object { return &v1alpha1.CinderBackupBackend{} },
 		list:         func() client.ObjectList { return &v1alpha1.CinderBackupBackendList{} },
-		deployment:   func(cinder, _ string) string { return render.BackupName(cinder) },
+		replicas:     func(cinder, _ string) []render.Replica { return render.AllReplicas(cinder, "") },
 		revisionBase: render.BackupBase,
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/pipeline"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -94,7 +95,9 @@ func (r *reconciler) requestsForEvent(ctx context.Context, ev clusters.Event) []
 		if ev.Old != nil && !pipeline.SpecOrMetadataChanged(ev.Old, ev.Object) {
 			return nil // only the pod template says which configuration the service has
 		}
-		return r.requestsForChild(ctx, ev, func(cinder string, s satellite) bool { return r.kind.deployment(cinder, s.GetName()) == o.Name })
+		return r.requestsForChild(ctx, ev, func(cinder string, s satellite) bool {
+			return slices.ContainsFunc(r.kind.replicas(cinder, s.GetName()), func(replica render.Replica) bool { return replica.Name() == o.Name })
+		})
 	case *corev1.Secret:
 		return r.requestsForChild(ctx, ev, func(cinder string, s satellite) bool {
 			return strings.HasPrefix(o.Name, r.kind.revisionBase(cinder, s.GetName())+"-")

@@ -44,7 +44,7 @@ func PeakConnections(c *v1alpha1.Cinder, volumeServices int) int32 {
 	return int32(min(connections(c, volumeServices, busy), math.MaxInt32))
 }
 
-// connections counts perService connections for every scheduler pod, every volume service and the
+// connections counts perService connections for every pod of the scheduler, of the volume services and of the
 // backup service. It counts two for one migration Job, and two for every thread of the API, which
 // works on one request at a time. For the API, it takes the maximum number of pods under
 // autoscaling, plus the pods that a rollout starts beside them. The reporter has one connection.
@@ -52,7 +52,7 @@ func connections(c *v1alpha1.Cinder, volumeServices int, perService int64) float
 	_, pods := c.Spec.EffectiveAPIReplicaBounds()
 	uwsgi := c.Spec.EffectiveUWSGI()
 	threads := (float64(pods) + surgePods(c, pods)) * float64(uwsgi.Processes) * float64(uwsgi.Threads)
-	services := float64(c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler)) + float64(volumeServices) + 1
+	services := float64(c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler)) + float64(volumeServices+c.Spec.BackupReplicas())
 	total := (threads+1)*connectionsAtRest + services*float64(perService)
 	if c.Spec.ReporterEnabled() {
 		total++

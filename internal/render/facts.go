@@ -60,8 +60,13 @@ type Facts struct {
 	BrokerPort int32
 	// BrokerPorts are all ports of the message broker. An empty list means BrokerPort only.
 	BrokerPorts []int32
-	// NotificationPorts are the ports of the bus for notifications.
-	NotificationPorts []int32
+	// SecretPorts are the ports of the bus for notifications and of the lock server.
+	SecretPorts []int32
+
+	// Replica is the Index of the replica to render, and LockServer its value of AnnotationLockServer. Package
+	// assembly sets them.
+	Replica    int
+	LockServer string
 
 	// CacheServers are the memcached servers from the status of a managed Memcached, as host:port.
 	// An empty list means the servers of spec.cache.
@@ -104,6 +109,9 @@ type Backend struct {
 	// Image and Deployment override the settings of the Cinder for a volume service. Each may be nil.
 	Image      *v1alpha1.ImageSpec
 	Deployment *v1alpha1.BackendDeploymentSpec
+	// Replicas is the number of pods of a volume service; zero means one. Names are those of the first pod.
+	Replicas int
+	Names    v1alpha1.BackendNames
 }
 
 // AllStorage returns the volume backends and the backup target.

@@ -28,7 +28,7 @@ const (
 )
 
 // VolumeComponent returns the value of LabelComponent for the volume service of a backend.
-func VolumeComponent(backend string) string { return FitName(MaxName, "volume", backend) }
+func VolumeComponent(backend string) string { return Replica{Backend: backend}.Component() }
 
 // Annotations of pods and Jobs.
 const (

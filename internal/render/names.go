@@ -44,10 +44,12 @@ func FitName(limit int, parts ...string) string {
 func SchedulerName(cinder string) string { return FitName(MaxName, cinder, "scheduler") }
 
 // VolumeName returns the name of the Deployment for the volume service of a backend.
-func VolumeName(cinder, backend string) string { return FitName(MaxName, cinder, "volume", backend) }
+func VolumeName(cinder, backend string) string {
+	return Replica{Cinder: cinder, Backend: backend}.Name()
+}
 
 // BackupName returns the name of the backup Deployment.
-func BackupName(cinder string) string { return FitName(MaxName, cinder, "backup") }
+func BackupName(cinder string) string { return Replica{Cinder: cinder}.Name() }
 
 // ReporterName returns the name of the Deployment, the Service and the ConfigMap of the reporter.
 func ReporterName(cinder string) string { return FitName(MaxName, cinder, "reporter") }
@@ -128,6 +130,9 @@ func ServiceRemoveName(cinder, backend string) string {
 // BackupCleanupName returns the name of the Job that removes a removed backup service from the
 // service registry.
 func BackupCleanupName(cinder string) string { return FitName(MaxName, cinder, "backup-cleanup") }
+
+// ReplicaCleanupName returns the name of the Job that removes former replicas from the service registry.
+func ReplicaCleanupName(cinder string) string { return FitName(MaxName, cinder, "replica-cleanup") }
 
 // BackendUsageName returns the name of the Job that counts the volumes of a backend.
 func BackendUsageName(cinder, backend string) string {

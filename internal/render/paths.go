@@ -16,6 +16,7 @@ const (
 	BackendsDir     = storage.BackendsDir
 	VolumeDir       = "/etc/cinder/volume.conf.d"
 	BackupDir       = "/etc/cinder/backup.conf.d"
+	ReplicaDir      = "/etc/cinder/replica.conf.d"
 	ScriptsDir      = "/etc/cinder/scripts"
 	// HostCommandsDir has the commands that run on the node. The script start puts it on PATH.
 	HostCommandsDir = "/etc/cinder/host-commands"
@@ -38,6 +39,7 @@ const (
 	NotificationsCADir  = "/etc/notifications-ca"
 	NotificationsCAFile = NotificationsCADir + "/ca.crt"
 
+	LockServerTLSDir  = "/etc/lock-server-tls"
 	APICertificateDir = "/etc/cinder-api-tls"
 	KeystoneAdminDir  = "/etc/keystone-admin"
 )

@@ -59,7 +59,7 @@ func (r *Report) Summary(now time.Time) string {
 	}
 	sum := sha256.New()
 	note := func(values ...any) { _, _ = fmt.Fprintln(sum, values...) } // a hash never fails
-	for _, part := range []Part{r.Services.Part, r.Pools.Part, r.Work.Part, r.Corrections.Part} {
+	for _, part := range []Part{r.Services.Part, r.Pools.Part, r.Work.Part, r.Corrections.Part, r.Locks} {
 		note(part.Fresh(now), part.Error)
 	}
 	note(r.Services.ReadOnly, r.Services.Items)

@@ -8,6 +8,8 @@ type Optional struct {
 	TypeDigests   TypeDigests   `json:"typeDigests"`
 	UnservedTypes UnservedTypes `json:"unservedTypes"`
 	Notifications Notifications `json:"notifications"`
+	// Locks is the last check of the lock server.
+	Locks Part `json:"locks"`
 }
 
 // TypeDigests has a digest for each name in spec.volumeTypes. Compare the texts, but never print them.
@@ -30,5 +32,5 @@ type Notifications struct {
 }
 
 func (o *Optional) parts() []*Part {
-	return []*Part{&o.TypeDigests.Part, &o.UnservedTypes.Part, &o.Notifications.Part}
+	return []*Part{&o.TypeDigests.Part, &o.UnservedTypes.Part, &o.Notifications.Part, &o.Locks}
 }

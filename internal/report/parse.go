@@ -60,6 +60,7 @@ func (r *Report) Or(earlier *Report) *Report {
 	keep(&r.Work, earlier.Work, &r.Work.Part)
 	keep(&r.UnservedTypes, earlier.UnservedTypes, &r.UnservedTypes.Part)
 	keep(&r.Notifications, earlier.Notifications, &r.Notifications.Part)
+	keep(&r.Locks, earlier.Locks, &r.Locks)
 	if r.Corrections.served() {
 		keep(&r.Corrections, earlier.Corrections, &r.Corrections.Part)
 	}
@@ -79,7 +80,7 @@ func (p *Part) clean(now time.Time) {
 		p.ReadAt = now.Add(-seconds(*age))
 	}
 	p.IntervalSeconds = min(max(p.IntervalSeconds, 0), maxSeconds)
-	if !slices.Contains([]Failure{DatabaseFailed, BrokerFailed, SchedulerFailed, LoginFailed, QueueFailed}, p.Error) {
+	if !slices.Contains([]Failure{DatabaseFailed, BrokerFailed, SchedulerFailed, LocksFailed, LoginFailed, QueueFailed}, p.Error) {
 		p.Error = ""
 	}
 }

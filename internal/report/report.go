@@ -59,6 +59,7 @@ const (
 	DatabaseFailed  Failure = "database"
 	BrokerFailed    Failure = "broker"
 	SchedulerFailed Failure = "scheduler"
+	LocksFailed     Failure = "locks"
 	// Only the bus for notifications has these two.
 	LoginFailed Failure = "login"
 	QueueFailed Failure = "queue"

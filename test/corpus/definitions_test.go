@@ -128,7 +128,7 @@ func TestEveryFieldIsExplained(t *testing.T) {
 
 // schedulingFields have types of Kubernetes. To keep the CRD small, the fields inside them have no
 // descriptions.
-var schedulingFields = []string{"affinity", "tolerations", "topologySpreadConstraints"}
+var schedulingFields = []string{"affinity", "rollingUpdate", "tolerations", "topologySpreadConstraints"}
 
 // explained fails the test for each field without a description, which kubectl explain prints. The
 // API server describes the metadata.

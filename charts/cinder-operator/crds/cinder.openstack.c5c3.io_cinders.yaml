@@ -590,8 +590,8 @@ spec:
                       replicas:
                         description: |-
                           replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
-                          other services. Volume and backup services allow only 1. With autoscaling, this
-                          is the default minimum.
+                          other services. spec.volume allows only 1, and spec.backup up to 5 with
+                          spec.coordination. With autoscaling, this is the default minimum.
                         format: int32
                         minimum: 1
                         maximum: 2147483647
@@ -689,18 +689,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be scheduled above the desired number of
-                                  pods.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  This can not be 0 if MaxUnavailable is 0.
-                                  Absolute number is calculated from percentage by rounding up.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the new ReplicaSet can be scaled up immediately when
-                                  the rolling update starts, such that the total number of old and new pods do not exceed
-                                  130% of desired pods. Once old pods have been killed,
-                                  new ReplicaSet can be scaled up further, ensuring that total number of pods running
-                                  at any time during the update is at most 130% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -708,17 +696,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be unavailable during the update.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  Absolute number is calculated from percentage by rounding down.
-                                  This can not be 0 if MaxSurge is 0.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the old ReplicaSet can be scaled down to 70% of desired pods
-                                  immediately when the rolling update starts. Once new pods are ready, old ReplicaSet
-                                  can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
-                                  that the total number of pods available at all times during the update is at
-                                  least 70% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -1721,8 +1698,8 @@ spec:
                       replicas:
                         description: |-
                           replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
-                          other services. Volume and backup services allow only 1. With autoscaling, this
-                          is the default minimum.
+                          other services. spec.volume allows only 1, and spec.backup up to 5 with
+                          spec.coordination. With autoscaling, this is the default minimum.
                         format: int32
                         minimum: 1
                         maximum: 2147483647
@@ -1820,18 +1797,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be scheduled above the desired number of
-                                  pods.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  This can not be 0 if MaxUnavailable is 0.
-                                  Absolute number is calculated from percentage by rounding up.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the new ReplicaSet can be scaled up immediately when
-                                  the rolling update starts, such that the total number of old and new pods do not exceed
-                                  130% of desired pods. Once old pods have been killed,
-                                  new ReplicaSet can be scaled up further, ensuring that total number of pods running
-                                  at any time during the update is at most 130% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -1839,17 +1804,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be unavailable during the update.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  Absolute number is calculated from percentage by rounding down.
-                                  This can not be 0 if MaxSurge is 0.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the old ReplicaSet can be scaled down to 70% of desired pods
-                                  immediately when the rolling update starts. Once new pods are ready, old ReplicaSet
-                                  can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
-                                  that the total number of pods available at all times during the update is at
-                                  least 70% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -2025,10 +1979,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .deployment.replicas
-                  message: volume/backup deployments run exactly one replica (the
-                    NFS drivers refuse active/active)
-                  rule: '!has(self.deployment) || !has(self.deployment.replicas) ||
-                    self.deployment.replicas == 1'
+                  message: must be at most 5
+                  rule: self.?deployment.?replicas.orValue(1) <= 5
                 - fieldPath: .deployment.strategy
                   message: volume/backup deployments must use the Recreate strategy
                   rule: '!has(self.deployment) || !has(self.deployment.strategy) ||
@@ -2157,6 +2109,86 @@ spec:
                     > 0)
                 - message: clusterRef.name must not contain a newline
                   rule: '!has(self.clusterRef) || !self.clusterRef.name.matches(''[\\n\\r]'')'
+              coordination:
+                description: |-
+                  coordination names a lock server: etcd or Valkey. With it, the backup service and
+                  some backends can have several replicas. By default each pod has locks of its own.
+                properties:
+                  secretRef:
+                    description: |-
+                      secretRef names the Secret with the URL, such as etcd3+https://host:2379 for etcd, or
+                      redis://:password@host:6379 for Valkey. The key defaults to backend_url.
+                    properties:
+                      key:
+                        description: key is the data key to read. See the parent field
+                          for the default.
+                        type: string
+                      name:
+                        description: name is the Secret's name.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of an object: lower-case letters,
+                            digits, hyphens and dots, with a letter or digit at both
+                            ends'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    required:
+                    - name
+                    type: object
+                  tls:
+                    description: tls has the certificates for this connection, and
+                      enables TLS for Valkey.
+                    properties:
+                      caBundleSecretRef:
+                        description: |-
+                          caBundleSecretRef names the Secret with the certificate authority. The key
+                          defaults to ca.crt.
+                        properties:
+                          key:
+                            description: key is the data key to read. See the parent
+                              field for the default.
+                            type: string
+                          name:
+                            description: name is the Secret's name.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'must be the name of an object: lower-case
+                                letters, digits, hyphens and dots, with a letter or
+                                digit at both ends'
+                              rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - name
+                        type: object
+                      clientCertSecretRef:
+                        description: |-
+                          clientCertSecretRef names the Secret with the client's certificate and key,
+                          under tls.crt and tls.key.
+                        properties:
+                          name:
+                            description: name is the Secret's name.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'must be the name of an object: lower-case
+                                letters, digits, hyphens and dots, with a letter or
+                                digit at both ends'
+                              rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - name
+                        type: object
+                    required:
+                    - caBundleSecretRef
+                    type: object
+                required:
+                - secretRef
+                type: object
               corrections:
                 description: |-
                   corrections switches off changes that the operator makes to Cinder's code in
@@ -4592,8 +4624,8 @@ spec:
                       replicas:
                         description: |-
                           replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
-                          other services. Volume and backup services allow only 1. With autoscaling, this
-                          is the default minimum.
+                          other services. spec.volume allows only 1, and spec.backup up to 5 with
+                          spec.coordination. With autoscaling, this is the default minimum.
                         format: int32
                         minimum: 1
                         maximum: 2147483647
@@ -4691,18 +4723,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be scheduled above the desired number of
-                                  pods.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  This can not be 0 if MaxUnavailable is 0.
-                                  Absolute number is calculated from percentage by rounding up.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the new ReplicaSet can be scaled up immediately when
-                                  the rolling update starts, such that the total number of old and new pods do not exceed
-                                  130% of desired pods. Once old pods have been killed,
-                                  new ReplicaSet can be scaled up further, ensuring that total number of pods running
-                                  at any time during the update is at most 130% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -4710,17 +4730,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be unavailable during the update.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  Absolute number is calculated from percentage by rounding down.
-                                  This can not be 0 if MaxSurge is 0.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the old ReplicaSet can be scaled down to 70% of desired pods
-                                  immediately when the rolling update starts. Once new pods are ready, old ReplicaSet
-                                  can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
-                                  that the total number of pods available at all times during the update is at
-                                  least 70% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -5575,8 +5584,8 @@ spec:
                       replicas:
                         description: |-
                           replicas is the number of pods. Defaults to 3 for the API, and to 1 for the
-                          other services. Volume and backup services allow only 1. With autoscaling, this
-                          is the default minimum.
+                          other services. spec.volume allows only 1, and spec.backup up to 5 with
+                          spec.coordination. With autoscaling, this is the default minimum.
                         format: int32
                         minimum: 1
                         maximum: 2147483647
@@ -5674,18 +5683,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be scheduled above the desired number of
-                                  pods.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  This can not be 0 if MaxUnavailable is 0.
-                                  Absolute number is calculated from percentage by rounding up.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the new ReplicaSet can be scaled up immediately when
-                                  the rolling update starts, such that the total number of old and new pods do not exceed
-                                  130% of desired pods. Once old pods have been killed,
-                                  new ReplicaSet can be scaled up further, ensuring that total number of pods running
-                                  at any time during the update is at most 130% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -5693,17 +5690,6 @@ spec:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: |-
-                                  The maximum number of pods that can be unavailable during the update.
-                                  Value can be an absolute number (ex: 5) or a percentage of desired pods (ex: 10%).
-                                  Absolute number is calculated from percentage by rounding down.
-                                  This can not be 0 if MaxSurge is 0.
-                                  Defaults to 25%.
-                                  Example: when this is set to 30%, the old ReplicaSet can be scaled down to 70% of desired pods
-                                  immediately when the rolling update starts. Once new pods are ready, old ReplicaSet
-                                  can be scaled down further, followed by scaling up the new ReplicaSet, ensuring
-                                  that the total number of pods available at all times during the update is at
-                                  least 70% of desired pods.
                                 maximum: 2147483647
                                 minimum: -2147483648
                                 x-kubernetes-int-or-string: true
@@ -5917,7 +5903,8 @@ spec:
                 x-kubernetes-validations:
                 - fieldPath: .deployment.replicas
                   message: volume/backup deployments run exactly one replica (the
-                    NFS drivers refuse active/active)
+                    NFS drivers refuse active/active); for several pods, set spec.replicas
+                    of a CinderBackend
                   rule: '!has(self.deployment) || !has(self.deployment.replicas) ||
                     self.deployment.replicas == 1'
                 - fieldPath: .deployment.strategy
@@ -6171,6 +6158,15 @@ spec:
               message: Notifications requires spec.notifications
               rule: '!self.?api.?auditLog.hasValue() || self.api.auditLog == ''Log''
                 || has(self.notifications)'
+            - fieldPath: .backup.deployment.replicas
+              message: volume/backup deployments run exactly one replica (the NFS
+                drivers refuse active/active); several backup pods need spec.coordination
+              rule: has(self.coordination) || self.?backup.?deployment.?replicas.orValue(1)
+                == 1
+            - fieldPath: .coordination
+              message: requires the reporter, which watches the lock server and the
+                replicas
+              rule: '!has(self.coordination) || self.?reporter.?enabled.orValue(true)'
           status:
             default:
               observedGeneration: -1
@@ -6735,6 +6731,13 @@ spec:
                         migrationWarning says which entries in spec.migrateTo of the CinderBackend
                         cannot be used, and what to do.
                       type: string
+                    replicas:
+                      description: replicas is the desired number of pods. It is left
+                        out for one pod.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
+                      type: integer
                   required:
                   - backend
                   - host

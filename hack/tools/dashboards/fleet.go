@@ -66,7 +66,7 @@ var remedies = []struct{ runbook, label, value string }{
 	{"CinderDBPurgeFailing", "reason", "DBPurgeJobFailed"},
 	{"CinderDeletionStuck", "reason", "Deleting"},
 	{"CinderBackendDetachStuck", "reason", "Detaching .*"},
-	{"CinderServiceDown", "reason", "DatabaseReadOnly|ServiceDown|SchedulerNotAnswering|BackendUnknownToScheduler"},
+	{"CinderServiceDown", "reason", "DatabaseReadOnly|LockServerUnavailable|ServiceDown|SchedulerNotAnswering|BackendUnknownToScheduler"},
 	{"CinderNoBackendAvailable", "reason", "NoBackendAvailable|ServiceDisabled"},
 	{"CinderPoolNearlyFull", "reason", "BackendFull"},
 	{"CinderWorkStuck", "reason", "WorkStuck"},

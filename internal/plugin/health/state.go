@@ -91,7 +91,8 @@ func followsFromReady(cinder *v1alpha1.Cinder, problem metav1.Condition, now tim
 // levelOf returns the level of a condition that is False, which is also the severity of its alert.
 func levelOf(cinder *v1alpha1.Cinder, condition metav1.Condition) Level {
 	switch condition.Reason {
-	case v1alpha1.ReasonDatabaseReadOnly, v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonBackendUnknownToScheduler:
+	case v1alpha1.ReasonDatabaseReadOnly, v1alpha1.ReasonLockServerUnavailable,
+		v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonBackendUnknownToScheduler:
 		return Critical
 	case v1alpha1.ReasonServiceDisabled, v1alpha1.ReasonBackendFull:
 		takesVolumes := func(s v1alpha1.ServiceStatus) bool { return s.Type == v1alpha1.ServiceVolume && inspect.Works(s.State) }

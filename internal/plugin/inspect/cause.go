@@ -114,6 +114,7 @@ func awaitsResume(c *v1alpha1.Cinder, reason string) bool {
 // next returns the command to run for a reason, and the target cluster to run it on.
 func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 	target := ClusterName(c)
+	allPods := fmt.Sprintf("kubectl describe pods -n %s -l %s=%s", c.Namespace, render.LabelInstance, c.Name)
 	pods := func(component string) (string, string) {
 		return fmt.Sprintf("kubectl describe pods -n %s -l %s=%s,%s=%s", c.Namespace, render.LabelInstance, c.Name, render.LabelComponent, component), target
 	}
@@ -158,11 +159,14 @@ func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 	case v1alpha1.ReasonWaitingForScheduler:
 		return pods(render.ComponentScheduler)
 	case v1alpha1.ReasonWaitingForBackupService:
+		if c.Spec.BackupReplicas() > 1 {
+			return allPods, target
+		}
 		return pods(render.ComponentBackup)
 	case v1alpha1.ReasonWaitingForDeployment, v1alpha1.ReasonAPIUnhealthy, v1alpha1.ReasonEndpointNotReady, v1alpha1.ReasonHealthCheckTimeout:
 		return pods(render.ComponentAPI)
 	case v1alpha1.ReasonWaitingForVolumeServices:
-		return fmt.Sprintf("kubectl describe pods -n %s -l %s=%s", c.Namespace, render.LabelInstance, c.Name), target
+		return allPods, target
 	}
 	return fmt.Sprintf("kubectl describe cinder -n %s %s", c.Namespace, c.Name), ""
 }

@@ -167,6 +167,11 @@ def wait(seconds: float, ask: Callable[[], str | None]) -> None:
         time.sleep(PAUSE)
 
 
+def first_host(host: str) -> str:
+    """Return the host of the first replica of a backend, without the pool."""
+    return re.sub(r"_replica[2-9]@", "@", host.partition("#")[0])
+
+
 class Test:
     """One run of the test."""
 
@@ -185,7 +190,12 @@ class Test:
         def ask() -> None:
             self.api = API(url, log_in(options))
             answer = self.api.call("GET", "/os-services?binary=cinder-volume")
-            self.services = {s["host"]: s for s in answer["services"]}
+            # The last replica counts, which is the best one.
+            services = sorted(
+                answer["services"],
+                key=lambda s: (s["state"] == "up", s["status"] == "enabled"),
+            )
+            self.services = {first_host(s["host"]): s for s in services}
 
         wait(min(self.seconds, 30), ask)
 
@@ -257,7 +267,7 @@ class Test:
             raise Failure(f"the volume is not created: {self.reason(volume)}")
         if type_name:
             return
-        actual = (volume.get("os-vol-host-attr:host") or host).partition("#")[0]
+        actual = first_host(volume.get("os-vol-host-attr:host") or host)
         if (
             actual != host
             and self.backend_names.get(actual) == self.backend_names[host]

@@ -47,8 +47,8 @@ type Config struct {
 	SecretConf string
 	// Extra says what became of spec.extraConfig.
 	Extra conf.Extra
-	// NotificationPorts are the ports of the bus for notifications.
-	NotificationPorts []int32
+	// SecretPorts are the ports of the bus for notifications and of the lock server.
+	SecretPorts []int32
 }
 
 // InvalidError says that the configuration cannot be rendered until the user changes the spec or an object
@@ -63,7 +63,7 @@ func SharedConfig(c *v1alpha1.Cinder, f render.Facts, read func(references.Refer
 	if ca := c.Spec.CABundle; ca != nil && ca.SecretRef == nil && ca.ConfigMapRef == nil {
 		return Config{}, &InvalidError{"spec.caBundle names no certificates; set secretRef or configMapRef"}
 	}
-	var policy, notificationsURL string
+	var policy, notificationsURL, lockURL string
 	var err error
 	byField := map[string]string{}
 	for _, ref := range references.OfCinder(&c.Spec) {
@@ -74,6 +74,8 @@ func SharedConfig(c *v1alpha1.Cinder, f render.Facts, read func(references.Refer
 			f.CABundle, err = read(ref)
 		case references.Notifications:
 			notificationsURL, err = read(ref)
+		case references.LockServer:
+			lockURL, err = read(ref)
 		case references.Option:
 			byField[ref.Field()], err = read(ref)
 		}
@@ -97,7 +99,24 @@ func SharedConfig(c *v1alpha1.Cinder, f render.Facts, read func(references.Refer
 			return Config{}, &InvalidError{fmt.Sprintf("Secret %s of spec.notifications: %s", spec.SecretRef.Name, err)}
 		}
 	}
+	if spec := c.Spec.Coordination; spec != nil {
+		if err := config.addLockServer(spec, strings.TrimSpace(lockURL)); err != nil {
+			return Config{}, &InvalidError{fmt.Sprintf("Secret %s of spec.coordination: %s", spec.SecretRef.Name, err)}
+		}
+	}
 	return config, nil
+}
+
+// addLockServer appends the URL to secret.conf, like addNotifications.
+func (c *Config) addLockServer(spec *v1alpha1.CoordinationSpec, lockURL string) error {
+	server, err := urls.ParseLockServer(lockURL)
+	if err != nil {
+		return err
+	}
+	text, err := conf.CoordinationSecret(spec, server)
+	c.SecretConf += text
+	c.SecretPorts = append(c.SecretPorts, server.Ports...)
+	return err
 }
 
 // addNotifications appends the URL to secret.conf, so it takes precedence over a URL in spec.secretConfig.
@@ -108,6 +127,6 @@ func (c *Config) addNotifications(spec *v1alpha1.NotificationsSpec, transportURL
 	}
 	text, err := conf.NotificationsSecret(spec, transportURL)
 	c.SecretConf += text
-	c.NotificationPorts = transport.Ports
+	c.SecretPorts = transport.Ports
 	return err
 }

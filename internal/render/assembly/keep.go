@@ -37,9 +37,15 @@ func (s Service) Over(children Children) (Service, error) {
 	if config != nil && !conf.ReadsIdentity(s.Component, config[render.KeyCinderConf]) {
 		s.Facts.AuthtokenHash = ""
 	}
+	if s.Cinder.Spec.Coordination != nil {
+		s.Facts.LockServer = conf.LockServer(config[render.KeyCinderConf])
+	}
 	live, err := children.Deployment(s.Name)
 	if err != nil || live == nil {
 		return s, err
+	}
+	if config == nil {
+		s.Facts.LockServer = workload.LockServer(live)
 	}
 	if err := s.keepConfig(children, live, config); err != nil {
 		return s, err

@@ -42,6 +42,20 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) Service {
 	return Service{Cinder: c, Component: v1alpha1.ComponentBackup, Name: render.BackupName(c.Name), Facts: f}
 }
 
+// Replicas returns the number of Deployments of the service.
+func (s Service) Replicas() int {
+	if s.Component == v1alpha1.ComponentBackup {
+		return s.Cinder.Spec.BackupReplicas()
+	}
+	return max(s.Backend.Replicas, 1)
+}
+
+// Replica returns one replica of a volume service or of the backup service. Call it before Over.
+func (s Service) Replica(r render.Replica) Service {
+	s.Name, s.Facts.Replica = r.Name(), r.Index
+	return s
+}
+
 // Render returns the Deployment. Call Over first.
 func (s Service) Render() *appsv1.Deployment {
 	d, _ := s.RenderWithConflicts()

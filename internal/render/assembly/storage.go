@@ -54,8 +54,10 @@ func (s Storage) Render(values storage.Values) (render.Backend, map[string][]byt
 }
 
 // WithOverrides returns a backend with the settings in which its volume service differs from the Cinder's.
-func WithOverrides(b render.Backend, spec *v1alpha1.CinderBackendSpec) render.Backend {
-	b.Image, b.Deployment = spec.Image, spec.Deployment
+func WithOverrides(b render.Backend, c *v1alpha1.Cinder, from *v1alpha1.CinderBackend) render.Backend {
+	b.Image, b.Deployment = from.Spec.Image, from.Spec.Deployment
+	b.Names = from.EffectiveNames()
+	b.Replicas, _ = from.EffectiveReplicas(&c.Spec)
 	return b
 }
 

@@ -42,7 +42,7 @@ func base(c *v1alpha1.Cinder, f render.Facts) *ini.Document {
 		doc.Set(section, "capabilities", "")
 		doc.Set(section, "helper_command", "privsep-helper --config-file "+render.SharedConf+" --config-dir "+render.ConfigDir)
 	}
-	doc.Set("coordination", "backend_url", "file://"+render.StateDir+"/coordination")
+	setCoordination(doc, c)
 	setDatabase(doc, c)
 	doc.Set("oslo_concurrency", "lock_path", render.StateDir+"/tmp")
 	setNotifications(doc, c)

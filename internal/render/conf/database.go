@@ -17,16 +17,22 @@ import (
 // contain a credential. The environment of the pods contains the real URL and overrides this value.
 const placeholderConnection = "mysql+pymysql://placeholder"
 
-// noSnapshotIsolation is the first statement of every session. With snapshot isolation, MariaDB
+// snapshotIsolationOff is in the first statement of every session. With snapshot isolation, MariaDB
 // refuses to lock a row that has changed since the transaction began. Cinder does not retry then, and
 // its quotas count deleted volumes.
 //
-// Only MariaDB 10.2.3 and later run the content of the comment. The version does not tell whether a
-// server has the variable, because several older series got it in a patch release. So the statement
-// looks it up. Its syntax is valid in every SQL mode.
-const noSnapshotIsolation = "/*M!100203 IF EXISTS (SELECT 1 FROM information_schema.session_variables " +
+// The version does not tell whether a server has the variable, because several older series got it in a
+// patch release. So the statement looks it up. Its syntax is valid in every SQL mode.
+const snapshotIsolationOff = "IF EXISTS (SELECT 1 FROM information_schema.session_variables " +
 	"WHERE variable_name = 'innodb_snapshot_isolation') " +
-	"THEN EXECUTE IMMEDIATE 'SET SESSION innodb_snapshot_isolation = OFF'; END IF */"
+	"THEN EXECUTE IMMEDIATE 'SET SESSION innodb_snapshot_isolation = OFF'; END IF"
+
+// The first statements of a session. Only MariaDB runs the content of such a comment, from the version in it.
+const (
+	noSnapshotIsolation = "/*M!100203 " + snapshotIsolationOff + " */"
+	// withIdleLimit also ends the open transaction of a lost node, which would lock the quota of a project for hours.
+	withIdleLimit = "/*M!100300 IF TRUE THEN SET SESSION idle_transaction_timeout = 30; " + snapshotIsolationOff + "; END IF */"
+)
 
 const (
 	sectionDatabase = "database"
@@ -41,7 +47,7 @@ const (
 func setDatabase(doc *ini.Document, c *v1alpha1.Cinder) {
 	doc.Set(sectionDatabase, "connection", placeholderConnection)
 	if own, set := render.DatabaseOptions(c)[optionParameters]; !set || hasInitCommand(own) {
-		doc.Set(sectionDatabase, optionParameters, initCommand+urls.Encode(noSnapshotIsolation))
+		doc.Set(sectionDatabase, optionParameters, sessionSetup(&c.Spec))
 	}
 	if !render.UserSizesPool(c) {
 		doc.Set(sectionDatabase, "max_pool_size", strconv.Itoa(render.PoolSize))
@@ -51,11 +57,19 @@ func setDatabase(doc *ini.Document, c *v1alpha1.Cinder) {
 
 // withSessionSetup returns the value to render for an option of extraConfig. It adds the operator's
 // first statement to the user's connection parameters, unless they have one: PyMySQL takes only one.
-func withSessionSetup(section, option, value string) string {
+func withSessionSetup(spec *v1alpha1.CinderSpec, section, option, value string) string {
 	if section != sectionDatabase || option != optionParameters || hasInitCommand(value) || ini.HasControl(value) {
 		return value
 	}
-	return strings.TrimPrefix(render.Unquote(value)+"&", "&") + initCommand + urls.Encode(noSnapshotIsolation)
+	return strings.TrimPrefix(render.Unquote(value)+"&", "&") + sessionSetup(spec)
+}
+
+// sessionSetup returns the parameter with the first statement.
+func sessionSetup(spec *v1alpha1.CinderSpec) string {
+	if spec.Coordination != nil {
+		return initCommand + urls.Encode(withIdleLimit)
+	}
+	return initCommand + urls.Encode(noSnapshotIsolation)
 }
 
 func hasInitCommand(parameters string) bool {

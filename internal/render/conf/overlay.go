@@ -38,7 +38,7 @@ var tunable = []string{
 	"[database] max_overflow", "[database] max_pool_size", "[database] pool_timeout",
 	"[glance] auth_section", "[glance] region_name",
 	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] service_type",
-	"[oslo_messaging_notifications] retry",
+	"[oslo_messaging_notifications] retry", "[oslo_messaging_rabbit] heartbeat_timeout_threshold",
 	"[oslo_middleware] enable_proxy_headers_parsing",
 }
 
@@ -129,7 +129,7 @@ func overlay(doc *ini.Document, spec *v1alpha1.CinderSpec) Extra {
 		}
 	}
 	for _, option := range plain {
-		doc.SetVerbatim(option.section, option.name, withSessionSetup(option.section, option.name, option.value))
+		doc.SetVerbatim(option.section, option.name, withSessionSetup(spec, option.section, option.name, option.value))
 	}
 	for _, list := range []*[]string{&extra.Overridden, &extra.Unknown, &extra.Credentials} {
 		slices.Sort(*list)

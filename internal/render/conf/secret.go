@@ -46,7 +46,7 @@ func Secret(spec *v1alpha1.CinderSpec, values map[SecretOption]string) (string, 
 	doc := ini.New()
 	for option := range extraOptions(spec) {
 		if option.credential() && !v1alpha1.RejectsExtraConfig(option.section, option.name) {
-			doc.SetVerbatim(option.section, option.name, withSessionSetup(option.section, option.name, option.value))
+			doc.SetVerbatim(option.section, option.name, withSessionSetup(spec, option.section, option.name, option.value))
 		}
 	}
 	for _, option := range SecretOptions(spec) {
@@ -56,7 +56,7 @@ func Secret(spec *v1alpha1.CinderSpec, values map[SecretOption]string) (string, 
 				option.Field(), option.Ref.Key, option.Ref.Name)
 		}
 		section := catalog.SectionName(option.Section)
-		doc.Set(section, option.Name, withSessionSetup(section, option.Name, value))
+		doc.Set(section, option.Name, withSessionSetup(spec, section, option.Name, value))
 	}
 	return doc.Render()
 }

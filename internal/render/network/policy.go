@@ -127,8 +127,8 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 		networkingv1.NetworkPolicyEgressRule{Ports: tcp(cache...)},
 		networkingv1.NetworkPolicyEgressRule{Ports: tcp(f.EffectiveBrokerPorts()...)})
 
-	if len(f.NotificationPorts) > 0 {
-		rules = append(rules, networkingv1.NetworkPolicyEgressRule{Ports: tcp(f.NotificationPorts...)})
+	if len(f.SecretPorts) > 0 {
+		rules = append(rules, networkingv1.NetworkPolicyEgressRule{Ports: tcp(f.SecretPorts...)})
 	}
 	services, err := openStackRules(c)
 	if err != nil {

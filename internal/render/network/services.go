@@ -20,15 +20,15 @@ import (
 // do not get. Each has the name of its Deployment. They add to Policy, and would cut their pods off
 // without it. So there are none without spec.networkPolicy.
 func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networkingv1.NetworkPolicy) {
-	add := func(name, component string, connections []v1alpha1.DriverEgress, rules ...networkingv1.NetworkPolicyEgressRule) {
+	add := func(r render.Replica, connections []v1alpha1.DriverEgress, rules ...networkingv1.NetworkPolicyEgressRule) {
 		if len(connections)+len(rules) == 0 || c.Spec.NetworkPolicy == nil {
 			return
 		}
 		policy := &networkingv1.NetworkPolicy{
 			TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
-			ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.Namespace, Labels: render.Labels(c.Name, component)},
+			ObjectMeta: metav1.ObjectMeta{Name: r.Name(), Namespace: c.Namespace, Labels: render.Labels(c.Name, r.Component())},
 			Spec: networkingv1.NetworkPolicySpec{
-				PodSelector: metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, component)},
+				PodSelector: metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, r.Component())},
 				PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
 				Egress:      rules,
 			},
@@ -51,11 +51,15 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 		for _, destination := range b.Destinations {
 			connections = append(connections, destination.DataPath.Connections...)
 		}
-		add(render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), connections)
+		for _, r := range render.Replicas(c.Name, b.Name, b.Replicas) {
+			add(r, connections)
+		}
 		dataPaths = append(dataPaths, b.DataPath.Connections...)
 	}
 	if f.Backup != nil {
-		add(render.BackupName(c.Name), render.ComponentBackup, dataPaths, storageRules(f, true)...)
+		for _, r := range render.Replicas(c.Name, "", c.Spec.BackupReplicas()) {
+			add(r, dataPaths, storageRules(f, true)...)
+		}
 	}
 	return policies
 }

@@ -49,6 +49,10 @@ const (
 	Storage
 	// Notifications is the URL of the bus for notifications.
 	Notifications
+	// LockServer is the URL of the lock server.
+	LockServer
+	// LockServerTLS is a certificate or a key for that server. The operator only checks that it exists.
+	LockServerTLS
 	// APICertificate is the certificate of the API.
 	APICertificate
 	// KeystoneAdmin is the login of an administrator. Only a Job may read it, and it need not exist.
@@ -103,6 +107,7 @@ func OfCinder(spec *v1alpha1.CinderSpec) []Reference {
 	if n := spec.Notifications; n != nil && n.TLS != nil {
 		add(Unread, Secret, n.TLS.CABundleSecretRef.Name, "", "notifications", "tls", "caBundleSecretRef")
 	}
+	all = append(all, ofCoordination(spec.Coordination)...)
 	if tls := spec.APITLS(); tls != nil {
 		add(APICertificate, Secret, tls.SecretRef.Name, corev1.TLSCertKey, "api", "tls", "secretRef")
 	}
@@ -126,6 +131,25 @@ func OfCinder(spec *v1alpha1.CinderSpec) []Reference {
 	}
 	for i, ref := range spec.ImagePullSecrets {
 		add(Unread, Secret, ref.Name, "", "imagePullSecrets", strconv.Itoa(i))
+	}
+	return all
+}
+
+func ofCoordination(spec *v1alpha1.CoordinationSpec) []Reference {
+	if spec == nil {
+		return nil
+	}
+	all := []Reference{{[]string{"coordination", "secretRef"}, LockServer, Secret, spec.SecretRef.Name, spec.SecretRef.EffectiveKey("backend_url")}}
+	if spec.TLS == nil {
+		return all
+	}
+	add := func(field, name, key string) {
+		all = append(all, Reference{[]string{"coordination", "tls", field}, LockServerTLS, Secret, name, key})
+	}
+	add("caBundleSecretRef", spec.TLS.CABundleSecretRef.Name, spec.TLS.CABundleSecretRef.EffectiveKey(v1alpha1.DefaultCABundleKey))
+	if pair := spec.TLS.ClientCertSecretRef; pair != nil {
+		add("clientCertSecretRef", pair.Name, corev1.TLSCertKey)
+		add("clientCertSecretRef", pair.Name, corev1.TLSPrivateKeyKey)
 	}
 	return all
 }

@@ -19,7 +19,7 @@ import (
 )
 
 // Of returns the services that exist before and after a change, and restart: api, scheduler,
-// volume-<backend> and backup, in this order. A backup service that stops counts too, because it may
+// volume-<backend> and backup, in this order. A backup service or a replica that stops counts too, because it may
 // have running work. The error says why specs cannot be rendered.
 func Of(before, after admission.Specs) ([]string, error) {
 	children := newMemory()
@@ -83,5 +83,6 @@ func compare(was, is assembly.Service, children *memory) (label string, restarts
 		templates = append(templates, children.deployment.Spec.Template)
 	}
 	upgrade := was.Cinder.Spec.OpenStackRelease != is.Cinder.Spec.OpenStackRelease
-	return templates[1].Labels[render.LabelComponent], upgrade || !equality.Semantic.DeepEqual(templates[0], templates[1]), nil
+	shrinks := is.Replicas() < was.Replicas()
+	return templates[1].Labels[render.LabelComponent], upgrade || shrinks || !equality.Semantic.DeepEqual(templates[0], templates[1]), nil
 }

@@ -18,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/references"
 	"c5c3.io/cinder-operator/internal/render/scripts"
+	"c5c3.io/cinder-operator/internal/render/urls"
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
@@ -52,7 +53,7 @@ func assemble(s admission.Specs, children *memory) (assembled, error) {
 		if err != nil {
 			return assembled{}, fmt.Errorf("CinderBackend %s: %w", specs[i].Name, err)
 		}
-		f.Backends = append(f.Backends, assembly.WithOverrides(backend, &specs[i].Spec))
+		f.Backends = append(f.Backends, assembly.WithOverrides(backend, c, &specs[i]))
 	}
 	all := assembled{[]assembly.Service{assembly.API(c, f), assembly.Scheduler(c, f)}, map[string]assembly.Service{}}
 	for i, backend := range f.Backends {
@@ -132,6 +133,9 @@ func renderStorage(s assembly.Storage, children *memory) (render.Backend, error)
 
 // content returns the stand-in for the value of a reference. It is valid as a password and as a policy file.
 func content(ref references.Reference) string {
+	if ref.Use == references.LockServer {
+		return urls.SchemeValkey + "://" + standIn(ref.Name, ref.Key)
+	}
 	if ref.Use == references.Notifications {
 		return "rabbit://user:password@host:5672/" + standIn(ref.Name, ref.Key)
 	}

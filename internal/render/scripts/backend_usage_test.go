@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
@@ -31,6 +33,8 @@ def CONF(arguments, project):
 	"cinder/db/api.py": `
 import os
 def volume_data_get_for_host(context, host, count_only):
+    if '_replica' in host:
+        return int(os.environ['STATE'].endswith(host))
     assert (context, host, count_only) == ('admin', 'cinder@nfs-a', True)
     state = os.environ['STATE']
     if not state[0].isdigit():
@@ -64,6 +68,8 @@ class Snapshot:
     def __init__(self, id): self.id = id
 class SnapshotList:
     def get_all(context, filters, marker, limit, sort_keys, sort_dirs):
+        if '_replica' in filters['host']:
+            return []
         assert filters == {'host': 'cinder@nfs-a'} and sort_keys == ['id']
         first = 0 if marker is None else marker + 1
         return [Snapshot(i) for i in range(first, int(os.environ['STATE'].split()[1]))][:limit]
@@ -81,6 +87,7 @@ func TestBackendUsage_CountsAfterTheServiceIsDisabled(t *testing.T) {
 		"nothing is left":            {state: "0 0", output: disabled, message: "volumes=0 snapshots=0"},
 		"a volume is left":           {state: "1 0", output: disabled, message: "volumes=1 snapshots=0", exit: 10},
 		"a volume may be on its way": {state: "0 0 migrating", output: disabled, message: "volumes=0 snapshots=0 migrations=1", exit: 10},
+		"the last replica has one":   {state: "0 0 " + render.Replica{Index: v1alpha1.MaxReplicas - 1}.Host("cinder@nfs-a"), output: disabled, message: "volumes=1 snapshots=0", exit: 10},
 		"more than a page":           {state: "2 2001", output: disabled, message: "volumes=2 snapshots=2001", exit: 10},
 		"somebody has disabled it":   {state: "0 0", service: "disabled", message: "volumes=0 snapshots=0"},
 		"no service was ever there":  {state: "3 0", service: "missing", message: "volumes=3 snapshots=0", exit: 10},

@@ -27,7 +27,7 @@ func TestConfigMap_KeysDependOnTheirOwnFileAlone(t *testing.T) {
 		if path != "detaching" && (key != scripts.Key(path, data[key]) || key == scripts.Key(path, data[key]+"#")) {
 			t.Errorf("the key %s does not follow from the content of %s", key, path)
 		}
-		if strings.Contains(path, "test") || strings.HasPrefix(path, "reporter") {
+		if strings.Contains(path, "test") || strings.HasPrefix(path, "reporter") && path != "reporter/type_digests.py" { // a setup Job runs that one
 			t.Errorf("the ConfigMap has %s", path)
 		}
 	}

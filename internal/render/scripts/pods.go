@@ -32,6 +32,8 @@ type Pod struct {
 	AuditLog bool
 	// Notifications says that the Cinder has spec.notifications.
 	Notifications bool
+	// Coordination says that the Cinder has spec.coordination.
+	Coordination bool
 	// IgnoresGlanceRegion says that the Cinder has a region, and that its release would take any Glance.
 	IgnoresGlanceRegion bool
 	// HostAccess says that the pod is root on its node.
@@ -63,6 +65,7 @@ var runBy = []struct {
 	{"keystone corrections/keystone_url.py corrections/access_rules.py", func(p Pod) bool { return p.Keystone }},
 	{"cinder_audit.py audit-map.conf", func(p Pod) bool { return p.AuditLog }},
 	{"corrections/notification_queue.py", func(p Pod) bool { return p.Notifications }},
+	{"corrections/replica_calls.py corrections/replica_start.py corrections/replica_stop.py corrections/shared_locks.py", func(p Pod) bool { return p.Coordination }},
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
 	{"corrections/_refusals.py", in(api, volume, backup)},
@@ -70,6 +73,7 @@ var runBy = []struct {
 	{"backend-usage", func(p Pod) bool { return p.Script == "backend-usage" }},
 	{"check-heartbeats", func(p Pod) bool { return p.Script == "check-heartbeats" }},
 	{"cinder_usage.py", func(p Pod) bool { return p.Script == "cinder_usage.py" }},
+	{"cinder_replicas.py", func(p Pod) bool { return p.Script == "cinder_replicas.py" }},
 	{setupFiles, func(p Pod) bool { return p.Script == "cinder_setup" }},
 }
 

@@ -31,10 +31,10 @@ func apart(affinity *corev1.Affinity, own map[string]string) *corev1.Affinity {
 	return affinity
 }
 
-// spread makes the pods with these labels prefer different nodes and zones, unless the user has set
+// spread makes the selected pods prefer different nodes and zones, unless the user has set
 // an anti-affinity. It uses no topology spread constraints: with one for zones, the scheduler ignores
 // all constraints on nodes without a zone label.
-func spread(affinity *corev1.Affinity, own map[string]string) *corev1.Affinity {
+func spread(affinity *corev1.Affinity, peers *metav1.LabelSelector, sameLabels []string) *corev1.Affinity {
 	if affinity == nil {
 		affinity = &corev1.Affinity{}
 	}
@@ -45,7 +45,7 @@ func spread(affinity *corev1.Affinity, own map[string]string) *corev1.Affinity {
 	for _, key := range []string{corev1.LabelHostname, corev1.LabelTopologyZone} {
 		terms = append(terms, corev1.WeightedPodAffinityTerm{
 			Weight:          100,
-			PodAffinityTerm: corev1.PodAffinityTerm{LabelSelector: &metav1.LabelSelector{MatchLabels: own}, TopologyKey: key},
+			PodAffinityTerm: corev1.PodAffinityTerm{LabelSelector: peers.DeepCopy(), MatchLabelKeys: sameLabels, TopologyKey: key},
 		})
 	}
 	affinity.PodAntiAffinity = &corev1.PodAntiAffinity{PreferredDuringSchedulingIgnoredDuringExecution: terms}

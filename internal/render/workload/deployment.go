@@ -38,6 +38,10 @@ type service struct {
 	onlyOne   bool
 	container corev1.Container
 	volumes   []corev1.Volume
+	// peers selects the pods that should run on other nodes; it may be nil.
+	peers *metav1.LabelSelector
+	// labels and annotations are added to those of the pods.
+	labels, annotations map[string]string
 }
 
 func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deployment {
@@ -59,6 +63,8 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 		ObjectMeta: metav1.ObjectMeta{Labels: render.Labels(c.Name, s.label), Annotations: podAnnotations(f, s.component != v1alpha1.ComponentAPI)},
 		Spec:       servicePod(c, f, s, spec),
 	}
+	maps.Copy(template.Labels, s.labels)
+	maps.Copy(template.Annotations, s.annotations)
 	finishPod(c, s.component, &template)
 	if s.onlyOne {
 		// A pod with exports may have an fsGroup, from the cluster or for image conversion. The kubelet
@@ -74,7 +80,7 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 			// An old pod may use its whole grace period to finish its work. That is not a failed
 			// rollout.
 			ProgressDeadlineSeconds: ptr.To(int32(min(startDeadline+spec.EffectiveTerminationGracePeriodSeconds(s.component), math.MaxInt32))),
-			Selector:                &metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, s.label)},
+			Selector:                selectorOf(c, s.label),
 			Strategy:                strategy,
 			Template:                template,
 		},
@@ -105,13 +111,25 @@ func servicePod(c *v1alpha1.Cinder, f render.Facts, s service, spec *v1alpha1.De
 			pod.TopologySpreadConstraints = spec.TopologySpreadConstraints
 		}
 	}
+	if s.component == v1alpha1.ComponentAPI {
+		s.peers = selectorOf(c, s.label)
+	}
+	if s.peers != nil && (spec == nil || spec.TopologySpreadConstraints == nil) {
+		var sameLabels []string
+		if c.Spec.Coordination != nil && !s.onlyOne {
+			// If the old pods of a rollout counted, all new ones could get the same node.
+			sameLabels = []string{appsv1.DefaultDeploymentUniqueLabelKey}
+		}
+		pod.Affinity = spread(pod.Affinity, s.peers, sameLabels)
+	}
 	if s.onlyOne {
 		pod.Affinity = apart(pod.Affinity, render.SelectorLabels(c.Name, s.label))
 	}
-	if s.component == v1alpha1.ComponentAPI && (spec == nil || spec.TopologySpreadConstraints == nil) {
-		pod.Affinity = spread(pod.Affinity, render.SelectorLabels(c.Name, s.label))
-	}
 	return pod
+}
+
+func selectorOf(c *v1alpha1.Cinder, component string) *metav1.LabelSelector {
+	return &metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, component)}
 }
 
 func meta(c *v1alpha1.Cinder, name string, labels map[string]string) metav1.ObjectMeta {

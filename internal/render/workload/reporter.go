@@ -65,6 +65,12 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token, codeHash string) *appsv
 	if pod.Affinity != nil {
 		pod.Affinity = &corev1.Affinity{NodeAffinity: pod.Affinity.NodeAffinity}
 	}
+	if c.Spec.Coordination != nil {
+		// Kubernetes would wait 5 minutes before it replaces the pod of a lost node.
+		pod.Tolerations = append(pod.Tolerations, corev1.Toleration{
+			Key: corev1.TaintNodeUnreachable, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoExecute, TolerationSeconds: new(int64(10)),
+		})
+	}
 	return d
 }
 
@@ -79,6 +85,9 @@ func optionalParts(c *v1alpha1.Cinder) (env []corev1.EnvVar) {
 	}
 	if c.Spec.Notifications != nil {
 		env = append(env, JSONVariable("REPORT_NOTIFICATIONS", true))
+	}
+	if c.Spec.Coordination != nil {
+		env = append(env, JSONVariable("REPORT_LOCKS", true))
 	}
 	return env
 }

@@ -21,6 +21,7 @@ const scriptsMode int32 = 0o555
 func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod) {
 	pod.HostAccess = len(m.host) > 0
 	pod.Notifications = c.Spec.Notifications != nil
+	pod.Coordination = c.Spec.Coordination != nil
 	pod.IgnoresGlanceRegion = c.Spec.OpenStackRelease < "2026.1" && c.Spec.KeystoneEnabled() && c.Spec.EffectiveRegion() != ""
 	var items []corev1.KeyToPath
 	for _, path := range pod.Paths() {

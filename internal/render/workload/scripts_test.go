@@ -45,6 +45,10 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 	company := rendertest.KeystoneCinder()
 	company.Spec.OpenStackRelease, company.Spec.Region = "2025.1", "north"
 	company.Spec.Notifications, company.Spec.API = &v1alpha1.NotificationsSpec{}, &v1alpha1.APISpec{AuditLog: v1alpha1.AuditToLog}
+	company.Spec.Coordination = &v1alpha1.CoordinationSpec{}
+	f.Backends, f.Backup = nil, rendertest.BackupTarget(rendertest.RBDBackup("b"), "secret", "key")
+	all["backup-company"], _ = workload.Backup(company, f)
+	all["replica-cleanup"] = workload.ReplicaCleanup(company, f, nil)
 	all["api-company"] = workload.API(company, f)
 	all["audit"] = workload.UsageAudit(company, f)
 	all["setup"] = workload.Setup(c, f, render.SetupVolumeTypes, nil, "")
@@ -61,7 +65,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		api       = " api api-company api-keystone "
 		scheduler = " scheduler "
 		volume    = " volume-ceph volume-host volume-nfs "
-		backup    = " backup-ceph backup-host backup-nfs backup-s3 backup-swift "
+		backup    = " backup-ceph backup-company backup-host backup-nfs backup-s3 backup-swift "
 		services  = api + scheduler + volume + backup
 		maybeNFS  = "volume-host volume-nfs"
 	)
@@ -82,7 +86,12 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"cinder_audit.py":                   "api-company",
 		"audit-map.conf":                    "api-company",
 		"corrections/glance_region.py":      "api-company",
-		"corrections/notification_queue.py": "api-company",
+		"corrections/notification_queue.py": "api-company backup-company",
+		"corrections/replica_calls.py":      "backup-company",
+		"corrections/replica_start.py":      "backup-company",
+		"corrections/replica_stop.py":       "backup-company",
+		"corrections/shared_locks.py":       "api-company backup-company",
+		"cinder_replicas.py":                "replica-cleanup",
 		"cinder_usage.py":                   "audit",
 		"reporter/type_digests.py":          "setup",
 		"check-heartbeats":                  "first-sync",

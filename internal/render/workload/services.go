@@ -59,6 +59,9 @@ func Scheduler(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentScheduler})
 	s := service{name: render.SchedulerName(c.Name), component: v1alpha1.ComponentScheduler, label: render.ComponentScheduler}
 	s.replicas = c.Spec.EffectiveReplicas(s.component)
+	if c.Spec.Coordination != nil {
+		s.peers = selectorOf(c, s.label)
+	}
 	return busService(c, f, s, m, ContainerScheduler, render.SchedulerDir)
 }
 
@@ -74,8 +77,10 @@ func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.
 		m.env = append(m.env, fewArenas)
 	}
 	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentVolume, Storage: backend.Probe.Test})
-	s := service{name: render.VolumeName(c.Name, backend.Name), component: v1alpha1.ComponentVolume, label: render.VolumeComponent(backend.Name), onlyOne: true}
-	d := busService(c, f, s, m, ContainerVolume, render.BackendsDir, render.VolumeDir)
+	r := render.Replica{Cinder: c.Name, Backend: backend.Name, Index: f.Replica}
+	s := storageService(c, f, v1alpha1.ComponentVolume, r, backend.Names.Host+"@"+backend.Names.Section)
+	dirs := m.addReplicaConf(s, volumeReplicaConf(c, backend, r), render.BackendsDir, render.VolumeDir)
+	d := busService(c, f, s, m, ContainerVolume, dirs...)
 	d.Spec.Template.Spec.Containers[0].Resources = volumeResources(c, backend)
 	return d
 }
@@ -119,6 +124,8 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict)
 	}
 	m.env = append(m.env, fewArenas)
 	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentBackup, Storage: f.Backup.Probe.Test})
-	s := service{name: render.BackupName(c.Name), component: v1alpha1.ComponentBackup, label: render.ComponentBackup, onlyOne: true}
-	return busService(c, f, s, m, ContainerBackup, render.BackupDir), m.conflicts
+	r := render.Replica{Cinder: c.Name, Index: f.Replica}
+	s := storageService(c, f, v1alpha1.ComponentBackup, r, render.BackupHost(c.Name))
+	dirs := m.addReplicaConf(s, backupReplicaConf(r), render.BackupDir)
+	return busService(c, f, s, m, ContainerBackup, dirs...), m.conflicts
 }

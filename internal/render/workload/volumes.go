@@ -30,6 +30,7 @@ const (
 	volumeState           = "state"
 	volumeTemp            = "tmp"
 	volumeDatabaseTLS     = "db-tls"
+	volumeLockServerTLS   = "lock-server-tls"
 	volumeBrokerCA        = "rabbitmq-ca"
 	volumeNotificationsCA = "notifications-ca"
 	volumeAPICertificate  = "api-certificate"
@@ -56,7 +57,9 @@ func (m *mounts) add(name, path string, readOnly bool, source corev1.VolumeSourc
 
 // serviceMounts returns the volumes and mounts that the pods of all services share.
 func serviceMounts(c *v1alpha1.Cinder, f render.Facts) *mounts {
-	return podMounts(c, f, sharedKeys(f)...)
+	m := podMounts(c, f, sharedKeys(f)...)
+	m.addLockServerTLS(c.Spec.Coordination)
+	return m
 }
 
 // podMounts returns the volumes and mounts of every pod. Without keys, it mounts the whole ConfigMap.
@@ -90,16 +93,27 @@ func (m *mounts) addDatabaseTLS(c *v1alpha1.Cinder) {
 	if !tls.Enabled() {
 		return
 	}
+	m.addTLS(volumeDatabaseTLS, render.DatabaseTLSDir, tls.CABundleSecretRef, ptr.Deref(tls.ClientCertSecretRef, v1alpha1.SecretRefSpec{}).Name)
+}
+
+func (m *mounts) addLockServerTLS(spec *v1alpha1.CoordinationSpec) {
+	if spec != nil && spec.TLS != nil {
+		m.addTLS(volumeLockServerTLS, render.LockServerTLSDir, &spec.TLS.CABundleSecretRef, ptr.Deref(spec.TLS.ClientCertSecretRef, v1alpha1.SecretNameRefSpec{}).Name)
+	}
+}
+
+// addTLS mounts a certificate authority and the Secret with a client's certificate. Both are optional.
+func (m *mounts) addTLS(volume, dir string, ca *v1alpha1.SecretRefSpec, clientSecret string) {
 	var sources []corev1.VolumeProjection
-	if ca := tls.CABundleSecretRef; ca != nil {
+	if ca != nil {
 		sources = append(sources, projectedSecret(ca.Name,
 			corev1.KeyToPath{Key: ca.EffectiveKey(v1alpha1.DefaultCABundleKey), Path: "ca.crt"}))
 	}
-	if pair := tls.ClientCertSecretRef; pair != nil {
-		sources = append(sources, projectedSecret(pair.Name, sameName("tls.crt"), sameName("tls.key")))
+	if clientSecret != "" {
+		sources = append(sources, projectedSecret(clientSecret, sameName("tls.crt"), sameName("tls.key")))
 	}
 	if len(sources) > 0 {
-		m.add(volumeDatabaseTLS, render.DatabaseTLSDir, true, projected(sources))
+		m.add(volume, dir, true, projected(sources))
 	}
 }
 

@@ -33,10 +33,14 @@ func VPAs(c *v1alpha1.Cinder, f render.Facts) []*unstructured.Unstructured {
 	add(v1alpha1.ComponentAPI, c.Name, render.ComponentAPI, ContainerAPI, c.Spec.EffectiveResources(v1alpha1.ComponentAPI))
 	add(v1alpha1.ComponentScheduler, render.SchedulerName(c.Name), render.ComponentScheduler, ContainerScheduler, c.Spec.EffectiveResources(v1alpha1.ComponentScheduler))
 	for _, b := range f.SortedBackends() {
-		add(v1alpha1.ComponentVolume, render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), ContainerVolume, volumeResources(withOverrides(c, b), b))
+		for _, r := range render.Replicas(c.Name, b.Name, b.Replicas) {
+			add(v1alpha1.ComponentVolume, r.Name(), r.Component(), ContainerVolume, volumeResources(withOverrides(c, b), b))
+		}
 	}
 	if f.Backup != nil {
-		add(v1alpha1.ComponentBackup, render.BackupName(c.Name), render.ComponentBackup, ContainerBackup, c.Spec.EffectiveResources(v1alpha1.ComponentBackup))
+		for _, r := range render.Replicas(c.Name, "", c.Spec.BackupReplicas()) {
+			add(v1alpha1.ComponentBackup, r.Name(), r.Component(), ContainerBackup, c.Spec.EffectiveResources(v1alpha1.ComponentBackup))
+		}
 	}
 	return out
 }

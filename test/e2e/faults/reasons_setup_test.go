@@ -21,6 +21,7 @@ import (
 
 var setupCases = []reasonCase{
 	{"setup", onPlain, (*caseFixture).setupJobs},
+	{"lock-server", onPlain, (*caseFixture).lockServer},
 	{"notifications", onPlain, (*caseFixture).notifications},
 	{"api-tls", onHub, (*caseFixture).apiTLS},
 }
@@ -68,6 +69,16 @@ func (f *caseFixture) notifications() {
 	f.waitCinder(ready, isFalse(typ, v1alpha1.ReasonNoConsumer))
 	setStatus(f, f.cluster, newUnstructured("CronJob", "batch/v1", f.ns, "cinder-usage-audit"), map[string]any{"lastScheduleTime": time.Now().UTC().Format(time.RFC3339)})
 	f.waitCinder(ready, isFalse(typ, v1alpha1.ReasonUsageAuditFailed))
+}
+
+func (f *caseFixture) lockServer() {
+	f.cluster.Create(f, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "locks"}, StringData: map[string]string{"backend_url": "redis://valkey"}})
+	f.report("no-locks")
+	f.createCinder(func(c *v1alpha1.Cinder) {
+		c.Spec.Coordination = &v1alpha1.CoordinationSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "locks"}}
+	})
+	f.lab.Hub.Create(f, harness.Backend(f.cinder, "nfs"))
+	f.waitCinder(isFalse(v1alpha1.ConditionServicesUp, v1alpha1.ReasonLockServerUnavailable))
 }
 
 // apiTLS follows a certificate that comes late, loses its authority, and then its key.

@@ -81,7 +81,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 			errs = append(errs, p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, b.config.SecretName))
 			fallthrough
 		case pass.Freeze:
-			p.Facts.Backends = append(p.Facts.Backends, assembly.WithOverrides(b.config, &b.Spec))
+			p.Facts.Backends = append(p.Facts.Backends, assembly.WithOverrides(b.config, p.Cinder, b.CinderBackend))
 		}
 		errs = append(errs, b.err)
 		keepSecrets[base] = action != pass.Stop || b.state.deleted || b.state.config == configUnknown

@@ -5,36 +5,32 @@ package backends
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
-// RunBackupService applies the backup Deployment if a backup target is rendered, and deletes
-// it otherwise.
+// RunBackupService applies the backup Deployments if a backup target is rendered, and deletes
+// them otherwise.
 func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	name := render.BackupName(p.Cinder.Name)
 	if p.Facts.Backup == nil {
-		if err := deleteBackupDeployment(ctx, p, name); err != nil {
+		if err := stopBackupService(ctx, p); err != nil {
 			return ctrl.Result{}, err
 		}
 		warnOfMountConflicts(p, nil)
 		p.SetTrue(BackupService.Condition, v1alpha1.ReasonBackupNotConfigured, "no CinderBackupBackend is in use, so no backup service runs")
 		return ctrl.Result{}, nil
 	}
-	live, conflicts, err := applyBackupDeployment(ctx, p, name)
-	missing, err := p.AppliedRollout(ctx, live, err)
+	replicas := replicaRun{p: p, service: assembly.Backup(p.Cinder, p.Facts.Facts), frozen: p.Facts.FrozenBackup}
+	missing, err := replicas.run(ctx)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -42,32 +38,16 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 	if missing.Message != "" && slices.ContainsFunc(p.Facts.AllStorage(), mountsExport) {
 		messages = WithNFSDriverHint(ctx, p, messages, missing)
 	}
-	return p.Report(BackupService, strings.Join(messages, "; "), warnOfMountConflicts(p, conflicts)), nil
+	return p.Report(BackupService, strings.Join(messages, "; "), warnOfMountConflicts(p, replicas.conflicts)), nil
 }
 
-// deleteBackupDeployment deletes the Deployment in the foreground, that is after its pod. Otherwise
-// a new Deployment could start a second pod with the same host name.
-func deleteBackupDeployment(ctx context.Context, p *pass.Pass, name string) error {
-	live := &appsv1.Deployment{}
-	err := p.Scope.Get(ctx, name, live)
-	if err == nil && live.DeletionTimestamp.IsZero() {
-		_, err = p.Scope.Delete(ctx, live, metav1.DeletePropagationForeground)
+func stopBackupService(ctx context.Context, p *pass.Pass) error {
+	live, err := p.ReplicaDeployments(ctx, "")
+	errs := []error{err}
+	for i := range live {
+		errs = append(errs, stopReplica(ctx, p, &live[i]))
 	}
-	return client.IgnoreNotFound(err)
-}
-
-func applyBackupDeployment(ctx context.Context, p *pass.Pass, name string) (*appsv1.Deployment, []workload.Conflict, error) {
-	if p.Facts.FrozenBackup {
-		live := &appsv1.Deployment{}
-		return live, nil, p.Scope.Get(ctx, name, live)
-	}
-	backup, err := p.Assemble(ctx, assembly.Backup(p.Cinder, p.Facts.Facts))
-	if err != nil {
-		return nil, nil, err
-	}
-	intent, conflicts := backup.RenderWithConflicts()
-	live, err := p.ApplyService(ctx, intent)
-	return live, conflicts, err
+	return errors.Join(errs...)
 }
 
 // warnOfMountConflicts warns about mount options and keyrings that the backup pod cannot use,

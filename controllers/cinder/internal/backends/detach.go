@@ -120,18 +120,24 @@ func (r *Reconciler) detach(ctx context.Context, p *pass.Pass, b *v1alpha1.Cinde
 	return detachWaiting, progress, nil
 }
 
-// stopService deletes the Deployment of a backend. While its pod finishes its work, it returns a
+// stopService deletes the Deployments of a backend. While a pod finishes its work, it returns a
 // message.
 func stopService(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (string, error) {
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: render.VolumeName(p.Cinder.Name, b.Name), Namespace: p.Cinder.Namespace}}
-	gone, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
-	if err != nil {
-		return "", err
+	var stopping []string
+	for _, replica := range render.AllReplicas(p.Cinder.Name, b.Name) {
+		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: replica.Name(), Namespace: p.Cinder.Namespace}}
+		gone, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
+		if err != nil {
+			return "", err
+		}
+		if !gone {
+			pods, err := p.Pods(ctx, render.SelectorLabels(p.Cinder.Name, replica.Component()))
+			pass.LogUnread(ctx, err)
+			stopping = append(stopping, podstatus.TerminatingPod(pods, p.Now()).After("Deployment "+d.Name+" is being deleted").Message)
+		}
 	}
-	if !gone {
-		pods, err := p.Pods(ctx, render.SelectorLabels(p.Cinder.Name, render.VolumeComponent(b.Name)))
-		pass.LogUnread(ctx, err)
-		return podstatus.TerminatingPod(pods, p.Now()).After("Deployment " + d.Name + " is being deleted").Message, nil
+	if len(stopping) > 0 {
+		return strings.Join(stopping, "; "), nil
 	}
 	// The Deployment is also missing on another cluster behind the same address.
 	if err := p.Target.CheckIdentity(ctx); err != nil {

@@ -10,7 +10,9 @@
 //  2. ConfigureBackupBackend renders the Secret of the CinderBackupBackend.
 //  3. RunVolumeServices carries out the decisions. For a deleted backend, it counts the volumes
 //     (usage.go), and removes the service from the database when there are none (detach.go).
-//  4. RunBackupService applies or deletes the backup Deployment.
+//  4. RunBackupService applies or deletes the backup Deployments.
+//
+// Each replica of a service has its own Deployment (replicas.go). replica_decision.go says which one may change.
 //
 // An error of one backend does not keep a step from handling the others.
 package backends

@@ -7,8 +7,6 @@ import (
 	"context"
 	"errors"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -23,9 +21,8 @@ func WithdrawHostAccess(ctx context.Context, p *pass.Pass) error {
 	deployments, err := p.Deployments(ctx)
 	errs := []error{err}
 	for i := range deployments {
-		if d := &deployments[i]; workload.HasHostAccess(d.Spec.Template) && d.DeletionTimestamp.IsZero() {
-			_, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
-			errs = append(errs, err)
+		if d := &deployments[i]; workload.HasHostAccess(d.Spec.Template) {
+			errs = append(errs, stopReplica(ctx, p, d))
 		}
 	}
 	return errors.Join(errs...)

@@ -30,12 +30,14 @@ func servicesWithoutBackend(ctx context.Context, p *pass.Pass, known []v1alpha1.
 	live, err := p.VolumeDeployments(ctx)
 	expected := map[string]bool{}
 	for i := range known {
-		expected[render.VolumeName(p.Cinder.Name, known[i].Name)] = true
+		for _, replica := range render.AllReplicas(p.Cinder.Name, known[i].Name) {
+			expected[replica.Name()] = true
+		}
 	}
 	var missing []string
 	for _, d := range live {
 		if !expected[d.Name] && d.DeletionTimestamp.IsZero() {
-			backend := strings.TrimPrefix(d.Labels[render.LabelComponent], "volume-")
+			_, backend, _ := strings.Cut(d.Labels[render.LabelComponent], "-")
 			missing = append(missing, withoutBackendMessage(p, &d, fmt.Sprintf("the CinderBackend %s", backend)))
 		}
 	}

@@ -36,8 +36,8 @@ func takenHosts(ctx context.Context, p *pass.Pass) (map[string]string, error) {
 	owners, problems := map[string]string{}, map[string]string{}
 	for i := range ranked {
 		b := &ranked[i]
-		// The database ignores the case.
-		host := strings.ToLower(b.ServiceHost())
+		// The database ignores the case. A backend also owns the hosts of its possible replicas.
+		host := render.FirstHost(strings.ToLower(b.ServiceHost()))
 		if owner, taken := owners[host]; taken {
 			problems[b.Name] = fmt.Sprintf("its host %s belongs to CinderBackend %s; create it again with other spec.names", b.ServiceHost(), owner)
 		} else {

@@ -6,12 +6,12 @@ package backends
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -59,6 +59,9 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 		service := v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: b.ServiceHost(), MigrationWarning: b.MigrationWarning}
 		if i >= 0 {
 			config := p.Facts.Backends[i]
+			if config.Replicas > 1 {
+				service.Replicas = *b.Spec.Replicas
+			}
 			missing, err := runVolumeService(ctx, p, b, config, &report)
 			errs = append(errs, err)
 			if missing.Message != "" {
@@ -113,10 +116,15 @@ func (v *volumeReport) setCondition(p *pass.Pass) {
 	}
 }
 
-// runVolumeService applies the Deployment of a backend, and says what it waits for. An image of another
+// runVolumeService applies the Deployments of a backend, and says what it waits for. An image of another
 // release never starts: the assembly keeps the image of a Deployment that exists.
 func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config render.Backend, report *volumeReport) (podstatus.Cause, error) {
-	if mismatch := b.ImageMismatch(p.Cinder.Spec.OpenStackRelease); mismatch != "" {
+	// The lock server may come with a change that waits.
+	if _, refusal := b.EffectiveReplicas(p.WantedSpec()); refusal != "" && config.Replicas == 1 {
+		report.unavailable = append(report.unavailable, fmt.Sprintf("CinderBackend %s runs only one pod, because %s", b.Name, refusal))
+	}
+	mismatch := b.ImageMismatch(p.Cinder.Spec.OpenStackRelease)
+	if mismatch != "" {
 		live := &appsv1.Deployment{}
 		if err := p.Scope.Get(ctx, render.VolumeName(p.Cinder.Name, b.Name), live); apierrors.IsNotFound(err) {
 			return podstatus.Cause{Message: mismatch + ", so its volume service does not start; set the image of that release"}, nil
@@ -125,21 +133,8 @@ func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config 
 		}
 		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+workload.AppliedImage(live))
 	}
-	live, err := applyVolumeDeployment(ctx, p, b.Action, config)
-	return p.AppliedRollout(ctx, live, err)
-}
-
-func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action, b render.Backend) (*appsv1.Deployment, error) {
-	name := render.VolumeName(p.Cinder.Name, b.Name)
-	if action == pass.Freeze {
-		live := &appsv1.Deployment{}
-		return live, p.Scope.Get(ctx, name, live)
-	}
-	volume, err := p.Assemble(ctx, assembly.Volume(p.Cinder, p.Facts.Facts, b))
-	if err != nil {
-		return nil, err
-	}
-	return p.ApplyService(ctx, volume.Render())
+	replicas := replicaRun{p: p, service: assembly.Volume(p.Cinder, p.Facts.Facts, config), frozen: b.Action == pass.Freeze, noNew: mismatch != ""}
+	return replicas.run(ctx)
 }
 
 // deleteStoppedServices deletes the volume Deployments of stopped backends, and of those that no
@@ -147,14 +142,15 @@ func applyVolumeDeployment(ctx context.Context, p *pass.Pass, action pass.Action
 func deleteStoppedServices(ctx context.Context, p *pass.Pass) error {
 	keep := map[string]bool{}
 	for _, b := range p.Facts.VolumeBackends {
-		keep[render.VolumeName(p.Cinder.Name, b.Name)] = b.Action != pass.Stop
+		for _, replica := range render.AllReplicas(p.Cinder.Name, b.Name) {
+			keep[replica.Name()] = b.Action != pass.Stop
+		}
 	}
 	live, err := p.VolumeDeployments(ctx)
 	errs := []error{err}
 	for i := range live {
-		if !keep[live[i].Name] && live[i].DeletionTimestamp.IsZero() {
-			_, err := p.Scope.Delete(ctx, &live[i], metav1.DeletePropagationForeground)
-			errs = append(errs, err)
+		if !keep[live[i].Name] {
+			errs = append(errs, stopReplica(ctx, p, &live[i]))
 		}
 	}
 	return errors.Join(errs...)

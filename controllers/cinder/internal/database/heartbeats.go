@@ -6,9 +6,11 @@ package database
 import (
 	"context"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -44,15 +46,30 @@ func syncJob(ctx context.Context, p *pass.Pass) (*batchv1.Job, error) {
 		// A pass with a stale cache renders the same Job, and so does not start another one.
 		lastCheck = end.UTC().Format(time.RFC3339)
 	}
-	var own []string
-	if p.Cinder.Status.InstalledRelease != "" {
-		// The new address may lead to the database that the services use, or to its replica.
-		own = []string{render.SchedulerHost(p.Cinder.Name), render.BackupHost(p.Cinder.Name)}
-		for _, b := range p.Facts.VolumeBackends {
-			own = append(own, b.ServiceHost())
+	own, err := ownHosts(ctx, p)
+	return workload.FirstDBSync(p.Cinder, p.Facts.Facts, own, lastCheck), err
+}
+
+// ownHosts returns the hosts of the installed services. A new address may lead to the database that they use, or to
+// its replica.
+func ownHosts(ctx context.Context, p *pass.Pass) ([]string, error) {
+	if p.Cinder.Status.InstalledRelease == "" {
+		return nil, nil
+	}
+	live, err := p.Deployments(ctx)
+	own := []string{render.SchedulerHost(p.Cinder.Name)}
+	add := func(backend, host string) {
+		for _, r := range render.AllReplicas(p.Cinder.Name, backend) {
+			if r.Index == 0 || slices.ContainsFunc(live, func(d appsv1.Deployment) bool { return d.Name == r.Name() }) {
+				own = append(own, r.Host(host))
+			}
 		}
 	}
-	return workload.FirstDBSync(p.Cinder, p.Facts.Facts, own, lastCheck), nil
+	add("", render.BackupHost(p.Cinder.Name))
+	for _, b := range p.Facts.VolumeBackends {
+		add(b.Name, b.ServiceHost())
+	}
+	return own, err
 }
 
 // serviceLine matches a service in the termination message of check-heartbeats. Other text is not quoted.

@@ -5,6 +5,7 @@ package database
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -27,11 +28,12 @@ func reportHostConnections(ctx context.Context, p *pass.Pass, job *batchv1.Job) 
 		return
 	}
 	output, err := jobs.Output(ctx, p, job)
-	if err != nil {
+	pods, countErr := countVolumeServices(ctx, p)
+	if err := errors.Join(err, countErr); err != nil {
 		log.FromContext(ctx).Error(err, "read the connection limits of the database server")
 		return
 	}
-	need := int64(render.PeakConnections(p.Cinder, len(p.Facts.Backends)))
+	need := int64(render.PeakConnections(p.Cinder, pods))
 	if option, allowed := exceededLimit(output, need); option != "" {
 		p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventTooFewDatabaseConnections,
 			"the database server %s allows %d connections, but this Cinder may open %d, so requests can fail under load; raise %s there",

@@ -178,13 +178,15 @@ func deleteAccountWithUnwantedTLS(ctx context.Context, p *pass.Pass) (waiting []
 	return nil, nil
 }
 
-// countVolumeServices counts the volume services that can hold database connections: those that
+// countVolumeServices counts the volume pods that can hold database connections: those that
 // will run, and those that still run.
 func countVolumeServices(ctx context.Context, p *pass.Pass) (int, error) {
 	live, err := p.VolumeDeployments(ctx)
 	names := map[string]bool{}
 	for _, b := range p.Facts.Backends {
-		names[render.VolumeName(p.Cinder.Name, b.Name)] = true
+		for _, replica := range render.Replicas(p.Cinder.Name, b.Name, b.Replicas) {
+			names[replica.Name()] = true
+		}
 	}
 	for i := range live {
 		names[live[i].Name] = true

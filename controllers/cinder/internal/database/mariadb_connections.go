@@ -93,7 +93,11 @@ func useOfServer(cr *v1alpha1.Cinder) serverUse {
 	if !cr.Spec.Database.Managed() || len(sharing.Active(cr)) == 0 {
 		return serverUse{}
 	}
-	return serverUse{cr.Spec.Database.ClusterRef.Name, connectionNeed(cr, len(cr.Status.VolumeServices))}
+	pods := 0
+	for _, service := range cr.Status.VolumeServices {
+		pods += max(int(service.Replicas), 1)
+	}
+	return serverUse{cr.Spec.Database.ClusterRef.Name, connectionNeed(cr, pods)}
 }
 
 // otherCindersOnServer lists the other Cinders that use the MariaDB of cr. The caller must not change

@@ -182,5 +182,11 @@ func SortedByName[T any, P interface {
 // label, because long names are shortened.
 func (p *Pass) VolumeDeployments(ctx context.Context) ([]appsv1.Deployment, error) {
 	all, err := p.Deployments(ctx)
-	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !strings.HasPrefix(d.Labels[render.LabelComponent], "volume-") }), err
+	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !strings.HasPrefix(d.Labels[render.LabelComponent], "volume") }), err
+}
+
+// ReplicaDeployments lists the Deployments of a backend, or without one those of the backup service.
+func (p *Pass) ReplicaDeployments(ctx context.Context, backend string) ([]appsv1.Deployment, error) {
+	all, err := p.Deployments(ctx)
+	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !render.IsReplicaOf(d.Name, p.Cinder.Name, backend) }), err
 }

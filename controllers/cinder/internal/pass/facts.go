@@ -55,6 +55,8 @@ type Facts struct {
 	UsageAuditError string
 	// Fault says that the pods of a service or of a schema Job fail. Pass.NoteFault writes it.
 	Fault bool
+	// LostPods are the pods that this pass has found on nodes that are not ready. It may have duplicates.
+	LostPods []LostPod
 	// RolledOut has the names of the Deployments whose rollout is complete.
 	RolledOut map[string]bool
 	// ReporterError says why the objects of the reporter could not be applied.
@@ -64,6 +66,9 @@ type Facts struct {
 	// DeletionBlocker says what the deletion of the Cinder waits for.
 	DeletionBlocker string
 }
+
+// LostPod is a pod on a node that is not ready.
+type LostPod struct{ Node, Component string }
 
 // Backend is a CinderBackend, and the decision about its volume service.
 type Backend struct {

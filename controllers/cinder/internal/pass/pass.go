@@ -4,6 +4,7 @@
 package pass
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -79,6 +80,9 @@ func (p *Pass) Serve(spec v1alpha1.CinderSpec) {
 	p.fromHub = p.Cinder
 	p.Cinder = &v1alpha1.Cinder{TypeMeta: p.fromHub.TypeMeta, ObjectMeta: p.fromHub.ObjectMeta, Spec: spec, Status: p.fromHub.Status}
 }
+
+// WantedSpec returns the spec on the hub, also while its change waits.
+func (p *Pass) WantedSpec() *v1alpha1.CinderSpec { return &cmp.Or(p.fromHub, p.Cinder).Spec }
 
 // EndServe returns to the Cinder from the hub, which takes over the metadata and the status of the copy.
 func (p *Pass) EndServe() {

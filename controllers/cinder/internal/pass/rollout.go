@@ -61,7 +61,7 @@ func (p *Pass) AppliedRollout(ctx context.Context, live *appsv1.Deployment, err 
 	if p.Facts.RolledOut == nil {
 		p.Facts.RolledOut = map[string]bool{}
 	}
-	p.Facts.RolledOut[live.Name] = podstatus.RolloutOf(live, p.Now()).Complete
+	p.Facts.RolledOut[live.Name] = live.DeletionTimestamp.IsZero() && podstatus.RolloutOf(live, p.Now()).Complete
 	cause := p.Rollout(ctx, live)
 	p.NoteFault(cause.Kind.IsFault())
 	return cause, nil
@@ -75,7 +75,7 @@ func (p *Pass) Rollout(ctx context.Context, live *appsv1.Deployment) podstatus.C
 	}
 	image := p.Cinder.Spec.Image.Reference()
 	for _, b := range p.Facts.VolumeBackends {
-		if b.Spec.Image == nil || render.VolumeName(p.Cinder.Name, b.Name) != live.Name {
+		if b.Spec.Image == nil || !render.IsReplicaOf(live.Name, p.Cinder.Name, b.Name) {
 			continue
 		}
 		if b.ImageMismatch(p.Cinder.Spec.OpenStackRelease) != "" {
@@ -119,6 +119,11 @@ func (p *Pass) deploymentCause(ctx context.Context, d *appsv1.Deployment) podsta
 		var err error
 		pods, err = p.Pods(ctx, d.Spec.Selector.MatchLabels)
 		LogUnread(ctx, err)
+	}
+	for i := range pods {
+		if podstatus.OnLostNode(&pods[i]) {
+			p.Facts.LostPods = append(p.Facts.LostPods, LostPod{pods[i].Spec.NodeName, d.Labels[render.LabelComponent]})
+		}
 	}
 	return cmp.Or(p.Explain(ctx, pods, d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType), podstatus.ReplicaFailure(d))
 }

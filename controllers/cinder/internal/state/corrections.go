@@ -4,6 +4,7 @@
 package state
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 
@@ -50,7 +51,7 @@ func (v view) corrections(was []v1alpha1.CorrectionsStatus, pending bool) []v1al
 			name += "-" + s.backend
 		}
 		if s.ready {
-			add(name, components[s.typ], types[s.typ].binary, s.host)
+			add(name, components[s.typ], types[s.typ].binary, cmp.Or(v.bestRow(s).Host, s.host))
 		}
 	}
 	return entries

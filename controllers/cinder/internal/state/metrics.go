@@ -107,7 +107,7 @@ func (v view) collectWork(send func(*prometheus.Desc, float64, ...string)) {
 	work := v.report.Work
 	for _, s := range v.services {
 		if s.typ == v1alpha1.ServiceVolume {
-			send(volumesMetric, sum(work.Hosts, func(h report.Host) (uint32, bool) { return h.Volumes, h.Host == s.host }), s.backend)
+			send(volumesMetric, sum(work.Hosts, func(h report.Host) (uint32, bool) { return h.Volumes, s.has(h.Host) }), s.backend)
 		}
 	}
 	for _, kind := range report.Kinds {

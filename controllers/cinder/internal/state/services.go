@@ -17,7 +17,7 @@ import (
 
 // state returns the state of a service.
 func (v view) state(s service) v1alpha1.ServiceState {
-	row, pools := v.report.Services.Row(types[s.typ].binary, s.host), v.report.Pools
+	row, pools := v.bestRow(s), v.report.Pools
 	pool, listed := v.report.Backend(s.host)
 	switch {
 	case !s.ready:
@@ -44,12 +44,23 @@ func (v view) state(s service) v1alpha1.ServiceState {
 	return v1alpha1.ServiceUp
 }
 
+// bestRow returns the row of the first replica that works, or else that of the first one that is up.
+func (v view) bestRow(s service) (found report.Service) {
+	for index := range v1alpha1.MaxReplicas {
+		row := v.report.Services.Row(types[s.typ].binary, render.Replica{Index: index}.Host(s.host))
+		if row.Up && (!found.Up || found.Disabled && !row.Disabled) {
+			found = row
+		}
+	}
+	return found
+}
+
 // finding is one reason why ServicesUp is False.
 type finding struct{ reason, message string }
 
 // severity orders the reasons, with the most likely cause of the others first.
 var severity = []string{
-	v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonServiceDisabled,
+	v1alpha1.ReasonLockServerUnavailable, v1alpha1.ReasonServiceDown, v1alpha1.ReasonSchedulerNotAnswering, v1alpha1.ReasonServiceDisabled,
 	v1alpha1.ReasonBackendFull, v1alpha1.ReasonBackendUnknownToScheduler,
 }
 
@@ -72,10 +83,14 @@ func (v view) servicesUp() metav1.Condition {
 		findings = append(findings, finding{v1alpha1.ReasonSchedulerNotAnswering,
 			"the scheduler does not answer on the message bus, so new volumes stay in creating; read the log of Deployment " + render.SchedulerName(v.cinder)})
 	}
+	if v.hasLockServer && v.problem == nil && v.report.Locks.Error != "" {
+		findings = append(findings, finding{v1alpha1.ReasonLockServerUnavailable,
+			"the lock server gives no locks, so attachments fail, and clones and deletions wait; check that server and spec.coordination, and read the log of " + v.reporter})
+	}
 	slices.SortStableFunc(findings, func(a, b finding) int {
 		return cmp.Compare(slices.Index(severity, a.reason), slices.Index(severity, b.reason))
 	})
-	var messages []string
+	messages := slices.Clone(v.lostNodes)
 	for _, f := range findings {
 		messages = append(messages, f.message)
 	}
@@ -86,6 +101,8 @@ func (v view) servicesUp() metav1.Condition {
 		return v.unknown(typ, services.Part)
 	case !pools.Fresh(v.now) || slices.ContainsFunc(v.services, func(s service) bool { return v.state(s) == v1alpha1.ServiceRunning }):
 		return v.unknown(typ, pools.Part)
+	case v.hasLockServer && (!v.report.Locks.Fresh(v.now) || v.report.Locks.Error != ""):
+		return v.unknown(typ, v.report.Locks)
 	}
 	return isTrue(typ, v1alpha1.ReasonAllServicesUp, "all services are up, except for those of backends that are being deleted")
 }
@@ -104,6 +121,8 @@ func (v view) finding(s service) finding {
 		return say(v1alpha1.ReasonServiceDown, "sends no heartbeat: read the log of its pod")
 	case state == v1alpha1.ServiceFrozen:
 		return say(v1alpha1.ReasonServiceDisabled, "is frozen in Cinder: to end that, run: cinder thaw-host %s", s.host)
+	case state == v1alpha1.ServiceDisabled && v.bestRow(s).Cluster != "":
+		return say(v1alpha1.ReasonServiceDisabled, "is disabled in Cinder: to end that, run: cinder cluster-enable %s", v.bestRow(s).Cluster)
 	case state == v1alpha1.ServiceDisabled && s.typ == v1alpha1.ServiceVolume:
 		// In Debian's Cinder, the call that enables a service changes nothing.
 		return say(v1alpha1.ReasonServiceDisabled,
@@ -125,17 +144,17 @@ func overSubscribed(p report.Pool) bool {
 }
 
 // staleRows returns the rows that are down and belong to no service of this Cinder. The operator removes
-// the row of its own backup service.
+// the rows of its own backup service and of former replicas.
 func (v view) staleRows() []report.Service {
 	return slices.DeleteFunc(slices.Clone(v.report.Services.Items), func(row report.Service) bool {
-		return row.Up || row.Binary == report.BinaryBackup && row.Host == render.BackupHost(v.cinder) ||
+		return row.Up || render.FirstHost(row.Host) != row.Host || row.Binary == report.BinaryBackup && row.Host == render.BackupHost(v.cinder) ||
 			// A second row of a service stays stale for ever.
 			v.owns(row.Binary, row.Host) && !v.report.Services.Row(row.Binary, row.Host).Up
 	})
 }
 
 func (v view) owns(binary, host string) bool {
-	return slices.ContainsFunc(v.services, func(s service) bool { return types[s.typ].binary == binary && s.host == host })
+	return slices.ContainsFunc(v.services, func(s service) bool { return types[s.typ].binary == binary && s.has(host) })
 }
 
 // upgradeable returns the condition Upgradeable.

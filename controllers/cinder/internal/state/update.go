@@ -75,7 +75,10 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 		}
 	}
 	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, deployments), apiReady: hasReadyPod(deployments[cr.Name])}
-	pending, err := r.addReport(ctx, p, &v, deployments[render.ReporterName(cr.Name)])
+	reporter := deployments[render.ReporterName(cr.Name)]
+	v.lostNodes = describeLostNodes(ctx, p, reporter)
+	v.hasLockServer = cr.Spec.Coordination != nil
+	pending, err := r.addReport(ctx, p, &v, reporter)
 	if err != nil {
 		return err
 	}
@@ -148,18 +151,21 @@ func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, repor
 // servicesOf returns the services that the Cinder should run.
 func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, deployments map[string]*appsv1.Deployment) []service {
 	var services []service
-	add := func(typ v1alpha1.ServiceType, backend, deployment string, detaching bool) {
+	add := func(typ v1alpha1.ServiceType, backend string, ready, detaching bool) {
 		s := newService(cr.Name, typ, backend, backends)
-		s.ready, s.detaching = hasReadyPod(deployments[deployment]), detaching
+		s.ready, s.detaching = ready, detaching
 		services = append(services, s)
 	}
-	add(v1alpha1.ServiceScheduler, "", render.SchedulerName(cr.Name), false)
+	anyReady := func(backend string) bool {
+		return slices.ContainsFunc(render.AllReplicas(cr.Name, backend), func(r render.Replica) bool { return hasReadyPod(deployments[r.Name()]) })
+	}
+	add(v1alpha1.ServiceScheduler, "", hasReadyPod(deployments[render.SchedulerName(cr.Name)]), false)
 	for _, b := range backends {
-		add(v1alpha1.ServiceVolume, b.Backend, render.VolumeName(cr.Name, b.Backend), b.Detaching != "")
+		add(v1alpha1.ServiceVolume, b.Backend, anyReady(b.Backend), b.Detaching != "")
 	}
 	backup, c := render.BackupName(cr.Name), meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady)
 	if known := c != nil && c.Status != metav1.ConditionUnknown; known && c.Reason != v1alpha1.ReasonBackupNotConfigured || !known && deployments[backup] != nil {
-		add(v1alpha1.ServiceBackup, "", backup, false)
+		add(v1alpha1.ServiceBackup, "", anyReady(""), false)
 	}
 	return services
 }

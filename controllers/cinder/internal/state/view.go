@@ -24,6 +24,10 @@ type view struct {
 	services []service
 	// apiReady says that the API has a ready pod.
 	apiReady bool
+	// lostNodes describes each node that is not ready and has pods of the Cinder.
+	lostNodes []string
+	// hasLockServer says that the Cinder has spec.coordination.
+	hasLockServer bool
 	// report is never nil. Only its fresh parts count.
 	report *report.Report
 	// reporter names the Deployment of the reporter.
@@ -61,6 +65,9 @@ var types = map[v1alpha1.ServiceType]struct{ binary, condition string }{
 	v1alpha1.ServiceVolume:    {report.BinaryVolume, v1alpha1.ConditionVolumeServicesReady},
 	v1alpha1.ServiceBackup:    {report.BinaryBackup, v1alpha1.ConditionBackupServiceReady},
 }
+
+// has reports whether a host name is that of a replica of the service.
+func (s service) has(host string) bool { return host == s.host || render.FirstHost(host) == s.host }
 
 func (s service) String() string {
 	switch s.typ {

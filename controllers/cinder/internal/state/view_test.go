@@ -74,17 +74,20 @@ func TestView_Conditions(t *testing.T) {
 		"one of two pools is full": {func(v *view) {
 			v.report.Pools.Items = append(v.report.Pools.Items, report.Pool{Host: "c@a", Full: true})
 		}, up, "Up True"},
-		"the pool of a cluster":  {func(v *view) { v.pool().Host, v.row(0).Cluster = "all@a", "all@a" }, up, "Up True"},
-		"no pool":                {func(v *view) { v.pool().Host = "x" }, up, "UnknownToScheduler False BackendUnknownToScheduler"},
-		"the worst comes first":  {func(v *view) { v.pool().Full, v.row(3).Up = true, false }, up, "Full False ServiceDown the backup service"},
-		"a read-only database":   {func(v *view) { v.report.Services.ReadOnly, v.services[0].ready = true, false }, up, "NotReady False DatabaseReadOnly"},
-		"a silent scheduler":     {func(v *view) { v.report.Pools.Part = old(report.SchedulerFailed) }, up, "Running False SchedulerNotAnswering"},
-		"no broker":              {func(v *view) { v.report.Pools.Part = old(report.BrokerFailed) }, up, "Running Unknown ReportUnavailable the reporter cannot connect"},
-		"old rows say nothing":   {func(v *view) { v.report.Services.Part, v.row(0).Up = old(report.DatabaseFailed), false }, up, "Running Unknown ReportUnavailable"},
-		"errors are no fault":    {func(*view) {}, volumes, "Up True NoStuckWork"},
-		"stuck":                  {func(v *view) { v.report.Work.States[0].Stuck = 5 }, volumes, "Up False WorkStuck stuck work: 5 volumes in creating"},
-		"stranded":               {func(v *view) { v.report.Work.Hosts[0].Host = "old@lvm" }, volumes, "Up False VolumesStranded no service can delete or attach 7 volumes on old@lvm"},
-		"a restart strands none": {func(v *view) { v.row(0).Up = false }, volumes, "Down True"},
+		"the pool of a cluster":             {func(v *view) { v.pool().Host, v.row(0).Cluster = "all@a", "all@a" }, up, "Up True"},
+		"no pool":                           {func(v *view) { v.pool().Host = "x" }, up, "UnknownToScheduler False BackendUnknownToScheduler"},
+		"the worst comes first":             {func(v *view) { v.pool().Full, v.row(3).Up = true, false }, up, "Full False ServiceDown the backup service"},
+		"a read-only database":              {func(v *view) { v.report.Services.ReadOnly, v.services[0].ready = true, false }, up, "NotReady False DatabaseReadOnly"},
+		"only the second replica":           {func(v *view) { v.row(0).Host = "c_replica2@a" }, up, "Up True"},
+		"volumes of a replica that is down": {func(v *view) { v.report.Work.Hosts[0].Host = "c_replica2@a" }, volumes, "Up True"},
+		"an unchecked lock server":          {func(v *view) { v.hasLockServer = true }, up, "Up Unknown"},
+		"a silent scheduler":                {func(v *view) { v.report.Pools.Part = old(report.SchedulerFailed) }, up, "Running False SchedulerNotAnswering"},
+		"no broker":                         {func(v *view) { v.report.Pools.Part = old(report.BrokerFailed) }, up, "Running Unknown ReportUnavailable the reporter cannot connect"},
+		"old rows say nothing":              {func(v *view) { v.report.Services.Part, v.row(0).Up = old(report.DatabaseFailed), false }, up, "Running Unknown ReportUnavailable"},
+		"errors are no fault":               {func(*view) {}, volumes, "Up True NoStuckWork"},
+		"stuck":                             {func(v *view) { v.report.Work.States[0].Stuck = 5 }, volumes, "Up False WorkStuck stuck work: 5 volumes in creating"},
+		"stranded":                          {func(v *view) { v.report.Work.Hosts[0].Host = "old@lvm" }, volumes, "Up False VolumesStranded no service can delete or attach 7 volumes on old@lvm"},
+		"a restart strands none":            {func(v *view) { v.row(0).Up = false }, volumes, "Down True"},
 		"a live foreign service": {func(v *view) {
 			v.report.Work.Hosts[0].Host = "old@lvm"
 			v.addRow(report.Service{Binary: report.BinaryVolume, Host: "old@lvm", Up: true})

@@ -19,6 +19,7 @@ Cinder:
     keyManager: {type: Barbican, barbican: {endpoint: "https://barbican.example.org"}}
     internalTenant: {projectID: project, userID: user}
     secretConfig: {profiler: {hmac_keys: {name: options}}}
+    coordination: {secretRef: {name: locks}, tls: {caBundleSecretRef: {name: ca}, clientCertSecretRef: {name: client}}}
     volume: {imageConversion: {size: 1Gi}}
   - openStackRelease: "2026.1"
     image: {repository: registry.example.org/cinder, tag: "2026.1"}

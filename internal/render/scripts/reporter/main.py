@@ -18,7 +18,7 @@ from typing import Any
 
 from oslo_config import cfg
 
-from . import notifications, scheduler, server, type_digests, unserved_types
+from . import locks, notifications, scheduler, server, type_digests, unserved_types
 from .database import Database
 from .readers import BusCall, DatabaseReader, PoolReader, read_part
 from .report import Report, describe
@@ -98,6 +98,18 @@ def notification_steps(report: Report, conf: Any) -> list[Step]:
     return [lambda: read_part(part, check, "broker")]
 
 
+def lock_steps(report: Report, conf: Any) -> list[Step]:
+    """Return the step for spec.coordination."""
+    if "REPORT_LOCKS" not in os.environ:
+        return []
+    conf.register_opt(cfg.StrOpt("backend_url", secret=True), group="coordination")
+    part = report.add("locks")
+    check = BusCall(
+        lambda: locks.check(conf.coordination.backend_url), locks.DEADLINE, "locks"
+    )
+    return [lambda: read_part(part, check, "locks")]
+
+
 def main() -> int:
     """Start the readers, and serve their report."""
     set_up_logging()
@@ -127,6 +139,7 @@ def main() -> int:
         ([DatabaseReader(report, database, down_time).step], types),
         ([pools.step], []),
         ([], notification_steps(report, conf)),
+        ([], lock_steps(report, conf)),
     ):
         threading.Thread(target=repeat, args=steps, daemon=True).start()
     token_sha256 = os.environ.get("REPORT_TOKEN_SHA256", "")

@@ -55,9 +55,12 @@ class Query(Protocol):
     ) -> Sequence[Sequence[Any]]: ...
 
 
-# The newest heartbeat comes first, so that only the oldest rows can miss the report.
+# The newest heartbeat comes first, so that only the oldest rows can miss the report. The scheduler
+# asks only the cluster whether its member is disabled.
 SERVICES = f"""
-SELECT `binary`, host, cluster_name, updated_at >= :alive, disabled, frozen FROM services
+SELECT `binary`, host, cluster_name, updated_at >= :alive,
+  COALESCE((SELECT MAX(c.disabled) FROM clusters AS c WHERE c.name = cluster_name AND c.deleted = 0), disabled),
+  frozen FROM services
 WHERE deleted = 0 AND host <> ''
   AND `binary` IN ('cinder-scheduler', 'cinder-volume', 'cinder-backup')
 ORDER BY updated_at DESC, id LIMIT {MAX_ROWS}"""

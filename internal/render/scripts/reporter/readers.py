@@ -64,7 +64,10 @@ class BusCall(Generic[T]):
     oslo.messaging connects without a deadline, whatever the timeout of a call is.
     """
 
-    def __init__(self, function: Callable[[], T], deadline: float) -> None:
+    def __init__(
+        self, function: Callable[[], T], deadline: float, source: Source = "broker"
+    ) -> None:
+        self._source = source
         self._function = function
         self._deadline = deadline
         self._caller = ThreadPoolExecutor(max_workers=1)
@@ -74,7 +77,7 @@ class BusCall(Generic[T]):
         if self._call is None or self._call.done():
             self._call = self._caller.submit(self._function)
         if not wait([self._call], self._deadline).done:
-            raise ReadError("broker", "no connection")
+            raise ReadError(self._source, "no connection")
         return self._call.result()
 
 

@@ -20,7 +20,7 @@ MAX_LIST_BYTES = 80 * 1024
 MAX_CORRECTIONS_BYTES = 12 * 1024
 
 Data = dict[str, Any]
-Source = Literal["database", "broker", "scheduler", "login", "queue"]
+Source = Literal["database", "broker", "scheduler", "locks", "login", "queue"]
 Clock = Callable[[], float]
 
 

@@ -36,6 +36,12 @@ class Queries(unittest.TestCase):
             [("up", True), ("down", False), ("never", False)],
         )
 
+    def test_the_cluster_says_whether_its_member_is_disabled(self):
+        self.db.add("clusters", name="a", disabled=1)
+        self.db.add("services", binary="cinder-volume", host="a", cluster_name="a")
+        [item] = queries.services(self.db.query, utc_now(), DOWN_TIME)
+        self.assertTrue(item["disabled"])
+
     def test_the_time_zone_of_the_pod_does_not_matter(self):
         self.addCleanup(time.tzset)
         with mock.patch.dict(os.environ, TZ="EAST-9"):

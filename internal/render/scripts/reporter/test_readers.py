@@ -105,7 +105,7 @@ class Readers(unittest.TestCase):
             pools.step()
         self.assertEqual(self.part("pools")["error"], "broker")
         connected.set()
-        pools._caller.shutdown()
+        pools._get_pools._caller.shutdown()
         self.assertEqual(calls, [1])
 
     def test_no_call_waits_for_a_scheduler_without_a_heartbeat(self):

@@ -44,6 +44,7 @@ class Database:
         self._db.create_function("SUBSTRING_INDEX", 3, lambda s, c, _: s.split(c)[0])
         for table, columns in {
             "services": "id INTEGER PRIMARY KEY, binary, host, cluster_name, disabled, frozen",
+            "clusters": "name, disabled",
             "volumes": "host, status, migration_status",
             "snapshots": "status",
             "backups": "host, status",

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package backends
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/assembly"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// replicaRun applies the Deployments of one volume service or of the backup service.
+type replicaRun struct {
+	p       *pass.Pass
+	service assembly.Service
+	// frozen leaves all Deployments as they are, and noNew creates none.
+	frozen, noNew bool
+
+	lockServer string
+	// live has an entry for each possible replica, which is nil without a Deployment.
+	live []*appsv1.Deployment
+	// conflicts are those of the last rendered pod.
+	conflicts []workload.Conflict
+}
+
+// run returns what the service waits for.
+func (r *replicaRun) run(ctx context.Context) (waits podstatus.Cause, _ error) {
+	replicas := render.AllReplicas(r.p.Cinder.Name, r.service.Backend.Name)
+	first, err := r.p.Assemble(ctx, r.service)
+	if err != nil {
+		return waits, err
+	}
+	r.lockServer = first.Facts.LockServer
+	if err := r.read(ctx, replicas); err != nil {
+		return waits, err
+	}
+	var messages []string
+	for _, replica := range replicas {
+		err := r.change(ctx, replica, first)
+		if err == nil && r.live[replica.Index] == nil {
+			continue
+		}
+		cause, err := r.p.AppliedRollout(ctx, r.live[replica.Index], err)
+		if err != nil {
+			return waits, err
+		}
+		if cause.Message != "" {
+			waits.Kind = cmp.Or(waits.Kind, cause.Kind)
+			messages = append(messages, cause.Message)
+		}
+	}
+	waits.Message = strings.Join(messages, "; ")
+	return waits, nil
+}
+
+func (r *replicaRun) read(ctx context.Context, replicas []render.Replica) error {
+	r.live = make([]*appsv1.Deployment, len(replicas))
+	for i, replica := range replicas {
+		d := &appsv1.Deployment{}
+		err := r.p.Scope.GetShared(ctx, replica.Name(), d)
+		if err == nil {
+			r.live[i] = d
+		} else if !apierrors.IsNotFound(err) || i == 0 && r.frozen {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *replicaRun) states(ctx context.Context) []replicaState {
+	states := make([]replicaState, len(r.live))
+	for i, d := range r.live {
+		states[i].wanted = i == 0 || i < r.service.Replicas() && r.lockServer != ""
+		if d != nil {
+			states[i].exists = true
+			states[i].available = d.DeletionTimestamp.IsZero() && podstatus.RolloutOf(d, r.p.Now()).Available
+			states[i].otherLocks = workload.LockServer(d) != r.lockServer
+			states[i].lost = states[i].otherLocks && r.p.Availability(ctx, d).Kind == podstatus.NodeNotReady
+		}
+	}
+	return states
+}
+
+// change carries out the decision for a replica, and updates its entry in live. first is the assembled first replica.
+func (r *replicaRun) change(ctx context.Context, replica render.Replica, first assembly.Service) (err error) {
+	live := r.live[replica.Index]
+	switch action := decideReplica(r.states(ctx), replica.Index); {
+	case r.frozen, r.noNew && live == nil, action == replicaLeave:
+		return nil
+	case action == replicaDelete:
+		r.live[replica.Index] = live.DeepCopy()
+		r.live[replica.Index].DeletionTimestamp = new(metav1.NewTime(r.p.Now()))
+		return stopReplica(ctx, r.p, live)
+	}
+	service := first
+	if replica.Index > 0 {
+		if service, err = r.p.Assemble(ctx, r.service.Replica(replica)); err != nil {
+			return err
+		}
+	}
+	var intent *appsv1.Deployment
+	intent, r.conflicts = service.RenderWithConflicts()
+	if live, err = r.p.ApplyService(ctx, intent); err == nil {
+		r.live[replica.Index] = live
+	}
+	return err
+}
+
+// stopReplica deletes a Deployment in the foreground, that is after its pod. Otherwise a new Deployment could
+// start a second pod with the same host name.
+func stopReplica(ctx context.Context, p *pass.Pass, d *appsv1.Deployment) error {
+	if !d.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	_, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
+	return err
+}

@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package state
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// cleanupRetry is the time after which an ended Job runs again, if the row is still there.
+const cleanupRetry = 10 * time.Minute
+
+// removeBackupRow runs a Job while the report shows the row of a backup service that does not exist. It
+// waits until the row is down, because a running service would write it again.
+func (r *Reconciler) removeBackupRow(ctx context.Context, p *pass.Pass) error {
+	name, host := render.BackupCleanupName(p.Cinder.Name), render.BackupHost(p.Cinder.Name)
+	wanted := p.Facts.Backup == nil && p.Cinder.Spec.ReporterEnabled()
+	if wanted {
+		last := r.Reports.Last(p.Cinder)
+		if last == nil || !last.Services.Fresh(p.Now()) {
+			return nil
+		}
+		row := last.Services.Row(report.BinaryBackup, host)
+		err := p.Scope.Get(ctx, render.BackupName(p.Cinder.Name), &appsv1.Deployment{})
+		if client.IgnoreNotFound(err) != nil {
+			return err
+		}
+		wanted = apierrors.IsNotFound(err) && row.Host != "" && !row.Up
+	}
+	if !wanted {
+		return endCleanup(ctx, p, name, v1alpha1.EventBackupCleanupFailed)
+	}
+	return runCleanup(ctx, p, workload.BackupCleanup(p.Cinder, p.Facts.Facts), v1alpha1.EventBackupCleanupFailed, "the backup service "+host)
+}
+
+// removeReplicaRows runs a Job while the report shows rows of former replicas. The Job also ends their work, so a
+// missing heartbeat is not enough: their pods must be gone.
+func (r *Reconciler) removeReplicaRows(ctx context.Context, p *pass.Pass) error {
+	last := r.Reports.Last(p.Cinder)
+	if last == nil || !last.Services.Fresh(p.Now()) {
+		return nil
+	}
+	var hosts []string
+	for _, row := range last.Services.Items {
+		if row.Up || render.FirstHost(row.Host) == row.Host || isWantedReplica(p, row.Host) {
+			continue
+		}
+		runs, err := replicaMayRun(ctx, p, row.Host)
+		if err != nil {
+			return err
+		}
+		if !runs {
+			hosts = append(hosts, row.Host)
+		}
+		if len(hosts) == maxListed {
+			break // this bounds the reads, and the next Job takes the others
+		}
+	}
+	if len(hosts) == 0 {
+		return endCleanup(ctx, p, render.ReplicaCleanupName(p.Cinder.Name), v1alpha1.EventReplicaCleanupFailed)
+	}
+	return runCleanup(ctx, p, workload.ReplicaCleanup(p.Cinder, p.Facts.Facts, hosts), v1alpha1.EventReplicaCleanupFailed, list(hosts, ", "))
+}
+
+func isWantedReplica(p *pass.Pass, host string) bool {
+	among := func(first string, count int) bool {
+		return slices.ContainsFunc(render.Replicas("", "", count), func(r render.Replica) bool { return r.Host(first) == host })
+	}
+	for _, b := range p.Facts.VolumeBackends {
+		if count, _ := b.EffectiveReplicas(&p.Cinder.Spec); among(b.ServiceHost(), count) {
+			return true
+		}
+	}
+	return p.Facts.Backup != nil && among(render.BackupHost(p.Cinder.Name), p.Cinder.Spec.BackupReplicas())
+}
+
+func replicaMayRun(ctx context.Context, p *pass.Pass, host string) (bool, error) {
+	label := render.HostLabel(host)
+	deployments, err := p.Deployments(ctx)
+	if err != nil || slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return d.Spec.Template.Labels[render.LabelReplicaHost] == label }) {
+		return true, err
+	}
+	pods, err := p.RawPods(ctx, map[string]string{render.LabelReplicaHost: label})
+	return len(pods) > 0, err
+}
+
+func endCleanup(ctx context.Context, p *pass.Pass, job, event string) error {
+	p.Warn(pass.Warning{Reason: event})
+	return p.DeleteChild(ctx, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: job}})
+}
+
+func runCleanup(ctx context.Context, p *pass.Pass, intent *batchv1.Job, event, rows string) error {
+	job, err := jobs.Ensure(ctx, p, intent)
+	if err != nil || !jobs.Ended(job) {
+		return err
+	}
+	if jobs.Failed(job) {
+		failure := jobs.Failure(ctx, p, job).Within("Job "+job.Name+" could not remove "+rows+" from the database (", "); it runs again in 10 minutes")
+		p.Warn(pass.Warning{Reason: event, Note: failure.Message})
+	}
+	if wait := jobs.EndTime(job).Add(cleanupRetry).Sub(p.Now()); wait > 0 {
+		p.PollAfter(wait)
+		return nil
+	}
+	return p.DeleteChild(ctx, job)
+}

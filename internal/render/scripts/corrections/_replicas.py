@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""The age of its heartbeat says whether a backup replica takes new work.
+
+Unlike a disabled service, an old heartbeat needs nobody to take it back.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta, timezone
+from typing import Any
+
+from ._patch import load
+
+MISSED_HEARTBEATS = 3
+
+
+def admin() -> Any:
+    return load("cinder.context").get_admin_context()
+
+
+def heartbeat_limit() -> datetime:
+    """Return the time after which a replica that takes work has sent a heartbeat."""
+    interval = load("oslo_config.cfg").CONF.report_interval
+    return datetime.now(timezone.utc) - timedelta(seconds=MISSED_HEARTBEATS * interval)
+
+
+def take_no_work(service: Any) -> None:
+    """Make the heartbeat of a service too old for new work. Cinder still shows the service as up."""
+    values = {"updated_at": heartbeat_limit().replace(tzinfo=None, microsecond=0)}
+    load("cinder.db.api").service_update(admin(), service.origin_service_id, values)
