@@ -261,8 +261,14 @@ e2e-model: lab-assets e2e-operator ## Only the part of e2e-real that tests the c
 	@images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
 	  -run 'TestCorrections|TestModel' $(TESTFLAGS)
 
-.PHONY: e2e-real-faults
-e2e-real-faults: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.
+.PHONY: e2e-real-faults e2e-outages e2e-node-loss
+e2e-real-faults: ## e2e-outages, and then e2e-node-loss.
+	@$(MAKE) e2e-outages
+	@$(MAKE) e2e-node-loss
+e2e-node-loss: lab-assets real-operator ## A client works through lost nodes, a rollout, a drain and an upgrade. Prints its waits for one and for two replicas.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns locks >/dev/null
+	@UNMANAGED=1 $(FLEET_TEST) -run TestNodeLoss $(TESTFLAGS)
+e2e-outages: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.
 	@CINDER_E2E_IMAGES="$$($(SMALL_IMAGES))" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
 
 .PHONY: e2e-tempest

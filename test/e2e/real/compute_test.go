@@ -43,11 +43,7 @@ type cloud struct {
 func newCloud(t *testing.T) *cloud {
 	t.Helper()
 	f := newFleet(t, "glance", "tempest", "compute")
-	if !f.has(t, "secret/cinder-logins") {
-		f.sql(t, "CREATE DATABASE cinder CHARACTER SET utf8mb3")
-		f.rabbitmqctl(t, "add_vhost", "cinder")
-		f.target.Create(t, &corev1.Secret{ObjectMeta: named("cinder-logins"), StringData: f.createLogins(t, "cinder", "cinder")})
-	}
+	f.prepareUnmanagedServers(t)
 	f.deployFile(t, "cinder-for-servers.yaml")
 	f.startGlance(t)
 	f.startCompute(t)
@@ -59,6 +55,15 @@ func newCloud(t *testing.T) *cloud {
 	}
 	image := uploadImage(t, f.glance(t, f.keystone), images.ImageVisibilityPublic, bytes.NewReader(disk))
 	return &cloud{fixture: f.as(member), admin: f, nova: f.novaClient(t, member), image: image}
+}
+
+func (f *fixture) prepareUnmanagedServers(t *testing.T) {
+	t.Helper()
+	if !f.has(t, "secret/cinder-logins") {
+		f.sql(t, "CREATE DATABASE cinder CHARACTER SET utf8mb3")
+		f.rabbitmqctl(t, "add_vhost", "cinder")
+		f.target.Create(t, &corev1.Secret{ObjectMeta: named("cinder-logins"), StringData: f.createLogins(t, "cinder", "cinder")})
+	}
 }
 
 func (f *fixture) novaClient(t *testing.T, user *gophercloud.ServiceClient) *gophercloud.ServiceClient {

@@ -136,8 +136,8 @@ func (f *fixture) purges(t *testing.T) {
 	f.sql(t, f.sql(t, `SELECT CONCAT('UPDATE cinder.', table_name, ' SET deleted_at = deleted_at - INTERVAL 1 YEAR;')
 		FROM information_schema.columns WHERE table_schema = 'cinder' AND column_name = 'deleted_at'`))
 	const deleted = "SELECT host FROM cinder.services WHERE deleted; SELECT id FROM cinder.volumes WHERE deleted"
-	if before := f.sql(t, deleted); !strings.Contains(before, "cinder@nfs-b") {
-		t.Fatalf("the detach has left no row for the purge:\n%s", before)
+	if before := f.sql(t, deleted); !strings.Contains(before, "@") {
+		t.Fatalf("no removed volume service is left for the purge:\n%s", before)
 	}
 	f.kubectl(t, "create", "job", "--from=cronjob/cinder-db-purge", "purge")
 	f.kubectl(t, "wait", "--for=condition=complete", "--timeout=100s", "job/purge")

@@ -76,6 +76,7 @@ for name; do
         qemu-system-x86 qemu-block-extra qemu-utils ceph-common cryptsetup-bin iproute2 procps sudo bindfs python3-openstackclient \
         linux-image-cloud-amd64 tiny-initramfs busybox-static syslinux mtools xz-utils
       ;;
+    locks) lab etcd-server valkey-server ;;
     radosgw) lab radosgw ;;
     tempest) lab tempest python3-stestr ;;
     mariadb-operator) program ./cmd/controller ;;
