@@ -253,7 +253,7 @@ func TestRestarts(t *testing.T) {
 			switch {
 			case strings.HasPrefix(line.field, "CinderBackend spec.nfs"), line.field == "spec.supplementalGroups":
 				own = []string{"volume-nfs-a"}
-			case strings.HasPrefix(line.field, "Secret") && !strings.Contains(line.field, "rbd"):
+			case line.field == "spec.coordination", strings.HasPrefix(line.field, "Secret") && !strings.Contains(line.field, "rbd"):
 				own = []string{"volume-nfs-a", "volume-nfs-new", "volume-rbd-a"}
 			}
 			return own

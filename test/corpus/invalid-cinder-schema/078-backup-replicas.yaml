@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.backup.deployment.replicas: volume/backup deployments run exactly one replica (the NFS drivers refuse active/active)
+# expect: spec.backup.deployment.replicas: volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); several backup pods need spec.coordination
 # valid: {spec: {backup: {deployment: {replicas: 1}}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
