@@ -312,7 +312,7 @@ test-lab: lab-assets ## The lab's own suites.
 dashboard-pictures: ## Draw the dashboards for the documentation, with the data of a fleet in trouble (8 minutes).
 	@rm -rf $(OUTPUT)/pictures && mkdir -p $(OUTPUT)/pictures
 	DASHBOARD_DATA=$(OUTPUT)/pictures $(MAKE) suite PACKAGES=./test/e2e/faults TESTFLAGS='-count=1 -run TestEveryPanelOfTheDashboardsHasData'
-	hack/dashboard-pictures.sh $(OUTPUT)/pictures docs/how-to/pictures
+	hack/dashboard-pictures.sh $(OUTPUT)/pictures docs/pictures
 
 ##@ Lab
 

@@ -6,7 +6,7 @@
 #   tilt up -- --clusters lab                                      without a container engine
 #   hack/kind.sh clusters && tilt up --context kind-cinder-hub     in kind
 #
-# docs/how-to/develop-with-tilt.md explains both.
+# docs/contributing/develop-with-tilt.md explains both.
 
 version_settings(constraint=">=0.36.3", check_updates=False)
 

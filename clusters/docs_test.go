@@ -23,7 +23,7 @@ import (
 
 func TestDocs_ContainEveryMessageOfTheRegistry(t *testing.T) {
 	var pages strings.Builder
-	for _, name := range []string{"explanation/target-clusters.md", "troubleshooting.md", "reference/events.md"} {
+	for _, name := range []string{"concepts/target-clusters.md", "troubleshooting.md", "reference/events.md"} {
 		page, err := os.ReadFile(filepath.Join("..", "docs", filepath.FromSlash(name)))
 		if err != nil {
 			t.Fatal(err)

@@ -19,7 +19,7 @@ mkdir -p "$(dirname "${page}")"
 # Metrics of the operator
 
 The operator serves them at `/metrics` (`--metrics-bind-address`), to callers that may read them.
-[Watch the operator with Prometheus](../how-to/watch-with-prometheus.md) says how to scrape them and how to switch the alerts on.
+[Watch the operator with Prometheus](../observe/prometheus-and-grafana.md) says how to scrape them and how to switch the alerts on.
 
 - The replica that leads exports all of them. The others export `cinder_operator_build_info` and the certificate alone.
 - `cinder` and `namespace` name a Cinder on the hub, `cluster` and `target_cluster` the registration of a target cluster.

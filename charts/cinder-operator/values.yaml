@@ -59,7 +59,7 @@ deletionProtection:
   enabled: auto
 
 policies:
-  # -- Limit the images, storage and networks that Cinders and backends may use, for each namespace (docs/how-to/limit-what-tenants-may-create.md)
+  # -- Limit the images, storage and networks that Cinders and backends may use, for each namespace (docs/install/limit-what-tenants-may-create.md)
   enabled: false
   # -- Limits for all namespaces, as lists: `images`, `priorityClasses`, `nfsExports`, `cephMonitors`, `cephNetworks`, `egress`, `hostnames`.
   # An omitted list allows all values, and an empty list allows none. The lists `serviceAccounts`, `userAndGroupIDs`, `supplementalGroups`,

@@ -49,7 +49,7 @@ const (
 )
 
 // UnavailableError says why a target cluster cannot be used. Conditions show its text as their
-// message. The text starts with the words that docs/explanation/target-clusters.md lists, and ends
+// message. The text starts with the words that docs/concepts/target-clusters.md lists, and ends
 // with the next step for the user.
 type UnavailableError struct {
 	Cluster string

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Limits what a Cinder, CinderBackend or CinderBackupBackend of each namespace may name. The limits are in the ConfigMap
-# c5c3-system/cinder-operator-limits: docs/how-to/limit-what-tenants-may-create.md says how to write it.
+# c5c3-system/cinder-operator-limits: docs/install/limit-what-tenants-may-create.md says how to write it.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

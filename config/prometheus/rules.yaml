@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The alerts of the operator. docs/how-to/watch-with-prometheus.md says how to switch them on, and docs/runbooks has a page
+# The alerts of the operator. docs/observe/prometheus-and-grafana.md says how to switch them on, and docs/runbooks has a page
 # for each. One cause is one alert: while a cluster is down, no alert of a Cinder there fires.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -45,5 +45,5 @@ spec:
     adminSecretRef:
       name: keystone-admin
   api:
-    # Nova's user needs the role service: see docs/how-to/connect-nova.md.
+    # Nova's user needs the role service: see docs/openstack/connect-nova.md.
     serviceTokenRolesRequired: true

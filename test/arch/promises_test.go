@@ -15,7 +15,7 @@ import (
 var namedTest = regexp.MustCompile("\\[`(Test\\w+)`\\]\\(([^)]+)\\)")
 
 func TestSecurityModel_EachPromiseHasItsTests(t *testing.T) {
-	const folder = "../../docs/explanation"
+	const folder = "../../docs/concepts"
 	page, err := os.ReadFile(filepath.Join(folder, "security.md"))
 	if err != nil {
 		t.Fatal(err)

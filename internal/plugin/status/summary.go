@@ -11,7 +11,7 @@ import (
 )
 
 // summaries is the output of -o json without a name. Scripts read these types: add fields, but never
-// rename or remove one. docs/how-to/use-kubectl-cinder.md describes the fields.
+// rename or remove one. docs/observe/use-kubectl-cinder.md describes the fields.
 type summaries struct {
 	Cinders []summary `json:"cinders"`
 }

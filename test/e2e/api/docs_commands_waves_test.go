@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	recipesPage      = "docs/how-to/when-a-rollout-goes-wrong.md"
+	recipesPage      = "docs/change/when-a-rollout-goes-wrong.md"
 	recipesNamespace = "cloud"
 )
 

@@ -15,7 +15,7 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-const lostHubPage = "docs/how-to/rebuild-a-lost-hub.md"
+const lostHubPage = "docs/recover/rebuild-a-lost-hub.md"
 
 // The hub loses all its objects. After the commands of the page, the operator manages the Cinder
 // again, and each child on the target is the same object as before. Only Jobs may be new: the

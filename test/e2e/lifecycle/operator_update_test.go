@@ -206,7 +206,7 @@ func (u *operatorUpdate) installRelease(charts string) {
 	}
 }
 
-// updateCharts follows the steps of docs/how-to/update-the-operator.md.
+// updateCharts follows the steps of docs/change/update-the-operator.md.
 func (u *operatorUpdate) updateCharts() {
 	u.Helper()
 	u.Log("update")

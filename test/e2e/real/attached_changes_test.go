@@ -77,7 +77,7 @@ func (f *fixture) replaced(ctx context.Context, old map[string]*corev1.Pod) erro
 	return f.lab.AreReady(ctx, f.cinder)
 }
 
-// The test follows docs/how-to/rotate-credentials.md. It also gives the Cinder another user for Nova.
+// The test follows docs/change/rotate-credentials.md. It also gives the Cinder another user for Nova.
 func (g *guest) worksThroughARotation(t *testing.T) {
 	c := g.cloud
 	logins := c.createLogins(t, "cinder2", "cinder")

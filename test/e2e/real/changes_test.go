@@ -78,7 +78,7 @@ func (f *fixture) finishesABackupDuringARollout(t *testing.T) {
 	f.duringABackup(t, "nfs-a", func() { f.rollOut(t) })
 }
 
-// The test follows docs/how-to/rotate-credentials.md. All services roll out at the same time, so
+// The test follows docs/change/rotate-credentials.md. All services roll out at the same time, so
 // TestFleet needs no separate case for a rollout. TestFaults has a rollout without new keys.
 func (f *fixture) finishesABackupDuringAKeyRotation(t *testing.T) {
 	f.createCephUser(t, "volumes2", "volumes")

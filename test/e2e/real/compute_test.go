@@ -25,7 +25,7 @@ import (
 
 const (
 	flavor = "small"
-	// These two values are those of docs/how-to/connect-nova.md.
+	// These two values are those of docs/openstack/connect-nova.md.
 	novaPassword = "the-password-of-nova"
 	libvirtUUID  = "457eb676-33da-42ec-9a8c-9293d545c337"
 )
@@ -129,11 +129,11 @@ func (f *fixture) prepareCompute(t *testing.T) {
 	}})
 }
 
-// fromThePage joins the blocks of docs/how-to/connect-nova.md that have a language and contain a word. They get
+// fromThePage joins the blocks of docs/openstack/connect-nova.md that have a language and contain a word. They get
 // the addresses of the lab.
 func (f *fixture) fromThePage(t *testing.T, language, word string) string {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/how-to/connect-nova.md")
+	page, err := os.ReadFile("../../../docs/openstack/connect-nova.md")
 	must(t, err)
 	var text strings.Builder
 	for _, block := range regexp.MustCompile("(?s)```"+language+"(\n.*?)```").FindAllStringSubmatch(string(page), -1) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package real runs Cinder's own processes in containers on real nodes. The other suites have fake
-// nodes, whose pods run nothing. docs/explanation/real-cinder.md describes the cases and their results.
+// nodes, whose pods run nothing. docs/contributing/real-cinder.md describes the cases and their results.
 //
 // To work on one case, keep the environment between the runs:
 //

@@ -32,7 +32,7 @@ func (f *fixture) prepareGlance(t *testing.T) {
 	f.sql(t, "CREATE DATABASE glance CHARACTER SET utf8mb3; GRANT ALL ON glance.* TO glance IDENTIFIED BY 'glance'")
 	f.exec(t, "ceph-0", "sh", "-c", "ceph osd pool create images 4 && rbd pool init images")
 	f.createOldCephUser(t, "glance", "images")
-	// This is the command of docs/how-to/cache-images.md.
+	// This is the command of docs/openstack/cache-images.md.
 	f.exec(t, "ceph-0", "ceph", "auth", "caps", "client.volumes", "mon", "profile rbd", "mgr", "profile rbd pool=volumes",
 		"osd", "profile rbd pool=volumes, profile rbd-read-only pool=images")
 	f.createUser(t, "glance", "glance", "service", "service")

@@ -27,7 +27,7 @@ func (n *nodeLoss) setBackendReplicas(t *testing.T, replicas *int32) {
 	harness.Change(t, n.lab.Hub, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a")}, func(b *v1alpha1.CinderBackend) { b.Spec.Replicas = replicas })
 }
 
-// grows follows docs/how-to/survive-a-lost-node.md.
+// grows follows docs/recover/survive-a-lost-node.md.
 func (n *nodeLoss) grows(t *testing.T) {
 	if !n.has(t, "secret/locks-tls") {
 		n.target.Create(t, &corev1.Secret{ObjectMeta: named("locks-tls"), Data: newCertificate(t, "locks.openstack.svc")})

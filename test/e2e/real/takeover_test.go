@@ -25,7 +25,7 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// The test follows docs/how-to/take-over-a-cinder.md.
+// The test follows docs/storage/take-over-a-cinder.md.
 func TestTakeover(t *testing.T) {
 	const backend, oldRows = "rbd-a", "SELECT id, host, cluster_name, disabled FROM cinder.services WHERE NOT deleted AND host NOT LIKE 'cinder-%' ORDER BY id"
 	f := newFleet(t, oldestRelease)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Nova with its hypervisor, and Barbican. The Secret "connect-nova" has the parts of docs/how-to/connect-nova.md.
+# Nova with its hypervisor, and Barbican. The Secret "connect-nova" has the parts of docs/openstack/connect-nova.md.
 apiVersion: v1
 kind: Pod
 metadata: {name: compute, labels: {app: compute}}

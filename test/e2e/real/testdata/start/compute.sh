@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Runs Nova, Placement, Barbican, libvirt and a stub of Neutron. All that Nova needs
-# for Cinder comes from /page, which has the parts of docs/how-to/connect-nova.md.
+# for Cinder comes from /page, which has the parts of docs/openstack/connect-nova.md.
 
 set -euo pipefail
 
