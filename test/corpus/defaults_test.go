@@ -146,7 +146,8 @@ func TestSamplesAreAccepted(t *testing.T) {
 		t.Fatalf("list the samples of drivers: %v", err)
 	}
 	for _, file := range append(files, drivers...) {
-		if filepath.Base(file) == "kustomization.yaml" {
+		// production.yaml has several objects. test/e2e/lifecycle applies it.
+		if name := filepath.Base(file); name == "kustomization.yaml" || name == "production.yaml" {
 			continue
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {

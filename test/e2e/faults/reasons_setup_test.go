@@ -73,11 +73,12 @@ func (f *caseFixture) notifications() {
 
 func (f *caseFixture) lockServer() {
 	f.cluster.Create(f, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "locks"}, StringData: map[string]string{"backend_url": "redis://valkey"}})
-	f.report("no-locks")
 	f.createCinder(func(c *v1alpha1.Cinder) {
 		c.Spec.Coordination = &v1alpha1.CoordinationSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "locks"}}
 	})
 	f.lab.Hub.Create(f, harness.Backend(f.cinder, "nfs"))
+	f.lab.WaitReported(f, f.cinder)
+	f.report("no-locks")
 	f.waitCinder(isFalse(v1alpha1.ConditionServicesUp, v1alpha1.ReasonLockServerUnavailable))
 }
 
