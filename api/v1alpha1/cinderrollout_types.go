@@ -118,7 +118,7 @@ const (
 	RolloutSoaking RolloutPhase = "Soaking"
 	// RolloutSuspended means that an administrator has suspended the rollout.
 	RolloutSuspended RolloutPhase = "Suspended"
-	// RolloutStopped means that the rollout lets no change begin until an administrator resumes it.
+	// RolloutStopped means that the rollout lets no change begin until a repair succeeds or an administrator resumes it.
 	RolloutStopped RolloutPhase = "Stopped"
 )
 

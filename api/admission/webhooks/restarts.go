@@ -56,7 +56,7 @@ func (o Options) restartWarning(ctx context.Context, obj client.Object) string {
 	when := ""
 	switch m := after.Cinder.Spec.Maintenance; {
 	case after.Cinder.Paused():
-		when = " when it is resumed"
+		when = " after it is resumed"
 	case m != nil && len(m.Windows) > 0:
 		when = " in its maintenance window"
 	}
