@@ -45,7 +45,7 @@ def read_settings():
 
 settings = read_settings()
 script = {"kind": "hack/kind.sh", "lab": "hack/tilt/lab.sh"}[settings["clusters"]]
-environment = {"KIND_PREFIX": settings["prefix"], "CINDER_IMAGE": settings["cinder_image"]}
+environment = {"KIND_PREFIX": settings["prefix"], "KIND_TARGETS": str(settings["targets"]), "CINDER_IMAGE": settings["cinder_image"]}
 sources = {
     "deps": ["api", "clusters", "cmd", "controllers", "internal", "projection", "go.mod", "go.sum"],
     "ignore": ["**/*_test.go", "**/testdata", "cmd/kubectl-cinder", "internal/plugin"],
@@ -84,7 +84,7 @@ def operator_in_kind():
     hub = "kind-%s-hub" % settings["prefix"]
     if config.tilt_subcommand != "down":
         # kind must write the new contexts to the user's kubeconfig, not to the copy that Tilt gives to commands.
-        local([script, "clusters"], env=dict(environment, KIND_TARGETS=str(settings["targets"]), KUBECONFIG=os.getenv("KUBECONFIG", "")))
+        local([script, "clusters"], env=dict(environment, KUBECONFIG=os.getenv("KUBECONFIG", "")))
     if k8s_context() != hub:
         fail("Tilt uses the context %r, and reads it only when it starts. Run: tilt %s --context %s" % (k8s_context(), config.tilt_subcommand, hub))
 
@@ -130,12 +130,20 @@ if settings["clusters"] == "lab":
 else:
     operator_in_kind()
 
+# Only kind runs containers.
+images = []
+if settings["clusters"] == "kind" and settings["samples"] and settings["targets"] > 0:
+    images = ["sample images"]
+    step(images[0], ["sample-images"], "samples", deps=["images/cinder"])
+
 # Each target, and buttons for what goes wrong in real life.
 for number in range(settings["targets"]):
     target = "edge-%d" % (number + 1)
     step(target, ["target", target], target, deps=["charts/target-cluster-access"], resource_deps=["cinder-operator"])
     if settings["samples"]:
-        step(target + ": samples", ["samples", target], target, deps=["config/samples"], resource_deps=[target])
+        step(target + ": samples", ["samples", target], target, deps=["config/samples"], resource_deps=[target] + images)
+    if images:
+        button(target + ": create a volume", ["volume", target], target)
     button(target + ": stop", ["stop", target], target)
     button(target + ": start again", ["start", target], target)
     button(target + ": rotate credentials", ["rotate", target], target)

@@ -11,8 +11,7 @@ targets: 2
 prefix: cinder
 # Apply a Cinder with a backend and a backup target for each target.
 samples: true
-# Repository of the Cinder image of the samples. The image that the samples name does not exist: without an image of your own
-# their pods on kind stay in ImagePullBackOff. docs/reference/image.md says which images serve.
+# Repository of the Cinder image of the samples. By default, the loop builds the recipe in images/cinder.
 cinder_image: ""
 # OpenStack release that the button "upgrade" sets, also as the image's tag.
 upgrade_to: "2026.2"

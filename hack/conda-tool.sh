@@ -8,7 +8,12 @@
 
 set -euo pipefail
 
-declare -rA versions=([mypy]=2.3.0 [ruff]=0.16.9 [shellcheck]=0.11.0 [tilt]=0.36.3 [traefik]=3.7.1)
+declare -rA versions=(
+  [actionlint]=1.7.12 [crane]=0.21.6 [kubernetes]=1.34.3 [kubernetes-kind]=0.31.0 [mypy]=2.3.0 [ruff]=0.16.9
+  [shellcheck]=0.11.0 [tilt]=0.36.3 [traefik]=3.7.1
+)
+# These packages have no program of their own name.
+declare -rA programs=([kubernetes]=kubectl [kubernetes-kind]=kind)
 
 name=${1:?usage: conda-tool.sh NAME}
 if [[ -z ${versions[${name}]:-} ]]; then
@@ -35,4 +40,4 @@ if [[ ! -e ${folder}/complete ]]; then
   fi
 fi
 
-echo "${folder}/bin/${name}"
+echo "${folder}/bin/${programs[${name}]:-${name}}"

@@ -6,12 +6,15 @@
 # tree on the hub. Every command can be repeated. It needs kind, kubectl and a
 # container engine on the PATH.
 #
-#   up                the commands clusters, image, hub, and target and samples for each target
+#   up                the commands clusters, image, hub, sample-images, and target and samples for each target
 #   clusters          create the clusters that are missing
 #   image             build the operator's image and load it into the hub
 #   hub               install the chart cinder-operator on the hub
 #   target NAME       install the chart target-cluster-access on a target, and register it on the hub
-#   samples NAME      apply a Cinder with a backend and a backup target for this target
+#   build RELEASE     build the images of Cinder and of its servers
+#   sample-images     build them for the release of the samples, and load them into the targets
+#   samples NAME      start a database, a message bus, Ceph and a Cinder on this target, and wait until it is Ready
+#   volume NAME       create and delete a volume with that Cinder
 #   stop NAME         stop the node of a target: its API server is gone
 #   start NAME        start the node again
 #   rotate NAME       revoke the operator's token on a target, and register a new one
@@ -27,7 +30,9 @@
 #
 #   KIND_TARGETS=N       number of targets: edge-1, edge-2, ... (default 2)
 #   KIND_PREFIX=NAME     the clusters are called NAME-hub, NAME-edge-1, ... (default cinder)
-#   CINDER_IMAGE=IMAGE   repository of the Cinder image of the samples
+#   CINDER_IMAGE=IMAGE   repository of the Cinder image of the samples; by default the script builds one
+#   KIND_CONFIG=FILE     configuration of each cluster, for kind create cluster --config
+#   BUILD_FLAGS=FLAGS    more flags for docker build, such as --network=host
 
 # shellcheck source=hack/tilt/steps.sh
 source "$(dirname "${BASH_SOURCE[0]}")/tilt/steps.sh"
@@ -35,6 +40,9 @@ source "$(dirname "${BASH_SOURCE[0]}")/tilt/steps.sh"
 prefix=${KIND_PREFIX:-cinder}
 count=${KIND_TARGETS:-2}
 image='cinder-operator:development'
+servers_image='cinder-servers:development'
+sample_repository=registry.example.org/openstack/cinder
+sample=development/cinder.yaml
 
 admin_kubeconfig() { kind get kubeconfig --name "${prefix}-$1"; }
 internal_kubeconfig() { kind get kubeconfig --internal --name "${prefix}-$1"; }
@@ -49,7 +57,7 @@ clusters() {
   there=$(kind get clusters)
   for name in hub $(targets); do
     if ! grep -qxF "${prefix}-${name}" <<<"${there}"; then
-      kind create cluster --name "${prefix}-${name}" --wait 2m
+      kind create cluster --name "${prefix}-${name}" --wait 2m ${KIND_CONFIG:+--config "${KIND_CONFIG}"}
       created=yes
     fi
   done
@@ -60,7 +68,7 @@ clusters() {
 }
 
 image() {
-  docker build --tag "${image}" "${root}"
+  docker build --tag "${image}" ${BUILD_FLAGS:-} "${root}"
   kind load docker-image "${image}" --name "${prefix}-hub"
 }
 
@@ -71,6 +79,38 @@ tilt-image() {
   kind load docker-image "$1" --name "${prefix}-hub"
   # Each build has a new tag, and only the hub needs the image.
   docker rmi "$1"
+}
+
+build() {
+  docker build --tag "${servers_image}" ${BUILD_FLAGS:-} "${root}/hack/tilt/servers"
+  [[ -n "${CINDER_IMAGE:-}" ]] || "${root}/images/cinder/build.sh" "$1" "${sample_repository}" ${BUILD_FLAGS:-}
+}
+
+# load RELEASE: the nodes pull an image of the user by themselves.
+load() {
+  local name
+  build "$1"
+  for name in $(targets); do
+    kind load docker-image "${servers_image}" --name "${prefix}-${name}"
+    [[ -n "${CINDER_IMAGE:-}" ]] || kind load docker-image "${sample_repository}:$1" --name "${prefix}-${name}"
+  done
+}
+
+sample-images() { load "$(awk -F '"' '/openStackRelease:/ { print $2 }' "${root}/config/samples/${sample}")"; }
+
+samples() {
+  on "$1" apply --server-side -f "${root}/config/samples/demo/prerequisites.yaml" -f "${root}/hack/tilt/servers/servers.yaml"
+  on "$1" rollout status deployment/servers --namespace openstack --timeout 10m
+  apply_samples "$1" "${sample}"
+}
+
+# The registration has an address that only the nodes reach, so the plugin gets a context for the target.
+volume() {
+  source "${root}/hack/go-env.sh"
+  admin_kubeconfig hub >"${scratch}/hub"
+  admin_kubeconfig "$1" >"${scratch}/target"
+  KUBECONFIG="${scratch}/hub:${scratch}/target" go run -C "${root}" ./cmd/kubectl-cinder \
+    test "cinder-$1" --namespace openstack --target-context "kind-${prefix}-$1"
 }
 
 hub() {
@@ -87,6 +127,7 @@ up() {
   clusters
   image
   hub
+  sample-images
   for name in $(targets); do
     target "${name}"
     samples "${name}"
@@ -99,16 +140,20 @@ down() {
   for name in hub $(targets); do kind delete cluster --name "${prefix}-${name}"; done
 }
 
-[[ "${1:-}" =~ ^(up|clusters|image|hub|target|samples|stop|start|rotate|upgrade|rollout|down|crds|compile|tilt-image)$ ]] || usage
+[[ "${1:-}" =~ ^(up|clusters|image|hub|target|build|sample-images|samples|volume|stop|start|rotate|upgrade|rollout|down|crds|compile|tilt-image)$ ]] || usage
 for command in kind kubectl docker; do
   command -v "${command}" >/dev/null ||
     die "${command} is not on the PATH: install it, or use the lab, which needs no container engine: tilt up -- --clusters lab"
 done
 argument=${2:-}
 case "$1" in
-  up | clusters | image | hub | rollout | down | crds | compile) "$1" ;;
-  target | samples | rotate) "$1" "${argument:?kind.sh $1: name a target}" ;;
-  upgrade) upgrade "${argument:?kind.sh $1: name a release}" ;;
+  up | clusters | image | hub | sample-images | rollout | down | crds | compile) "$1" ;;
+  target | samples | volume | rotate) "$1" "${argument:?kind.sh $1: name a target}" ;;
+  build) build "${argument:?kind.sh $1: name a release}" ;;
+  upgrade)
+    load "${argument:?kind.sh $1: name a release}"
+    upgrade "${argument}"
+    ;;
   tilt-image) tilt-image "${argument:?kind.sh $1: name an image}" ;;
   stop | start) docker "$1" "${prefix}-${argument:?kind.sh $1: name a target}-control-plane" ;;
 esac

@@ -51,20 +51,13 @@ operator() {
     --webhook-namespace "${system}" --metrics-secure=false "$@"
 }
 
-ready() {
-  retry 180 on hub wait "cinder/cinder-$1" --namespace openstack --for=condition=Ready --timeout 30s && return
-  on hub get "cinder/cinder-$1" --namespace openstack -o jsonpath='{range .status.conditions[?(@.status!="True")]}{.type}: {.message}{"\n"}{end}' >&2
-  die "Cinder openstack/cinder-$1 is not Ready after 3 minutes"
-}
-
 case "${1:-}/$#" in
   compile/1 | clusters/3 | hub/2 | target/2 | rotate/2 | upgrade/2 | rollout/1 | operator/*) "$@" ;;
   samples/2)
     # Simulated pods mount nothing. Without this object, the operator blames the missing driver for each pod that is not ready yet.
     echo '{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: nfs.csi.k8s.io}, spec: {attachRequired: false, volumeLifecycleModes: [Ephemeral]}}' |
-      on "$2" apply --server-side -f -
-    samples "$2"
-    ready "$2"
+      on "$2" apply --server-side -f - -f "${root}/config/samples/demo/prerequisites.yaml"
+    apply_samples "$2" demo/edge-1.yaml
     ;;
   stop/2) "${lab}" kill "$2" ;;
   start/2) "${lab}" start "$2" ;;

@@ -111,16 +111,19 @@ target() {
   register "$1"
 }
 
-samples() {
+# apply_samples TARGET FILE: applies the Cinder in a file of config/samples for the target, and waits until it is Ready.
+apply_samples() {
   local edits upgraded
-  on "$1" apply --server-side -f "${root}/config/samples/demo/prerequisites.yaml" -f "${root}/config/samples/development/services.yaml"
   edits="s/edge-1/$1/g; s|registry.example.org/openstack/cinder|${CINDER_IMAGE:-&}|"
   # A Cinder cannot go back to the release of the sample.
   upgraded=$(on hub get cinder "cinder-$1" --namespace openstack --ignore-not-found -o jsonpath='{.metadata.annotations.upgraded-to}')
   [[ -z "${upgraded}" ]] || edits+="; s/^( *(openStackRelease|tag)): .*/\\1: \"${upgraded}\"/"
-  sed -E "${edits}" "${root}/config/samples/demo/edge-1.yaml" >"${scratch}/samples.yaml"
+  sed -E "${edits}" "${root}/config/samples/$2" >"${scratch}/samples.yaml"
   # The webhooks do not answer while the operator restarts.
   retry 30 on hub apply --server-side -f "${scratch}/samples.yaml"
+  retry 600 on hub wait "cinder/cinder-$1" --namespace openstack --for=condition=Ready --timeout 30s && return
+  on hub get "cinder/cinder-$1" --namespace openstack -o jsonpath='{range .status.conditions[?(@.status!="True")]}{.type}: {.message}{"\n"}{end}' >&2
+  die "Cinder openstack/cinder-$1 is not Ready after 10 minutes"
 }
 
 rotate() {

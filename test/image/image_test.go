@@ -185,11 +185,11 @@ func TestDockerfileAgreesWithTheArchive(t *testing.T) {
 	}
 }
 
-// copyOfTree copies the build context of the Dockerfile: the files that Dockerfile.dockerignore
+// copyOfTree copies the build context of the Dockerfile: the files that .dockerignore
 // does not exclude.
 func copyOfTree(t *testing.T) string {
 	t.Helper()
-	ignore, err := os.ReadFile(filepath.Join(repository, "Dockerfile.dockerignore"))
+	ignore, err := os.ReadFile(filepath.Join(repository, ".dockerignore"))
 	if err != nil {
 		t.Fatal(err)
 	}

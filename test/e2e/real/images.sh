@@ -21,13 +21,11 @@ unsupported() {
 command -v ip >/dev/null || unsupported "they need the package iproute2"
 unshare --net --mount --pid --fork true 2>/dev/null || unsupported "they need the right to create namespaces"
 
-# cinder RELEASE VERSION SUITE makes the image of a release. It has the packages for
-# the table in docs/reference/image.md, and no other changes.
+# cinder RELEASE VERSION SUITE makes the image of a release. It has the packages of the recipe, and no other changes.
+recipe=../../../images/cinder
 cinder() {
   local folder files version
-  folder=$(SUITE=$3 "${image}" "registry.example.org/openstack/cinder:$1" \
-    cinder-api cinder-scheduler cinder-volume cinder-backup python3-pymysql uwsgi-core uwsgi-plugin-python3 \
-    python3-memcache qemu-utils python3-rados python3-rbd ceph-common)
+  folder=$(SUITE=$3 "${image}" "registry.example.org/openstack/cinder:$1" $(grep -v '^#' "${recipe}/packages.txt"))
   files=${folder}/root
   version=$(dpkg-query --admindir="${files}/var/lib/dpkg" --show --showformat='${Version}' cinder-common)
   [[ ${version} == 2:$2.* ]] || unsupported "Debian $3 has Cinder ${version} now, and not $2 ($1)"
@@ -58,9 +56,7 @@ readonly only_kubernetes="sed -i '/^\t_ /{/\/kubernetes\"/!d}'"
 
 for name; do
   case ${name} in
-    2025.1) cinder 2025.1 26 trixie ;;
-    2026.1) cinder 2026.1 28 forky ;;
-    2026.2) cinder 2026.2 29 sid ;;
+    20??.?) cinder $(grep "^${name} " "${recipe}/releases.txt") ;;
     node) lab containerd runc containernetworking-plugins nftables iproute2 lvm2 mariadb-server rabbitmq-server ;;
     storage-node)
       lab user-mode-linux kmod udev util-linux-extra procps containerd runc containernetworking-plugins nftables iproute2 \
@@ -76,6 +72,8 @@ for name; do
         qemu-system-x86 qemu-block-extra qemu-utils ceph-common cryptsetup-bin iproute2 procps sudo bindfs python3-openstackclient \
         linux-image-cloud-amd64 tiny-initramfs busybox-static syslinux mtools xz-utils
       ;;
+    # docker-clean brings the package of the engine, whose name is also that of a registry.
+    engine) SUITE=trixie lab docker-clean docker-cli iptables iproute2 procps ;;
     locks) lab etcd-server valkey-server ;;
     radosgw) lab radosgw ;;
     tempest) lab tempest python3-stestr ;;
@@ -83,6 +81,17 @@ for name; do
     rabbitmq-operator) program . ;;
     external-secrets) program . "${only_kubernetes} pkg/*/register/register.go" ;;
     coredns) program . "${only_kubernetes} core/plugin/zplugin.go" ;;
+    # These are the plugins in the configuration that kubeadm writes.
+    kind-dns)
+      name=coredns
+      program . "sed -Ei '/^\t_ /{/\/(kubernetes|errors|health|ready|metrics|forward|cache|loop|reload|loadbalance)\"/!d}' core/plugin/zplugin.go"
+      ;;
+    crictl) lab --go sigs.k8s.io/cri-tools@v1.34.0 ./cmd/crictl "rm -rf vendor" ;;
+    # The download of a module lacks the module in its folder api.
+    source-controller | kustomize-controller)
+      module=github.com/fluxcd/${name}
+      lab --go "${module}@v1.9.6" . "go mod edit -dropreplace ${module}/api && go get ."
+      ;;
     *) echo "images.sh: there is no image ${name}" >&2 && exit 2 ;;
   esac
 done

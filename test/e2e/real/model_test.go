@@ -192,7 +192,7 @@ func pick[T any](r *rand.Rand, choices []T) T { return choices[r.IntN(len(choice
 func (f *fixture) addModelBackends(t *testing.T) {
 	t.Helper()
 	createExports(t, f.export(modelNFS), f.lab.Path("exports", "disks", "ceph"))
-	f.kubectl(t, "create", "configmap", "start", "--from-file", "test/e2e/real/testdata/start/ceph.sh")
+	f.kubectl(t, "create", "configmap", "start", "--from-file", "hack/tilt/servers/ceph.sh")
 	f.kubectl(t, "label", "node", hubNode, "lab/ceph=true")
 	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/ceph.yaml")
 	if out, err := f.slowKubectl(t, "rollout", "status", "statefulset/ceph", "--timeout", timeout.String()).CombinedOutput(); err != nil {

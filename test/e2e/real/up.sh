@@ -73,7 +73,7 @@ mkdir -p "${LAB_DIR}/exports/disks/ceph"
 install -d -o 42424 -g 42424 -m 2770 "${LAB_DIR}/exports/nfs.example.org"/nfs-{a,b,backups,driver}
 edge create namespace openstack
 edge apply -f "${here}/testdata/dns.yaml"
-edge -n openstack create configmap start --from-file "${here}/testdata/start"
+edge -n openstack create configmap start --from-file "${here}/testdata/start" --from-file hack/tilt/servers/ceph.sh
 edge -n openstack wait --for=create serviceaccount/default
 edge label node node-2 lab/ceph=true
 edge -n openstack apply -f "${here}/testdata/keystone.yaml" -f "${here}/testdata/ceph.yaml"

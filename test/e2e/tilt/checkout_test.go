@@ -35,6 +35,8 @@ const (
 type checkout struct {
 	dir, tilt string
 	env       []string
+	// readyTimeout is how long a Cinder may need for a change.
+	readyTimeout time.Duration
 }
 
 func newCheckout(t *testing.T) checkout {
@@ -46,7 +48,7 @@ func newCheckout(t *testing.T) checkout {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { os.RemoveAll(folder) })
-	c := checkout{dir: filepath.Join(folder, "checkout"), tilt: tilt}
+	c := checkout{dir: filepath.Join(folder, "checkout"), tilt: tilt, readyTimeout: harness.ReadyTimeout}
 	copyTree(t, c.dir)
 
 	// Tilt asks a server for the newest version, even with check_updates=False. This one takes its place.
@@ -114,13 +116,17 @@ func copyTree(t *testing.T, to string) {
 		t.Fatalf("list the files of the working tree: %v", err)
 	}
 	for name := range strings.SplitSeq(strings.TrimSuffix(string(out), "\x00"), "\x00") {
-		content, err := os.ReadFile(filepath.Join(repository, name))
+		info, err := os.Stat(filepath.Join(repository, name))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue // deleted, but not committed
 		} else if err != nil {
 			t.Fatal(err)
 		}
-		write(t, filepath.Join(to, name), string(content))
+		write(t, filepath.Join(to, name), read(t, filepath.Join(repository, name)))
+		// Docker builds an image again for a file with another mode.
+		if err := os.Chmod(filepath.Join(to, name), info.Mode()); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 
@@ -152,9 +158,15 @@ func (c checkout) try(t *testing.T, program string, args ...string) (string, err
 // run runs Tilt. An error ends the test.
 func (c checkout) run(t *testing.T, args ...string) string {
 	t.Helper()
-	out, err := c.try(t, c.tilt, args...)
+	return c.must(t, c.tilt, args...)
+}
+
+// must runs a program. An error ends the test.
+func (c checkout) must(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	out, err := c.try(t, program, args...)
 	if err != nil {
-		t.Fatalf("tilt %q: %v\n%s", args, err, out)
+		t.Fatalf("%s %q: %v\n%s", filepath.Base(program), args, err, out)
 	}
 	return out
 }
@@ -168,14 +180,14 @@ func (c checkout) refuses(t *testing.T, message string, args ...string) {
 }
 
 // up runs 'tilt up' until the test ends. It returns a function that waits for a text in Tilt's log.
-func (c checkout) up(t *testing.T) (logs func(text string)) {
+func (c checkout) up(t *testing.T, flags ...string) (logs func(text string)) {
 	t.Helper()
 	log, err := os.Create(filepath.Join(t.TempDir(), "tilt.log"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer log.Close()
-	cmd := c.command(t.Context(), c.tilt, "up", "--stream")
+	cmd := c.command(t.Context(), c.tilt, append([]string{"up", "--stream"}, flags...)...)
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -205,7 +217,7 @@ func (c checkout) click(t *testing.T, button string) {
 		t.Fatalf("the button %q has the status %q without a click", button, got)
 	}
 	c.run(t, "trigger", button)
-	harness.Eventually(t, 3*time.Minute, "the button "+button, harness.Seldom(func(context.Context) error {
+	harness.Eventually(t, 2*c.readyTimeout, "the button "+button, harness.Seldom(func(context.Context) error {
 		got := status()
 		if got == "error" {
 			t.Fatalf("the command of the button %q failed", button)

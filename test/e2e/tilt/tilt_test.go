@@ -4,7 +4,6 @@
 package tilt
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -145,71 +144,18 @@ func (c checkout) testLab(t *testing.T, l *harness.Lab) {
 	}
 
 	logs := c.up(t)
-	logs("Successfully loaded Tiltfile")
-	for _, resource := range []string{"edge-1: samples", "edge-2: samples"} {
-		c.run(t, "wait", "--timeout=1m", "--for=create", "uiresource/"+resource)
-		c.run(t, "wait", "--timeout=5m", "--for=condition=Ready", "uiresource/"+resource)
-	}
-
+	c.waitForSamples(t, logs)
 	l.WaitReported(t, first)
 	if first.Status.ServiceOf(v1alpha1.ServiceVolume, "volumes-edge-1").Capacity == nil {
 		t.Errorf("the sample shows no capacity: %+v", first.Status.Services)
 	}
 
-	main, edited := filepath.Join(c.dir, "cmd", "cinder-operator", "main.go"), time.Now()
-	write(t, main, read(t, main)+"\nfunc init() { println(\"the edited operator runs\") }\n")
-	logs("the edited operator runs")
-	l.WebhooksAnswer(t, harness.ReadyTimeout)
-	t.Logf("the operator answers %s after the edit", time.Since(edited).Round(100*time.Millisecond))
-
-	c.click(t, "edge-1: stop")
-	l.WaitFor(t, harness.ReadyTimeout, first, harness.Want{Type: v1alpha1.ConditionSecretsReady, Reason: v1alpha1.ReasonTargetClusterUnavailable})
-	c.click(t, "edge-1: start again")
-	l.WaitReady(t, harness.ReadyTimeout, first)
-
-	before, after := &corev1.Secret{ObjectMeta: registration("edge-2")}, &corev1.Secret{}
-	l.Hub.Get(t, client.ObjectKeyFromObject(before), before)
-	c.click(t, "edge-2: rotate credentials")
-	l.Hub.Get(t, client.ObjectKeyFromObject(before), after)
-	if bytes.Equal(before.Data["kubeconfig"], after.Data["kubeconfig"]) {
-		t.Error("the registration has the old token after the rotation")
-	}
-
-	// The upgrade on edge-2 needs the new token.
-	c.click(t, "upgrade the samples to 2026.2")
-	for _, cinder := range []*v1alpha1.Cinder{first, second} {
-		l.WaitReady(t, harness.ReadyTimeout, cinder)
-		if cinder.Status.InstalledRelease != "2026.2" || cinder.Spec.Image.Tag != "2026.2" {
-			t.Errorf("%s has the release %s and the tag %s, want 2026.2", cinder.Name, cinder.Status.InstalledRelease, cinder.Spec.Image.Tag)
-		}
-	}
-
-	c.click(t, "restart the samples in waves")
-	expectWaves(t, l, first, second)
+	c.editTheOperator(t, l, logs)
+	c.clickTheButtons(t, l)
 
 	// Tilt applies the samples again after an edit of them, and at each start.
 	if out, err := c.try(t, "hack/tilt/lab.sh", "samples", "edge-1"); err != nil {
 		t.Errorf("apply the samples after the upgrade: %v\n%s", err, out)
-	}
-}
-
-// expectWaves waits until the rollout of the button has updated the canary, and then the other Cinder.
-func expectWaves(t *testing.T, l *harness.Lab, canary, other *v1alpha1.Cinder) {
-	t.Helper()
-	rollout := &v1alpha1.CinderRollout{}
-	harness.Eventually(t, 2*harness.ReadyTimeout, "the rollout has updated both Cinders", func(ctx context.Context) error {
-		err := l.Hub.Client.Get(ctx, client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "samples"}, rollout)
-		if err == nil && rollout.Status.Updated != 2 {
-			err = fmt.Errorf("its status is %+v", rollout.Status)
-		}
-		return err
-	})
-	of := map[string]v1alpha1.RolloutCinderStatus{}
-	for _, cinder := range rollout.Status.Cinders {
-		of[cinder.Name] = cinder
-	}
-	if first, second := of[canary.Name], of[other.Name]; first.Wave != "canary" || second.Wave != "rest" || second.Since.Before(&first.Since) {
-		t.Errorf("the rollout has the Cinders %+v, want %s in the wave canary before %s", rollout.Status.Cinders, canary.Name, other.Name)
 	}
 }
 

@@ -3,17 +3,22 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Runs a Ceph cluster with one monitor, one manager and one OSD. It has the pools
-# "volumes", "archive" and "backups", and keeps its data in /data.
+# "volumes", "archive" and "backups", and keeps its data in /data. The tests with a real Cinder use it too.
+#
+#   ADDRESS       address at which clients reach the monitor
+#   POD_ADDRESS   address of the pod; defaults to ADDRESS
+#   CINDER_KEY    if set, the key of the user "cinder"
 
 set -euo pipefail
 
 mkdir -p /data/{mon,osd} /run/ceph
 cd /data
+POD_ADDRESS=${POD_ADDRESS:-${ADDRESS}}
 cat >/etc/ceph/ceph.conf <<END
 [global]
 fsid = 0c1de200-0000-4000-8000-000000000001
 mon_host = ${ADDRESS}
-public_addr = ${ADDRESS}
+public_addr = ${POD_ADDRESS}
 keyring = /data/keyring
 mon_data = /data/mon
 osd_data = /data/osd
@@ -30,6 +35,9 @@ osd_memory_target = 1G
 # Most data of the tests is zeros, and the machine has few cores.
 bluestore_zero_block_detection = true
 bluestore_csum_type = none
+[mon]
+public_addr = ${ADDRESS}
+public_bind_addr = ${POD_ADDRESS}
 END
 
 if [[ ! -e installed ]]; then
@@ -37,6 +45,9 @@ if [[ ! -e installed ]]; then
   for name in mon. client.admin mgr.a osd.0; do
     ceph-authtool keyring --gen-key --name "${name}" --cap mon 'allow *' --cap osd 'allow *' --cap mgr 'allow *'
   done
+  if [[ ${CINDER_KEY:-} ]]; then
+    printf '[client.cinder]\nkey = %s\ncaps mon = "profile rbd"\ncaps osd = "profile rbd"\ncaps mgr = "profile rbd"\n' "${CINDER_KEY}" >>keyring
+  fi
   ceph-mon --mkfs --id a
 fi
 ceph-mon --foreground --id a &
@@ -52,6 +63,8 @@ if [[ ! -e installed ]]; then
     ceph osd pool create "${pool}" 4
     rbd pool init "${pool}"
   done
+  # A new cluster refuses the key type that older clients need, and that CINDER_KEY has.
+  [[ -z ${CINDER_KEY:-} ]] || ceph mon set auth_allowed_ciphers aes,aes256k
   touch installed
 fi
 wait -n
