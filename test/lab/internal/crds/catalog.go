@@ -33,7 +33,7 @@ var catalog = map[string][]source{
 	"argo-cd":          {{"github.com/argoproj/argo-cd/v3@v3.5.13", []string{"manifests/crds/application*-crd.yaml"}}},
 	"flux": {
 		{"github.com/fluxcd/kustomize-controller@v1.9.6", []string{"config/crd/bases/*.yaml"}},
-		{"github.com/fluxcd/source-controller@v1.9.6", []string{"config/crd/bases/*_gitrepositories.yaml"}},
+		{"github.com/fluxcd/source-controller@v1.9.6", []string{"config/crd/bases/*.yaml"}},
 	},
 	// The kinds that applications bring. Those of the monitoring itself are ten times as large.
 	"prometheus-operator": {{"github.com/prometheus-operator/prometheus-operator@v0.85.0", []string{
