@@ -66,6 +66,10 @@ demo: lab ## Hub, two targets, a Ready Cinder on each; stays until interrupted (
 image: ## Pack the operator's image into _output/image without a container engine (IMAGE, VERSION, GOARCH).
 	@$(if $(VERSION),VERSION="$(VERSION)") hack/image.sh
 
+.PHONY: release
+release: ## Write the images, the charts, the manifest and the plugin into _output/release (VERSION, REGISTRY, URL).
+	@hack/pack-release.sh "$(VERSION)"
+
 .PHONY: krew
 krew: ## Pack the kubectl plugin for krew into _output/krew (VERSION=v1.2.3, and URL: where the archives will be).
 	@hack/krew.sh "$(VERSION)" "$(URL)"
@@ -76,7 +80,7 @@ VERIFY := scripts headers words checks generate compatibility charts dashboards 
 .PHONY: verify $(VERIFY:%=verify-%)
 verify: $(VERIFY:%=verify-%) ## Every check that needs no cluster; each part also runs alone, see below.
 
-verify-scripts: ## New shell scripts pass shellcheck, new Python files ruff and mypy.
+verify-scripts: ## New shell scripts pass shellcheck, new Python files ruff and mypy, and workflows actionlint.
 	@hack/verify/scripts.sh
 verify-headers: ## Source files open with the licence lines.
 	@hack/verify/headers.sh
@@ -250,16 +254,20 @@ real-operator: lab
 # No -race: it takes minutes to build, and would not check the operator, which runs from its image.
 FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 240m
 
-.PHONY: e2e-real
-e2e-real: real-assets e2e-operator ## Real Cinder with Ceph, Keystone and managed servers: backups, rotations, upgrades, drivers, a takeover (as root on Debian).
-	@test/e2e/real/images.sh radosgw >/dev/null
-	@images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
-	  -run 'TestCorrections|TestModel|TestFleet|TestDriver|TestObjectStorage|TestHostAccess|TestTakeover|TestOldestRelease' $(TESTFLAGS)
+ALL_RELEASES_TEST = images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST)
 
-.PHONY: e2e-model
-e2e-model: lab-assets e2e-operator ## Only the part of e2e-real that tests the corrections and compares random operations with a model.
-	@images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) \
-	  -run 'TestCorrections|TestModel' $(TESTFLAGS)
+.PHONY: e2e-real e2e-model e2e-life e2e-drivers e2e-takeover
+e2e-real: ## The next four targets, which run a real Cinder (as root on Debian).
+	@$(MAKE) -j1 e2e-model e2e-life e2e-drivers e2e-takeover
+e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, on all releases.
+	@$(ALL_RELEASES_TEST) -run 'TestCorrections|TestModel' $(TESTFLAGS)
+e2e-life: real-assets e2e-operator ## The life of a Cinder with Ceph, Keystone and managed servers: backups, rotations and an upgrade.
+	@$(ALL_RELEASES_TEST) -run TestFleet $(TESTFLAGS)
+e2e-drivers: real-assets e2e-operator ## Backends of type Driver, host access, and backups on S3 and Swift.
+	@test/e2e/real/images.sh radosgw >/dev/null
+	@$(ALL_RELEASES_TEST) -run 'TestDriver|TestObjectStorage|TestHostAccess' $(TESTFLAGS)
+e2e-takeover: real-assets e2e-operator ## The takeover of another Cinder, and the oldest release.
+	@$(ALL_RELEASES_TEST) -run 'TestTakeover|TestOldestRelease' $(TESTFLAGS)
 
 .PHONY: e2e-real-faults e2e-outages e2e-node-loss
 e2e-real-faults: ## e2e-outages, and then e2e-node-loss.
@@ -281,13 +289,19 @@ e2e-storage-node: lab-assets e2e-operator ## A small Cinder on a node with a rea
 	@images="$$(test/e2e/real/images.sh node 2026.1 glance)"; node="$$(test/e2e/real/images.sh storage-node)"; \
 	  CINDER_E2E_IMAGES="$${images}" CINDER_E2E_STORAGE_NODE="$${node}" $(FLEET_TEST) -run TestStorageNode $(TESTFLAGS)
 
-.PHONY: e2e-servers e2e-nova
+NOVA_CHANGES := TestNova/^(encrypted_backups|rotation|restart|upgrade)
+.PHONY: e2e-servers e2e-nova e2e-nova-volumes e2e-nova-changes nova-assets
 e2e-servers: ## e2e-nova, and then e2e-storage-node.
 	@$(MAKE) e2e-nova
 	@$(MAKE) e2e-storage-node
-e2e-nova: lab-assets real-operator ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones, and through rotations and upgrades.
+e2e-nova: ## The next two targets.
+	@$(MAKE) -j1 e2e-nova-volumes e2e-nova-changes
+e2e-nova-volumes: nova-assets ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones.
+	@UNMANAGED=1 $(FLEET_TEST) -run TestNova -skip '$(NOVA_CHANGES)' $(TESTFLAGS)
+e2e-nova-changes: nova-assets ## A server works through a new backup target, a rotation, a restart and an upgrade.
+	@UNMANAGED=1 $(FLEET_TEST) -run '$(NOVA_CHANGES)' $(TESTFLAGS)
+nova-assets: lab-assets real-operator
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance tempest compute >/dev/null
-	@UNMANAGED=1 $(FLEET_TEST) -run TestNova $(TESTFLAGS)
 
 .PHONY: e2e-setup
 e2e-setup: lab-assets real-operator ## Volume types, the catalog, notifications and the audit log from a manifest, with TLS everywhere behind Traefik.
@@ -298,6 +312,22 @@ e2e-setup: lab-assets real-operator ## Volume types, the catalog, notifications 
 e2e-quick-start: lab-assets e2e-operator ## The commands of docs/quick-start.md on real nodes, up to a volume (as root on Debian).
 	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; \
 	  $(REAL_ENV) CINDER_E2E_QUICK_START="$${images}" $(GOTEST) -v -count=1 -timeout 60m -run TestQuickStart $(TESTFLAGS) ./test/e2e/real
+
+.PHONY: e2e-release
+e2e-release: CURRENT = $(shell awk '$$1 == "appVersion:" { print $$2 }' charts/cinder-operator/Chart.yaml)
+e2e-release: lab-assets e2e-operator ## Install from the folder of make release alone, up to a volume, and push it to a local registry (as root on Debian).
+	@$(MAKE) release VERSION=$(CURRENT) REGISTRY=
+	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; crane="$$(command -v crane || hack/conda-tool.sh crane)"; \
+	  PATH="$${PATH}:$${crane%/*}" CINDER_E2E_QUICK_START="$${images}" CINDER_E2E_RELEASE=$(OUTPUT)/release/$(CURRENT) $(FLEET_TEST) -run '^TestRelease$$' $(TESTFLAGS)
+
+.PHONY: e2e-flux
+e2e-flux: lab-assets e2e-operator build ## Flux's controllers run the GitOps sample: install, waves, a pause and a prune (as root on Debian).
+	@images="$$(test/e2e/real/images.sh source-controller kustomize-controller)"; \
+	  CINDER_E2E_FLUX="$${images}" $(E2E_ENV) $(GOTEST) -v -count=1 -timeout $(TEST_TIMEOUT) -run '^TestFlux$$' $(TESTFLAGS) ./test/e2e/lifecycle
+
+.PHONY: e2e-kind
+e2e-kind: ## Tilt with real kind clusters: a live update, each button, and make kind-up (with Docker, or as root on Debian).
+	@CINDER_E2E_KIND=1 test/e2e/tilt/with-kind.sh $(GOTEST) -v -count=1 -timeout 90m -run TestRealKind $(TESTFLAGS) ./test/e2e/tilt
 
 .PHONY: real-up
 real-up: real-assets ## Bring up the environment of e2e-real in LAB_DIR; lab-down ends it.

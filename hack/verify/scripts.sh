@@ -4,7 +4,7 @@
 #
 # Every shell script parses, and those that are called are executable. Shell scripts
 # pass shellcheck, and Python files pass ruff and mypy (tests only ruff), unless
-# exempt.txt lists them.
+# exempt.txt lists them. The workflows for GitHub pass actionlint.
 
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -49,4 +49,7 @@ fi
 if ((${#typed[@]} > 0)); then
   # Cinder's libraries are in its image, not on this machine.
   check mypy --strict --ignore-missing-imports --scripts-are-modules --cache-dir _output/mypy "${typed[@]}"
+fi
+if [[ -d .github/workflows ]]; then
+  check actionlint .github/workflows/*
 fi

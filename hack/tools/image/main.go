@@ -8,6 +8,8 @@
 //	    prints the CA certificates of the image
 //	image pack -root DIR -output DIR -reference NAME:TAG [-revision COMMIT] [-created SECONDS]
 //	    writes the files below -root as an OCI archive, and its SBOM beside it
+//	image sbom PROGRAM VERSION FILE
+//	    writes the SBOM of any Go program
 package main
 
 import (
@@ -34,8 +36,14 @@ func run(args []string) error {
 		return writeCertificates(os.Stdout)
 	case len(args) > 1 && args[0] == "pack":
 		return pack(args[1:])
+	case len(args) == 4 && args[0] == "sbom":
+		program, err := readProgram(args[1])
+		if err != nil {
+			return err
+		}
+		return writeSBOM(args[3], program, args[2])
 	}
-	return errors.New("usage: image certificates | image pack FLAGS")
+	return errors.New("usage: image certificates | image pack FLAGS | image sbom PROGRAM VERSION FILE")
 }
 
 func pack(args []string) error {

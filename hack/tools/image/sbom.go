@@ -15,7 +15,7 @@ import (
 // binaryName is the operator's file in the root folder of the image.
 const binaryName = "cinder-operator"
 
-// program is what the Go toolchain recorded in the operator's binary.
+// program is what the Go toolchain recorded in a binary.
 type program struct {
 	info *debug.BuildInfo
 	arch string
@@ -24,7 +24,7 @@ type program struct {
 func readProgram(path string) (program, error) {
 	info, err := buildinfo.ReadFile(path)
 	if err != nil {
-		return program{}, fmt.Errorf("read the operator's binary: %w", err)
+		return program{}, fmt.Errorf("read the program: %w", err)
 	}
 	p := program{info: info}
 	for _, s := range info.Settings {

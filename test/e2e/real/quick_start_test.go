@@ -29,12 +29,20 @@ var standIns = map[string]string{
 
 // The test runs the commands of docs/quick-start.md on empty clusters, with Debian's OpenStack client.
 func TestQuickStart_ReachesAnAvailableVolume(t *testing.T) {
+	lab, sh, expectVolume := newQuickStart(t, 1)
+	sh.follow(t, pageCommands(t, lab.Root("docs", "quick-start.md")))
+	expectVolume(t)
+}
+
+// newQuickStart starts empty clusters with what the page expects. The returned function checks the export for the page's volume.
+func newQuickStart(t *testing.T, targets int) (*harness.Lab, *shell, func(*testing.T)) {
+	t.Helper()
 	images := strings.Fields(os.Getenv("CINDER_E2E_QUICK_START"))
 	if len(images) == 0 {
 		t.Skip("this test needs root on Debian; `make e2e-quick-start` runs it")
 	}
 	t.Cleanup(func() { expectNothingLeft(t) })
-	lab := harness.Start(t, harness.Options{Targets: 1, Bare: true, Images: images})
+	lab := harness.Start(t, harness.Options{Targets: targets, Bare: true, Images: images})
 	t.Cleanup(func() { showLogs(t, lab) })
 
 	// These are the servers that the page expects on the target.
@@ -46,15 +54,10 @@ func TestQuickStart_ReachesAnAvailableVolume(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	sh := newShell(t, lab, images[len(images)-1])
-	for _, c := range pageCommands(t, lab.Root("docs", "quick-start.md")) {
-		for pattern, replacement := range standIns {
-			c.text = regexp.MustCompile(pattern).ReplaceAllString(c.text, replacement)
+	return lab, newShell(t, lab, images[len(images)-1]), func(t *testing.T) {
+		if files, err := filepath.Glob(filepath.Join(export, "volume-*")); err != nil || len(files) != 1 {
+			t.Errorf("the export has the volumes %v, want one: %v", files, err)
 		}
-		sh.run(t, c)
-	}
-	if files, err := filepath.Glob(filepath.Join(export, "volume-*")); err != nil || len(files) != 1 {
-		t.Errorf("the export has the volumes %v, want one: %v", files, err)
 	}
 }
 
@@ -107,6 +110,17 @@ func (s *shell) command(ctx context.Context, text string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, "bash", "-c", s.exports+text)
 	cmd.Dir, cmd.Env, cmd.WaitDelay = s.dir, s.env, time.Second
 	return cmd
+}
+
+// follow runs the commands of a page, with the stand-ins.
+func (s *shell) follow(t *testing.T, commands []pageCommand) {
+	t.Helper()
+	for _, c := range commands {
+		for pattern, replacement := range standIns {
+			c.text = regexp.MustCompile(pattern).ReplaceAllString(c.text, replacement)
+		}
+		s.run(t, c)
+	}
 }
 
 // run runs a command. If the page shows an output, run repeats the command until it prints that output.

@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Runs .ci/run, and publishes a release for a tag. CONTRIBUTING.md names the variables and the secret for that.
+name: CI
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    # The tests with a real Cinder need root on Debian. Here they say that they are left out.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        # The tests build earlier releases from the history.
+        fetch-depth: 0
+        persist-credentials: false
+    - &go
+      uses: actions/setup-go@v6
+      with: {go-version: "1.26", check-latest: true, cache: false}
+    - &micromamba
+      uses: mamba-org/setup-micromamba@v2
+    - name: Make room for the builds
+      run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+    - name: Allow user namespaces, for the test of the image
+      run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: .ci/run
+      env:
+        # setup-go forbids other toolchains, and one tool needs a newer Go.
+        GOTOOLCHAIN: auto
+
+  publish:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: write
+    env:
+      VERSION: ${{ github.ref_name }}
+      REGISTRY: ${{ vars.REGISTRY }}
+      URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
+    steps:
+    - name: Check the settings
+      run: ': "${REGISTRY:?set this variable of the repository, for example to registry.example.org/c5c3}"'
+    - uses: actions/checkout@v5
+      with: {persist-credentials: false}
+    - *go
+    - *micromamba
+    - run: make release
+    - name: Push the image and the charts
+      env:
+        USERNAME: ${{ vars.REGISTRY_USERNAME }}
+        PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
+      run: |
+        docker login "${REGISTRY%%/*}" --username "${USERNAME}" --password-stdin <<<"${PASSWORD}"
+        hack/push-release.sh "${VERSION}" "${REGISTRY}"
+    - name: Publish the files
+      env:
+        GH_TOKEN: ${{ github.token }}
+        PRERELEASE: ${{ contains(github.ref_name, '-') }}
+      run: |
+        gh release create "${VERSION}" "_output/release/${VERSION}"/* --verify-tag --prerelease="${PRERELEASE}" \
+          --notes "Before you update, read the [changelog](${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}/blob/${VERSION}/CHANGELOG.md)."
