@@ -94,8 +94,8 @@ func TestLinks_IndexReachesEveryPage(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		// The first page about the commands of the plugin links to the others.
-		if entry.Name() == "kubectl-cinder" {
+		// The first page about the commands of the plugin links to the others. CONTRIBUTING.md has the pages for contributors.
+		if entry.Name() == "kubectl-cinder" || entry.Name() == "contributing" {
 			return filepath.SkipDir
 		}
 		page, err := filepath.Rel("../../docs", path)
