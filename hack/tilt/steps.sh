@@ -126,8 +126,10 @@ apply_samples() {
   die "Cinder openstack/cinder-$1 is not Ready after 10 minutes"
 }
 
+# A cluster that signs with RSA gives the same token to the same account and Secret name, so the account must be new.
 rotate() {
-  on "$1" delete secret "${account}-token" --namespace "${system}" --ignore-not-found
+  on "$1" delete serviceaccount "${account}" --namespace "${system}" --ignore-not-found
+  on "$1" wait "secret/${account}-token" --namespace "${system}" --for=delete --timeout 1m
   target "$1"
 }
 
@@ -142,14 +144,18 @@ upgrade() {
 
 # rollout: restarts the Cinders in two waves, with edge-1 as the canary.
 rollout() {
-  local cinders cinder
+  local cinders cinder now
+  now=$(date +%s)
+  # After a canary that was unhealthy before its change, the next wave would need an approval.
+  cinder=$(on hub get cinder cinder-edge-1 --namespace openstack --ignore-not-found -o name)
+  [[ -z "${cinder}" ]] || on hub wait "${cinder}" --namespace openstack --for=condition=ServicesUp --timeout 3m
   on hub label secret edge-1 --namespace "${registrations}" --overwrite stage=canary
   on hub apply --server-side -f "${root}/config/samples/development/rollout.yaml"
   # A change waits only if the operator knows the rollout.
   on hub wait cinderrollout/samples --namespace "${registrations}" --for=jsonpath='{.status.phase}' --timeout 1m
   cinders=$(on hub get cinders --namespace openstack -o name)
   for cinder in ${cinders}; do
-    on hub patch "${cinder}" --namespace openstack --type merge --patch "{\"spec\":{\"podAnnotations\":{\"restarted-at\":\"$(date +%s)\"}}}"
+    on hub patch "${cinder}" --namespace openstack --type merge --patch "{\"spec\":{\"podAnnotations\":{\"restarted-at\":\"${now}\"}}}"
   done
   echo "Watch it on the hub: kubectl get cinderrollouts --namespace ${registrations} --watch"
 }
