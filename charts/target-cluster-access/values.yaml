@@ -6,3 +6,6 @@
 namespaces: [openstack]
 # -- Create these namespaces if they do not exist. `helm uninstall` keeps them
 createNamespaces: true
+# -- Leave out the Secret `cinder-operator-token`. Set this after you have replaced that token: on most clusters, a new Secret
+# of the same name makes the old token valid again
+externalToken: false

@@ -8,6 +8,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "target-cluster-access.labels" . | nindent 4 }}
+{{- if not .Values.externalToken }}
 ---
 # Kubernetes fills in a token that is good until this Secret is deleted.
 apiVersion: v1
@@ -20,3 +21,4 @@ metadata:
   annotations:
     kubernetes.io/service-account.name: cinder-operator
 type: kubernetes.io/service-account-token
+{{- end }}
