@@ -81,6 +81,7 @@ func TestFlux(t *testing.T) {
 		}
 	}
 	g.edit("sites/kustomization.yaml", "- edge-1\n", "- edge-1\n- edge-2\n")
+	g.edit("base/cinder.yaml", "deletionProtection: true", "deletionProtection: false") // for the deletion of the namespace
 	g.commit("ReconciliationSucceeded")
 }
 

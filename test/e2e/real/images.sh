@@ -90,7 +90,8 @@ for name; do
     # The download of a module lacks the module in its folder api.
     source-controller | kustomize-controller)
       module=github.com/fluxcd/${name}
-      lab --go "${module}@v1.9.6" . "go mod edit -dropreplace ${module}/api && go get ."
+      artifact=github.com/fluxcd/pkg/artifact # not every module mirror has its later patch releases
+      lab --go "${module}@v1.9.6" . "go mod edit -dropreplace ${module}/api -replace ${artifact}=${artifact}@v0.18.0 && go get ."
       ;;
     *) echo "images.sh: there is no image ${name}" >&2 && exit 2 ;;
   esac
