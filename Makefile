@@ -184,18 +184,26 @@ e2e-suites: lab-assets e2e-operator
 suite: lab-assets e2e-operator ## The tests of some packages of any tier (PACKAGES, TESTFLAGS).
 	@$(call run-tests,$(or $(PACKAGES),./...))
 
-# With CINDER_SOAK, these tests try more cases, and compare durations and memory.
-# Parts of their names are enough.
-SOAK_TESTS := RandomDays|KilledAtAnyWrite|UpdatesFromTheRelease
+# With CINDER_SOAK, tests try more cases, and compare durations and memory.
+SOAK_TEST = KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV) $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT)
+SOAKS := soak-random-kills soak-operator-kills soak-target-kills soak-clusters soak-updates
 
-# The 50 lifecycles with kills at random writes would take too long with the race detector.
-.PHONY: soak
-soak: RACE_OPERATOR := 1
-soak: lab-assets e2e-operator build ## Kills at random writes and at every write, larger fleets, durations and memory. For a quiet machine.
-	@export KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV); \
-	  CINDER_E2E_OPERATOR="$(BIN)/cinder-operator" $(GOTEST) -count=1 -v -timeout $(SOAK_TIMEOUT) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults; \
-	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters ./test/image; \
-	  $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT) -run '$(SOAK_TESTS)' $(TESTFLAGS) ./controllers/rollout ./test/e2e/faults ./test/e2e/lifecycle
+.PHONY: soak $(SOAKS)
+soak: ## The next five targets. For a quiet machine.
+	@for target in $(SOAKS); do $(MAKE) "$${target}"; done
+soak-random-kills: lab-assets e2e-operator ## 50 lifecycles in which the operator is killed at random writes.
+	@$(SOAK_TEST) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults
+soak-operator-kills: lab-assets e2e-operator ## The operator is killed before and after each write of a lifecycle.
+	@$(SOAK_TEST) -run WhenKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
+soak-target-kills: lab-assets e2e-operator ## The same with the API server of the target.
+	@$(SOAK_TEST) -run TargetIsKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
+soak-clusters: lab-assets e2e-operator ## Larger fleets with slow and broken targets, with limits on durations and memory.
+	@$(SOAK_TEST) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters
+soak-updates: lab-assets e2e-operator ## The update from each release, 500 random rollouts, and a second build of the image.
+	@$(SOAK_TEST) $(TESTFLAGS) ./test/image
+	@$(SOAK_TEST) -run 'RandomDays|UpdatesFromTheRelease' $(TESTFLAGS) ./controllers/rollout ./test/e2e/lifecycle
+# The 50 lifecycles would take too long with the race detector.
+$(filter-out soak-random-kills,$(SOAKS)): RACE_OPERATOR := 1
 
 # How long each fuzz target runs.
 FUZZTIME ?= 60s
