@@ -47,7 +47,8 @@ if ! command -v kubectl >/dev/null; then
   PATH+=:$(_output/bin/lab assets)
 fi
 kubectl kustomize config | sed "s|${example}/cinder-operator:.*|${image}:${version}|" >"${OUTPUT}/install.yaml"
-tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner LICENSE config/samples images/cinder | gzip -n >"${OUTPUT}/samples.tar.gz"
+tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --exclude='*.go' \
+  LICENSE README.md CHANGELOG.md SECURITY.md docs config images/cinder | gzip -n >"${OUTPUT}/samples.tar.gz"
 
 (cd "${OUTPUT}" && sha256sum -- *) >"${work}/SHA256SUMS"
 mv "${work}/SHA256SUMS" "${OUTPUT}"

@@ -7,7 +7,11 @@
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 
-repository=${2:?usage: build.sh RELEASE REPOSITORY [FLAG...]}
+if [[ -z ${2:-} ]]; then
+  echo "usage: build.sh RELEASE REPOSITORY [FLAG...]" >&2
+  exit 2
+fi
+repository=$2
 known=()
 while read -r release version suite; do
   if [[ ${release} == "$1" ]]; then

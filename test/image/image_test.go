@@ -141,10 +141,14 @@ func TestImage(t *testing.T) {
 			t.Fatal(err)
 		}
 		var sbom struct {
+			Metadata   struct{ Component struct{ Name string } }
 			Components []struct{ Name, Version string }
 		}
 		if err := json.Unmarshal(content, &sbom); err != nil {
 			t.Fatal(err)
+		}
+		if name := sbom.Metadata.Component.Name; !strings.HasSuffix(name, "/cmd/cinder-operator") {
+			t.Errorf("the SBOM is of %s, which does not name the program", name)
 		}
 		out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Path}} {{.Version}}",
 			"k8s.io/client-go", "sigs.k8s.io/controller-runtime").Output()

@@ -53,7 +53,7 @@ func writeSBOM(path string, p program, version string) error {
 
 	bom := cdx.NewBOM()
 	bom.Metadata = &cdx.Metadata{Component: &cdx.Component{
-		Type: cdx.ComponentTypeApplication, Name: p.info.Main.Path, Version: version,
+		Type: cdx.ComponentTypeApplication, Name: p.info.Path, Version: version,
 	}}
 	bom.Components = &components
 
