@@ -117,6 +117,10 @@ func Corrections() []Correction {
 			Risk: "The API checks tokens at the address in Keystone's catalog instead of keystoneEndpoint.",
 		},
 		{
+			Name: "lost-requests", Components: []Component{ComponentScheduler},
+			Risk: "A new volume or backup can stay in creating if a scheduler dies.",
+		},
+		{
 			Name: "nfs-encryption", Components: []Component{ComponentVolume},
 			Risk: "A server cannot use a new encrypted volume on NFS.",
 		},

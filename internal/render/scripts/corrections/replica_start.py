@@ -10,16 +10,12 @@ of the work that it has ended.
 
 from __future__ import annotations
 
-import threading
 from datetime import datetime, timezone
 from typing import Any
 
 from ._correction import BACKUP, SCHEDULER, Correction
 from ._patch import Patch, Proceed, extension, load
-from ._replicas import admin, take_no_work
-
-# Seconds after which a volume service has taken over each request of a scheduler that runs.
-HANDOVER = 150
+from ._replicas import after_handover, stored, take_no_work
 
 
 def do_cleanup(proceed: Proceed, self: Any, context: Any, cleanup_request: Any) -> None:
@@ -28,19 +24,12 @@ def do_cleanup(proceed: Proceed, self: Any, context: Any, cleanup_request: Any) 
         proceed()
         return
     cleanup_request.until = datetime.now(timezone.utc)
-    timer = threading.Timer(HANDOVER, proceed)
-    timer.daemon = True
-    timer.start()
+    after_handover(proceed)
 
 
 def __init__(proceed: Proceed, self: Any) -> None:
     proceed()
     take_no_work(self)
-
-
-def stored(backup: Any) -> Any:
-    """A message has the backup as its sender saw it."""
-    return type(backup).get_by_id(admin().elevated(read_deleted="yes"), backup.id)
 
 
 def create_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
