@@ -24,7 +24,7 @@ def get_api_servers(proceed: Proceed, context: Any) -> Any:
 def apply(patch: Patch) -> None:
     glance = load("cinder.image.glance")
     cfg = load("oslo_config.cfg")
-    if "region_name" not in cfg.CONF.glance:
+    if "region_name" not in getattr(cfg.CONF, "glance", ()):
         cfg.CONF.register_opt(cfg.StrOpt("region_name"), group="glance")
     patch.wrap(glance, get_api_servers)
 

@@ -56,9 +56,13 @@ def cancel_consumers(service: Any) -> None:
 def unfinished_backups(service: Any) -> set[str]:
     # A heartbeat may have been under way.
     take_no_work(service)
-    filters = {"host": service.host, "status": ["creating", "restoring", "deleting"]}
-    backups = load("cinder.objects").BackupList.get_all(admin(), filters=filters)
-    return {backup.id for backup in backups}
+    backups = load("cinder.objects").BackupList
+    found: set[str] = set()
+    # In 2025.1, a filter takes only one value.
+    for status in "creating", "restoring", "deleting":
+        filters = {"host": service.host, "status": status}
+        found.update(backup.id for backup in backups.get_all(admin(), filters=filters))
+    return found
 
 
 def finish_backups(service: Any) -> None:
