@@ -69,6 +69,10 @@ func Corrections() []Correction {
 			Risk: "Backups on NFS fail if the export has another group, or they change the group of its files.",
 		},
 		{
+			Name: "backup-limit", Components: []Component{ComponentBackup},
+			Risk: "With 2025.1, the backup service runs out of memory if many backups begin at once.",
+		},
+		{
 			Name: "backup-wait", Components: []Component{ComponentBackup},
 			Risk: "A backup or a restore fails if a volume service restarts meanwhile.",
 		},

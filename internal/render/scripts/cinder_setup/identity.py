@@ -29,7 +29,7 @@ def configuration() -> Any:
     """Read Cinder's files again, because keystonemiddleware defines some of these options differently."""
     conf = cfg.ConfigOpts()
     loading.register_session_conf_options(conf, SECTION)
-    for name in ("auth_url", *USER_OPTIONS, *PROJECT_OPTIONS):
+    for name in ("auth_url", "region_name", *USER_OPTIONS, *PROJECT_OPTIONS):
         conf.register_opt(cfg.StrOpt(name, secret=True), group=SECTION)
     conf(
         [],

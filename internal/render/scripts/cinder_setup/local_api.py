@@ -58,6 +58,10 @@ def add_login(caller: Any) -> None:
     normalize = load("keystonemiddleware.auth_token._request")._normalize_catalog
     caller.auth_token = access.auth_token
     caller.service_catalog = normalize(access.service_catalog.catalog)
+    # Before 2026.1, Cinder takes the first endpoint.
+    region = identity.settings().region_name
+    for service in caller.service_catalog:
+        service["endpoints"].sort(key=lambda endpoint: endpoint.get("region") != region)
 
 
 def call(method: str, path: str, body: Object | None = None) -> Object:

@@ -28,7 +28,8 @@ def in_creating(kind: Any, **filters: str) -> Any:
 
 def end_volumes(before: datetime) -> None:
     for volume in in_creating(load("cinder.objects").VolumeList):
-        if volume.created_at < before:
+        # A volume also has no host between two attempts to create it.
+        if (volume.scheduled_at or volume.created_at) < before:
             volume.conditional_update({"status": "error"}, WITHOUT_HOST)
 
 

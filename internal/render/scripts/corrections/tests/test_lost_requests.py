@@ -48,6 +48,7 @@ class LostRequests(unittest.TestCase):
             backup_row(source(), volume_id=IMPORT_VOLUME_ID),
             row(status="creating"),
             row(status="creating", host=None, created_at=later),
+            row(status="creating", host=None, scheduled_at=later),
         )
         start_scheduler()
         self.assertEqual(set(statuses(*work)), {"creating"})

@@ -20,6 +20,7 @@ from .support import (
     fresh,
     new_driver,
     read,
+    row,
     run,
 )
 
@@ -69,6 +70,16 @@ class Conveniences(unittest.TestCase):
             dispose.assert_not_called()
             database.dispose_engine()
             dispose.assert_called_once()
+
+    def test_backup_limit(self):
+        """The backup fails at its first step, which is within the limit."""
+        semaphore = mock.MagicMock()
+        manager = load_class(CONF.backup_manager)(semaphore=semaphore)
+        manager.service = mock.Mock(side_effect=TimeoutError)
+        volume = row(status="backing-up", previous_status="available")
+        with self.assertRaises(TimeoutError):
+            manager.continue_backup(CONTEXT, backup_row(volume), None)
+        semaphore.__enter__.assert_called_once()
 
     def test_backup_zones(self):
         objects.Service(
