@@ -73,8 +73,8 @@ func (f *fixture) expectService(t *testing.T, name string, want v1alpha1.Service
 	}))
 }
 
-// plugin runs `kubectl cinder` on the hub. Its output must match each regular expression.
-func (f *fixture) plugin(t *testing.T, args string, succeeds bool, patterns ...string) {
+// runPlugin runs `kubectl cinder` on the hub.
+func (f *fixture) runPlugin(t *testing.T, args string) ([]byte, error) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
@@ -82,6 +82,22 @@ func (f *fixture) plugin(t *testing.T, args string, succeeds bool, patterns ...s
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+f.lab.Path("kubeconfig"))
 	out, err := cmd.CombinedOutput()
 	t.Logf("$ kubectl cinder %s\n%s", args, out)
+	return out, err
+}
+
+// expectHealthy runs `kubectl cinder health`. The exports are folders, and so are as full as the disk of the machine.
+func (f *fixture) expectHealthy(t *testing.T) {
+	t.Helper()
+	onlyFullExports := regexp.MustCompile(`^Warning: \d findings?\n(\nWarning: backend nfs-. .* is \d+% full.*\nNext: .*\n)+$`)
+	if out, err := f.runPlugin(t, "health"); err != nil && !onlyFullExports.Match(out) {
+		t.Errorf("the Cinder is not healthy: %v", err)
+	}
+}
+
+// plugin is runPlugin with a check: the output must match each regular expression.
+func (f *fixture) plugin(t *testing.T, args string, succeeds bool, patterns ...string) {
+	t.Helper()
+	out, err := f.runPlugin(t, args)
 	if (err == nil) != succeeds {
 		t.Errorf("the error is %v; want success: %t", err, succeeds)
 	}
@@ -116,7 +132,7 @@ func (f *fixture) showsThatItWorks(t *testing.T) {
 		f.expectService(t, name, v1alpha1.ServiceUp)
 		passed = append(passed, name+" +Passed")
 	}
-	f.plugin(t, "health", true)
+	f.expectHealthy(t)
 	f.testsItself(t, true, passed...)
 
 	url := f.serviceURL(t, render.ReporterName(f.cinder.Name)) + "/report"
@@ -240,7 +256,7 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 	f.expectRepaired(t, began)
 	quota("0")
 	f.delete(t, stuck.resource, stranded.resource)
-	f.plugin(t, "health", true)
+	f.expectHealthy(t)
 
 	harness.Eventually(t, timeout, "the row of the backup service is gone", harness.Seldom(func(context.Context) error {
 		if n := f.sql(t, backupRows); n != "0" {
