@@ -10,6 +10,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -65,12 +66,12 @@ const lateBy = 500 * time.Millisecond
 // a delay.
 type witness struct {
 	asked int
-	// known has the CA bundles of each configuration, starting with the one from lateBy ago.
+	// known has the CA bundles of each configuration that were read within the last lateBy, oldest first.
 	known [2][]trust
 }
 
 type trust struct {
-	since  time.Time
+	readAt time.Time
 	bundle []byte
 }
 
@@ -85,16 +86,10 @@ func (w *witness) ask(ctx context.Context) error {
 		return err
 	}
 	for i, bundle := range trusted {
-		known := w.known[i]
-		if len(known) == 0 || !bytes.Equal(known[len(known)-1].bundle, bundle) {
-			known = append(known, trust{now, bundle})
-		}
-		for len(known) > 1 && now.Sub(known[1].since) >= lateBy {
-			known = known[1:]
-		}
-		w.known[i] = known
+		w.known[i] = append(w.known[i], trust{now, bundle})
+		w.known[i] = slices.DeleteFunc(w.known[i], func(old trust) bool { return now.Sub(old.readAt) > lateBy })
 		roots := x509.NewCertPool()
-		roots.AppendCertsFromPEM(known[0].bundle)
+		roots.AppendCertsFromPEM(w.known[i][0].bundle)
 		dialer := &tls.Dialer{Config: &tls.Config{RootCAs: roots, ServerName: "localhost"}}
 		conn, err := dialer.DialContext(ctx, "tcp", webhooksAt)
 		if err != nil {
