@@ -208,7 +208,8 @@ func TestReplacedCluster_IsUsedOnlyAfterItIsAccepted(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable)
-	f.register("hub")
+	// Without the list of namespaces, the operator would first read the children of all other tests.
+	f.register("hub", func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyNamespaces] = []byte(f.ns) })
 	var system corev1.Namespace
 	if err := suite.hub.Get(t.Context(), client.ObjectKey{Name: metav1.NamespaceSystem}, &system); err != nil {
 		t.Fatal(err)
