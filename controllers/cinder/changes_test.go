@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
 	"c5c3.io/cinder-operator/projection"
@@ -461,6 +462,22 @@ func TestOperatorUpdate_HoldsNoCredential(t *testing.T) {
 			f.awaitUpToDate()
 		})
 	}
+}
+
+// Version 0.1.0 wrote digests without a key. The scheduler has an outdated credential, so it cannot wait.
+func TestOperatorUpdate_ComparesDigestsWithoutAKey(t *testing.T) {
+	f := withClosedWindow(t)
+	f.pause()
+	connection := &corev1.Secret{}
+	f.awaitChild(connection, render.DBConnectionName("cinder"))
+	for name, credential := range map[string]string{"cinder-backup": string(connection.Data[render.KeyConnection]), "cinder-scheduler": "outdated"} {
+		d := f.deployment(name)
+		d.Spec.Template.Annotations[render.AnnotationDBConnectionHash] = render.Digest(credential)
+		f.updateAsAnEarlierOperator(d)
+	}
+	f.recordedByAnEarlierOperator()
+	f.resume()
+	f.awaitWaitingUpdate("backup")
 }
 
 func TestOperatorUpdate_WaitsBesideAChangeThatNeverEnds(t *testing.T) {

@@ -85,7 +85,7 @@ func digestOf(d *appsv1.Deployment) string {
 // have been rotated before this operator first saw the Cinder.
 func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
 	for _, key := range []string{render.AnnotationDBConnectionHash, render.AnnotationTransportURLHash, render.AnnotationAuthtokenHash} {
-		if was, is := old.Annotations[key], intent.Annotations[key]; was != "" && is != "" && was != is {
+		if was, is := old.Annotations[key], intent.Annotations[key]; was != "" && is != "" && !p.SameCredential(was, is) {
 			return false, nil
 		}
 	}

@@ -137,7 +137,19 @@ func (p *Pass) Digest(ctx context.Context, credential string) (string, error) {
 	if p.Cinder.Paused() {
 		return "", nil
 	}
-	return p.Scope.Digest(ctx, []byte(credential))
+	digest, err := p.Scope.Digest(ctx, []byte(credential))
+	if err != nil {
+		return "", err
+	}
+	p.keyedDigests.Store(render.Digest(credential), digest)
+	return digest, nil
+}
+
+// SameCredential reports whether the digest in a pod template and a result of Digest stand for the same credential.
+// The templates of version 0.1.0 have digests without a key.
+func (p *Pass) SameCredential(inTemplate, digest string) bool {
+	keyed, _ := p.keyedDigests.Load(inTemplate)
+	return inTemplate == digest || keyed == digest
 }
 
 // GetLive reads an object of the Cinder's namespace from the API server. found is false if it does

@@ -62,6 +62,8 @@ type Pass struct {
 	events  *eventBuffer
 	// reported has the types of the conditions that this pass has set, and causes their causes.
 	reported, causes *sync.Map
+	// keyedDigests has the results of Digest, by the digest without a key.
+	keyedDigests *sync.Map
 	// requeue is the shortest requeue interval that a step asked for; zero for none.
 	requeue time.Duration
 }
@@ -70,7 +72,7 @@ type Pass struct {
 func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
 	return &Pass{
 		Env: e, Cinder: cr, Target: target, Stored: slices.Clone(cr.Status.Conditions),
-		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{},
+		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{}, keyedDigests: &sync.Map{},
 		Keep: func(context.Context, *appsv1.Deployment) (*appsv1.Deployment, error) { return nil, nil },
 	}
 }
