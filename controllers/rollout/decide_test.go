@@ -465,7 +465,7 @@ func TestDecide_Skipping(t *testing.T) {
 			f.change("a1 b1", "new")
 			f.wait(settle)
 			f.set("a1", v1alpha1.ChangeWaitingForIdle)
-			f.wait(longestWait)
+			f.wait(longestWait + lateSlotTime)
 			f.overrule()
 			f.want(progressing, "b1")
 			f.finish("b1")
@@ -475,11 +475,21 @@ func TestDecide_Skipping(t *testing.T) {
 			f.change("a1 a2 b1", "new")
 			f.wait(settle)
 			f.set("a1", v1alpha1.ChangeWaitingForIdle)
-			f.wait(defaultProgressDeadline)
+			f.wait(defaultProgressDeadline + lateSlotTime)
 			f.want(progressing, "a2")
 			f.set("a2", v1alpha1.ChangeWaitingForIdle)
 			f.wait(day)
 			f.want(progressing, "a2")
+		}},
+		{"a change that begins as its go-ahead ends is still alone", "a1 a2", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 a2", "new")
+			f.wait(settle)
+			f.want(progressing, "a1")
+			f.wait(defaultProgressDeadline)
+			f.want(progressing, "")
+			f.begin("a1")
+			f.wait(lateSlotTime)
+			f.wantCounts(counts{Updating: 1, Waiting: 1})
 		}},
 		{"an edit does not extend the wait for running work", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.change("b1", "")

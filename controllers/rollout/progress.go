@@ -17,6 +17,9 @@ const (
 	longestWait = 8 * 24 * time.Hour
 	// unhealthySlotTime is how long a Cinder that was unhealthy before keeps its slot. Its change may never end.
 	unhealthySlotTime = 5 * time.Minute
+	// lateSlotTime is how long a Cinder keeps its slot after its go-ahead has expired. It may have used the
+	// go-ahead in the last moment, and its status shows that only later.
+	lateSlotTime = time.Minute
 )
 
 // advance brings the record of one Cinder up to date with its status. It gives no go-ahead.
@@ -117,17 +120,12 @@ func (d *decision) advanceWaiting(m *member) {
 		m.mark(unhealthy, m.unhealthyBefore(d.now))
 	}
 	if m.State == updating && m.mayBegin() && !d.halts(m) {
-		end := m.since().Add(m.wave.deadline)
-		if m.in(v1alpha1.ChangeWaitingForIdle) || m.Why == whyIdle {
-			m.Why, m.Turn = whyIdle, cmp.Or(m.Turn, m.Since)
-			if !d.crowded {
-				end = m.turnEnd()
-			}
+		if !m.has(late) {
+			d.expireGoAhead(m)
 		}
-		if !d.reached(end) || !d.warm(m.wave) {
+		if !m.has(late) || !d.reached(m.since().Add(lateSlotTime)) {
 			return
 		}
-		m.mark(late, true)
 	}
 	// A go-ahead that is not used now must not let the change begin later, beyond the limits.
 	m.mark(goAhead, false)
@@ -143,6 +141,22 @@ func (d *decision) advanceWaiting(m *member) {
 		if m.change.Since.After(d.newest) {
 			d.newest = m.change.Since.Time
 		}
+	}
+}
+
+// expireGoAhead takes back a go-ahead that the Cinder has not used in time.
+func (d *decision) expireGoAhead(m *member) {
+	end := m.since().Add(m.wave.deadline)
+	if m.in(v1alpha1.ChangeWaitingForIdle) || m.Why == whyIdle {
+		m.Why, m.Turn = whyIdle, cmp.Or(m.Turn, m.Since)
+		if !d.crowded {
+			end = m.turnEnd()
+		}
+	}
+	if d.reached(end) && d.warm(m.wave) {
+		m.mark(goAhead, false)
+		m.mark(late, true)
+		m.Why, m.Since = whyLate, unix(d.now)
 	}
 }
 

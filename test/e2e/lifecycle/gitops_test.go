@@ -123,7 +123,10 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	g.expect("Healthy", first, second, added, canary, region, rollout)
 	lab.WaitFor(t, harness.ReadyTimeout, added, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse})
 
-	g.edit("rollout/rollout.yaml", "settleTime: 5m", "settleTime: 0s\n  progressDeadline: 1s")
+	g.edit("rollout/rollout.yaml", "settleTime: 5m", "settleTime: 0s")
+	g.push()
+	lab.WaitFor(t, harness.RolloutTimeout, canary, harness.UpToDate(v1alpha1.ReasonChangeInProgress))
+	g.edit("rollout/rollout.yaml", "settleTime: 0s", "settleTime: 0s\n  progressDeadline: 1s")
 	g.push()
 	g.expect("Degraded", rollout)
 	g.expect("Progressing", canary)

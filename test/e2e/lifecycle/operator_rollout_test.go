@@ -57,6 +57,11 @@ func (u *operatorUpdate) holdUpdate() (r *updateRollout, release func()) {
 func (r *updateRollout) waitForFirstCinder() {
 	r.Helper()
 	r.waitFor("begins with one Cinder", v1alpha1.RolloutProgressing, v1alpha1.RolloutCounts{Updating: 1, Waiting: 5})
+	for _, c := range r.cinders {
+		if harness.RolloutState(&r.rollout.Status, c) == v1alpha1.RolloutCinderUpdating {
+			r.lab.WaitFor(r, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonChangeInProgress))
+		}
+	}
 	r.expectUntouched()
 }
 
