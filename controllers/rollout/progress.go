@@ -121,7 +121,7 @@ func (d *decision) advanceWaiting(m *member) {
 	}
 	if m.State == updating && m.mayBegin() && !d.halts(m) {
 		if !m.has(late) {
-			d.expireGoAhead(m)
+			d.expireGoAheadIfLate(m)
 		}
 		if !m.has(late) || !d.reached(m.since().Add(lateSlotTime)) {
 			return
@@ -144,8 +144,8 @@ func (d *decision) advanceWaiting(m *member) {
 	}
 }
 
-// expireGoAhead takes back a go-ahead that the Cinder has not used in time.
-func (d *decision) expireGoAhead(m *member) {
+// expireGoAheadIfLate takes back a go-ahead that the Cinder has not used in time.
+func (d *decision) expireGoAheadIfLate(m *member) {
 	end := m.since().Add(m.wave.deadline)
 	if m.in(v1alpha1.ChangeWaitingForIdle) || m.Why == whyIdle {
 		m.Why, m.Turn = whyIdle, cmp.Or(m.Turn, m.Since)

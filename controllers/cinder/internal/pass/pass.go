@@ -62,7 +62,7 @@ type Pass struct {
 	events  *eventBuffer
 	// reported has the types of the conditions that this pass has set, and causes their causes.
 	reported, causes *sync.Map
-	// keyedDigests has the results of Digest, by the digest without a key.
+	// keyedDigests maps the plain SHA-256 of each credential to its keyed digest. See SameCredential.
 	keyedDigests *sync.Map
 	// requeue is the shortest requeue interval that a step asked for; zero for none.
 	requeue time.Duration
