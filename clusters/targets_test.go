@@ -350,6 +350,38 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 	eventually(t, 15*time.Second, func(context.Context) error { return target.CheckSpace(full) })
 }
 
+// Each Cinder has the same scripts. Together, the copies here are larger than the limit.
+func TestCheckSpace_CountsEqualScriptsOnce(t *testing.T) {
+	scripts := map[string]string{}
+	for i := range 100 {
+		name := fmt.Sprintf("script-%02d", i)
+		scripts[name] = strings.Repeat(name, 400)
+	}
+	connect := func() Target {
+		f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Objects = 2048 })
+		f.register("edge", kubeconfig(t, targetConfig, ""))
+		return f.connected("edge")
+	}
+	watching := connect()
+	ns := newNamespace(t, targetAdmin)
+	for i := range 30 {
+		files := child(t, ns, fmt.Sprintf("scripts-%d", i))
+		files.Data = scripts
+		if err := targetAdmin.Update(t.Context(), files); err != nil {
+			t.Fatal(err)
+		}
+	}
+	last := client.ObjectKeyFromObject(child(t, ns, "last"))
+	for source, target := range map[string]Target{"a watch": watching, "a list": connect()} {
+		eventually(t, 15*time.Second, func(ctx context.Context) error {
+			return target.Client().Get(ctx, last, &corev1.ConfigMap{})
+		})
+		if err := target.CheckSpace(ns); err != nil {
+			t.Errorf("objects from %s: %v", source, err)
+		}
+	}
+}
+
 func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	f := newFleet(t)
 	target := f.hubTarget()

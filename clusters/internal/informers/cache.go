@@ -229,7 +229,7 @@ func (c *Cache) ObjectCounts() map[string]int {
 			if i.role == roleInput {
 				kind += "Metadata"
 			}
-			counts[kind] += i.count
+			counts[kind] += i.stored.objects
 		}
 	}
 	return counts

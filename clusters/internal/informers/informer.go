@@ -69,12 +69,11 @@ type informer struct {
 	// cache.mu guards the fields below.
 	synced bool  // a watch has followed a list, and the cluster has refused no call since then
 	err    error // of the last list or watch call
-	// count is the number of stored objects, stored the sum of their weights, and storedIn that sum in
-	// each namespace.
-	count, stored int
-	storedIn      map[string]int
-	// listed is the weight of a list that is not complete. The store gets its objects only at the end.
-	listed int
+	// stored is the usage of all stored objects, and storedIn that of each namespace.
+	stored   usage
+	storedIn map[string]usage
+	// listed is the usage of a list that is not complete. The store gets its objects only at the end.
+	listed usage
 	// contents are the Secrets or ConfigMaps that callers have read, by name.
 	contents map[string]*cachedContent
 }
@@ -90,7 +89,7 @@ func (c *Cache) newInformer(gvk schema.GroupVersionKind, example client.Object, 
 	i := &informer{
 		cache: c, gvk: gvk, example: example, namespace: namespace, role: role, pageSize: pageSize,
 		objects:   toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers),
-		watchRate: flowcontrol.NewTokenBucketRateLimiter(1, WatchBurst), storedIn: map[string]int{}, contents: map[string]*cachedContent{},
+		watchRate: flowcontrol.NewTokenBucketRateLimiter(1, WatchBurst), storedIn: map[string]usage{}, contents: map[string]*cachedContent{},
 	}
 	c.all.Insert(i)
 	return i
@@ -160,7 +159,7 @@ func (i *informer) send(ctx context.Context, repeat bool, call func() error) (re
 		if ctx.Err() != nil || err == nil {
 			return repeated, err
 		}
-		i.update(func() { i.err, i.synced, i.listed = err, i.synced && !isRefused(err), 0 })
+		i.update(func() { i.err, i.synced, i.listed = err, i.synced && !isRefused(err), usage{} })
 		if !repeat || !isRefused(err) {
 			return repeated, err
 		}
@@ -216,16 +215,20 @@ func (i *informer) list(ctx context.Context, opts metav1.ListOptions) (runtime.O
 	if err != nil {
 		return nil, err
 	}
-	sum := 0
+	var items []*cached
 	err = meta.EachListItem(page, func(obj runtime.Object) error {
 		i.strip(obj)
-		sum += weight(obj)
+		items = append(items, newCached(obj.(client.Object)))
 		return nil
 	})
 	i.update(func() {
-		i.listed += max(sum, int(minPageWeight*i.pageSize/pageSize), 1)
+		atLeast := i.listed.objectWeight + max(int(minPageWeight*i.pageSize/pageSize), 1)
+		for _, item := range items {
+			i.listed.add(item)
+		}
+		i.listed.objectWeight = max(i.listed.objectWeight, atLeast)
 		if i.cache.checkLimit(); page.GetContinue() == "" {
-			i.listed, i.pageSize = 0, pageSize // Replace counts the objects
+			i.listed, i.pageSize = usage{}, pageSize // Replace counts the objects
 		}
 		if !isRefused(i.err) { // the watch may still be refused
 			i.err = nil

@@ -4,11 +4,10 @@
 package informers
 
 import (
+	"cmp"
 	"errors"
 	"reflect"
-	"unique"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -21,15 +20,6 @@ import (
 
 // labelIndex is the name of the index by namespace and Options.IndexedLabel.
 const labelIndex = "label"
-
-// cached is an object in the store of an informer. It never changes.
-type cached struct {
-	client.Object
-	weight int
-	// files are the values of a ConfigMap. Most are scripts that all Cinders have. As long as a handle
-	// exists, equal values share their memory.
-	files []unique.Handle[string]
-}
 
 // get returns a stored object, or nil.
 func (i *informer) get(key client.ObjectKey) *cached {
@@ -45,20 +35,11 @@ func (i *informer) Add(obj any) error { return i.Update(obj) }
 func (i *informer) Update(obj any) error {
 	i.strip(obj.(client.Object))
 	// The slices of a copy have no free capacity, unlike those that a decoder has grown.
-	now := &cached{Object: obj.(client.Object).DeepCopyObject().(client.Object)}
-	if configMap, ok := now.Object.(*corev1.ConfigMap); ok {
-		for name, text := range configMap.Data {
-			file := unique.Make(text)
-			configMap.Data[name], now.files = file.Value(), append(now.files, file)
-		}
-	}
-	now.weight = weight(now.Object)
+	now := newCached(obj.(client.Object).DeepCopyObject().(client.Object))
 	old, ev := i.get(client.ObjectKeyFromObject(now)), target.Event{Cluster: i.cache.Name(), Object: now.Object}
 	err := i.objects.Update(now)
-	if old == nil {
-		i.account(now, 1, now.weight)
-	} else {
-		i.account(now, 0, now.weight-old.weight)
+	i.account(old, now)
+	if old != nil {
 		ev.Old = old.Object
 	}
 	if old == nil || i.changed(ev.Old, ev.Object) {
@@ -79,7 +60,7 @@ func (i *informer) remove(last client.Object) error {
 		return nil
 	}
 	err := i.objects.Delete(old)
-	i.account(old, -1, -old.weight)
+	i.account(old, nil)
 	i.cache.opts.Connection.Emit(target.Event{Cluster: i.cache.Name(), Object: last, Deleted: true})
 	return err
 }
@@ -104,16 +85,26 @@ func (i *informer) Replace(list []any, _ string) (err error) {
 // Resync implements cache.ReflectorStore.
 func (*informer) Resync() error { return nil }
 
-// account records that the number of objects and their weight have grown, because obj has changed.
-func (i *informer) account(obj client.Object, count, growth int) {
+// account records that now has replaced old in the store. old is nil for a new object, and now for a
+// deleted one.
+func (i *informer) account(old, now *cached) {
 	i.cache.mu.Lock()
 	defer i.cache.mu.Unlock()
-	i.count, i.stored = i.count+count, i.stored+growth
-	if i.storedIn[obj.GetNamespace()] += growth; i.storedIn[obj.GetNamespace()] == 0 {
-		delete(i.storedIn, obj.GetNamespace())
+	key := client.ObjectKeyFromObject(cmp.Or(now, old))
+	before := i.stored.weight()
+	i.stored.remove(old)
+	i.stored.add(now)
+
+	inNamespace := i.storedIn[key.Namespace]
+	inNamespace.remove(old)
+	inNamespace.add(now)
+	i.storedIn[key.Namespace] = inNamespace
+	if inNamespace.objects == 0 {
+		delete(i.storedIn, key.Namespace)
 	}
-	delete(i.contents, obj.GetName())
-	if growth > 0 {
+
+	delete(i.contents, key.Name)
+	if i.stored.weight() > before {
 		i.cache.checkLimit()
 	}
 }

@@ -17,7 +17,9 @@ const weightUnit = 4 << 10
 
 // weight returns how often an object counts towards Options.MaxObjects. If each object counted
 // once, a cluster could fill the operator's memory with a few thousand large objects.
-func weight(obj any) int { return 1 + memorySize(reflect.ValueOf(obj))/weightUnit }
+func weight(obj any) int { return weightOfSize(memorySize(reflect.ValueOf(obj))) }
+
+func weightOfSize(bytes int) int { return 1 + bytes/weightUnit }
 
 // TooManyObjects returns the error for a cluster whose caches exceed the limit.
 func TooManyObjects(limit int) error {
@@ -27,8 +29,9 @@ func TooManyObjects(limit int) error {
 // count returns the weight of all cached objects, and of those in one namespace. The caller holds mu.
 func (c *Cache) count(namespace string) (total, inNamespace int) {
 	for i := range c.all {
-		total += max(i.stored, i.listed) // a new list replaces the stored objects
-		inNamespace += i.storedIn[namespace]
+		total += max(i.stored.weight(), i.listed.weight()) // a new list replaces the stored objects
+		own := i.storedIn[namespace]
+		inNamespace += own.weight()
 	}
 	return total, inNamespace
 }

@@ -44,6 +44,9 @@ func TestWeight_FollowsTheStoredObjects(t *testing.T) {
 		{sized("two", 3), false, 12, 9, 0},
 		{sized("two", 4), false, 13, 9, 1},
 		{sized("one", 8), false, 12, 8, 1},
+		// A script counts once for the cluster, and once for each namespace, until its last copy is gone.
+		{sized("two", 8), false, 9, 8, 1},
+		{sized("two", 4), false, 12, 8, 1},
 		// A deletion frees what was stored, whatever the event contains.
 		{sized("one", 100), true, 4, 0, 1},
 		{sized("two", 1), true, 0, 0, 1},
@@ -59,8 +62,8 @@ func TestWeight_FollowsTheStoredObjects(t *testing.T) {
 			t.Errorf("step %d: the weight is %d, and %d in one namespace; %d failures, %d events", n, total, inOne, conn.failures, conn.events)
 		}
 	}
-	if i.count+len(i.storedIn) != 0 {
-		t.Errorf("all objects are gone, but %v and %v remain", i.count, i.storedIn)
+	if i.stored.objects+len(i.stored.copies)+len(i.storedIn) != 0 {
+		t.Errorf("all objects are gone, but %v and %v remain", i.stored, i.storedIn)
 	}
 }
 
@@ -96,8 +99,8 @@ func TestStore_ReportsWhatANewListChanges(t *testing.T) {
 		{object("same", "1"), object("changed", "2"), object("new", "2")},
 	} {
 		conn.events = 0
-		if err := i.Replace(list, ""); err != nil || conn.events != 3 || i.count != 3 {
-			t.Errorf("%d events and %d objects, want 3 of each: %v", conn.events, i.count, err)
+		if err := i.Replace(list, ""); err != nil || conn.events != 3 || i.stored.objects != 3 {
+			t.Errorf("%d events and %d objects, want 3 of each: %v", conn.events, i.stored.objects, err)
 		}
 	}
 }

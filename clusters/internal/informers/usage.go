@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package informers
+
+import (
+	"reflect"
+	"unique"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+const (
+	// minFileSize is the size from which sharing a value saves more memory than it costs.
+	minFileSize = 256
+	// maxScriptSize is the size up to which equal files count only once. A list still transfers each
+	// copy, so a tenant with many large copies could keep the cluster from connecting.
+	maxScriptSize = 32 << 10
+)
+
+// file is a value of a ConfigMap. Most are scripts that all Cinders have. As long as a handle exists,
+// equal values share their memory.
+type file = unique.Handle[string]
+
+// sharedSize returns the bytes of a file that count once for all its copies.
+func sharedSize(f file) int {
+	if size := len(f.Value()); size <= maxScriptSize {
+		return size
+	}
+	return 0
+}
+
+// cached is an object that an informer keeps in memory. It never changes.
+type cached struct {
+	client.Object
+	// weight does not include the sharedSize of the files.
+	weight int
+	files  []file
+}
+
+// newCached weighs obj, and replaces its files with shared ones.
+func newCached(obj client.Object) *cached {
+	var files []file
+	size := memorySize(reflect.ValueOf(obj))
+	if configMap, ok := obj.(*corev1.ConfigMap); ok {
+		for name, text := range configMap.Data {
+			if len(text) < minFileSize {
+				continue
+			}
+			f := unique.Make(text)
+			configMap.Data[name] = f.Value()
+			files = append(files, f)
+			size -= sharedSize(f)
+		}
+	}
+	return &cached{Object: obj, weight: weightOfSize(size), files: files}
+}
+
+// usage counts and weighs a set of objects. The zero value is the empty set.
+type usage struct {
+	objects      int
+	objectWeight int
+	sharedBytes  int
+	copies       map[file]int
+}
+
+func (u *usage) weight() int { return u.objectWeight + u.sharedBytes/weightUnit }
+
+// add adds an object, unless it is nil.
+func (u *usage) add(obj *cached) {
+	if obj == nil {
+		return
+	}
+	u.objects++
+	u.objectWeight += obj.weight
+	for _, f := range obj.files {
+		if u.copies == nil {
+			u.copies = map[file]int{}
+		}
+		if u.copies[f] == 0 {
+			u.sharedBytes += sharedSize(f)
+		}
+		u.copies[f]++
+	}
+}
+
+// remove undoes add.
+func (u *usage) remove(obj *cached) {
+	if obj == nil {
+		return
+	}
+	u.objects--
+	u.objectWeight -= obj.weight
+	for _, f := range obj.files {
+		u.copies[f]--
+		if u.copies[f] == 0 {
+			u.sharedBytes -= sharedSize(f)
+			delete(u.copies, f)
+		}
+	}
+}
