@@ -30,7 +30,9 @@ const (
 // Cinders in the namespace, and the patches that a restarted operator sends. Each operator has its own
 // lab, because it would replace the pods of the other one.
 func BenchmarkUnchangedPass(b *testing.B) {
-	sizes := []int{100, 500}
+	const few, many = 100, 500
+	// Older operators have no space for so many Cinders in one namespace.
+	sizes := map[string][]int{"base": {few}, "now": {few, many}}
 	base := map[int]float64{}
 	for _, p := range programs(b) {
 		b.Run(p.name, func(b *testing.B) {
@@ -39,7 +41,7 @@ func BenchmarkUnchangedPass(b *testing.B) {
 			op := p.start(b)
 			var fleet []*v1alpha1.Cinder
 			cpu := map[int]float64{}
-			for _, size := range sizes {
+			for _, size := range sizes[p.name] {
 				for i := len(fleet); i < size; i++ {
 					fleet = append(fleet, newCinder(b, ns, i))
 					deploy(b, fleet[i])
@@ -64,7 +66,9 @@ func BenchmarkUnchangedPass(b *testing.B) {
 					results.report(b, fmt.Sprint("now/base-", size), cpu[size]/base[size])
 				}
 			}
-			results.report(b, "growth", cpu[sizes[1]]/cpu[sizes[0]])
+			if cpu[many] > 0 {
+				results.report(b, "growth", cpu[many]/cpu[few])
+			}
 			base = cpu
 		})
 	}
