@@ -11,7 +11,6 @@ import (
 
 	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -215,12 +214,7 @@ func (i *informer) list(ctx context.Context, opts metav1.ListOptions) (runtime.O
 	if err != nil {
 		return nil, err
 	}
-	var items []*cached
-	err = meta.EachListItem(page, func(obj runtime.Object) error {
-		i.strip(obj)
-		items = append(items, newCached(obj.(client.Object)))
-		return nil
-	})
+	items, err := i.compactPage(page)
 	i.update(func() {
 		atLeast := i.listed.objectWeight + max(int(minPageWeight*i.pageSize/pageSize), 1)
 		for _, item := range items {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"reflect"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -33,9 +34,7 @@ func (i *informer) Add(obj any) error { return i.Update(obj) }
 
 // Update implements cache.ReflectorStore.
 func (i *informer) Update(obj any) error {
-	i.strip(obj.(client.Object))
-	// The slices of a copy have no free capacity, unlike those that a decoder has grown.
-	now := newCached(obj.(client.Object).DeepCopyObject().(client.Object))
+	now := i.compact(obj.(client.Object))
 	old, ev := i.get(client.ObjectKeyFromObject(now)), target.Event{Cluster: i.cache.Name(), Object: now.Object}
 	err := i.objects.Update(now)
 	i.account(old, now)
@@ -107,6 +106,28 @@ func (i *informer) account(old, now *cached) {
 	if i.stored.weight() > before {
 		i.cache.checkLimit()
 	}
+}
+
+// compact returns an object in the form that stays in memory.
+func (i *informer) compact(obj runtime.Object) *cached {
+	i.strip(obj)
+	// The slices of a copy have no free capacity, unlike those that a decoder has grown.
+	return newCached(obj.DeepCopyObject().(client.Object))
+}
+
+// compactPage replaces the objects of a page with compact ones, and returns them. They must not weigh
+// more than in the store, or a new connection would refuse what the last one has accepted.
+func (i *informer) compactPage(page client.ObjectList) ([]*cached, error) {
+	objects, err := meta.ExtractList(page)
+	if err != nil {
+		return nil, err
+	}
+	items := make([]*cached, len(objects))
+	for n, obj := range objects {
+		items[n] = i.compact(obj)
+		objects[n] = items[n].Object
+	}
+	return items, meta.SetList(page, objects)
 }
 
 // strip removes the fields that the operator does not read.

@@ -4,6 +4,7 @@
 package informers
 
 import (
+	"maps"
 	"reflect"
 	"unique"
 
@@ -12,10 +13,10 @@ import (
 )
 
 const (
-	// minFileSize is the size from which sharing a value saves more memory than it costs.
-	minFileSize = 256
+	// sharingCost is the memory in bytes that it takes to share a file. Smaller values are not shared.
+	sharingCost = 256
 	// maxScriptSize is the size up to which equal files count only once. A list still transfers each
-	// copy, so a tenant with many large copies could keep the cluster from connecting.
+	// copy, so many Cinders with the same large file could keep the cluster from connecting.
 	maxScriptSize = 32 << 10
 )
 
@@ -45,7 +46,7 @@ func newCached(obj client.Object) *cached {
 	size := memorySize(reflect.ValueOf(obj))
 	if configMap, ok := obj.(*corev1.ConfigMap); ok {
 		for name, text := range configMap.Data {
-			if len(text) < minFileSize {
+			if len(text) < sharingCost {
 				continue
 			}
 			f := unique.Make(text)
@@ -63,9 +64,13 @@ type usage struct {
 	objectWeight int
 	sharedBytes  int
 	copies       map[file]int
+	// deleted is the number of keys that were deleted from copies. A map keeps their memory.
+	deleted int
 }
 
-func (u *usage) weight() int { return u.objectWeight + u.sharedBytes/weightUnit }
+func (u *usage) weight() int {
+	return u.objectWeight + (u.sharedBytes+len(u.copies)*sharingCost)/weightUnit
+}
 
 // add adds an object, unless it is nil.
 func (u *usage) add(obj *cached) {
@@ -97,6 +102,11 @@ func (u *usage) remove(obj *cached) {
 		if u.copies[f] == 0 {
 			u.sharedBytes -= sharedSize(f)
 			delete(u.copies, f)
+			u.deleted++
 		}
+	}
+	if u.deleted > len(u.copies) {
+		u.copies = maps.Collect(maps.All(u.copies))
+		u.deleted = 0
 	}
 }

@@ -4,6 +4,7 @@
 package informers
 
 import (
+	"fmt"
 	"runtime"
 	"strconv"
 	"strings"
@@ -85,6 +86,45 @@ func TestStore_SharesTheFilesOfConfigMaps(t *testing.T) {
 	if copies.Len() != 1 {
 		t.Errorf("the script is in memory %d times", copies.Len())
 	}
+}
+
+func TestCompactPage_DropsTheFreeCapacityOfSlices(t *testing.T) {
+	page := &corev1.ConfigMapList{Items: make([]corev1.ConfigMap, 1)}
+	page.Items[0].Finalizers = make([]string, 1, weightUnit)
+	items, err := (&informer{}).compactPage(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if items[0].weight != 1 || weight(page) != 1 {
+		t.Errorf("the object weighs %d and its page %d, want 1", items[0].weight, weight(page))
+	}
+}
+
+func TestUsage_CountsAndFreesItsOwnMemory(t *testing.T) {
+	const files = 100_000
+	data := map[string]string{}
+	for n := range files {
+		data[strconv.Itoa(n)] = fmt.Sprintf("%0*d", sharingCost, n)
+	}
+	obj := newCached(&corev1.ConfigMap{Data: data})
+	heap := func() int64 {
+		var stats runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&stats)
+		return int64(stats.HeapAlloc)
+	}
+	before := heap()
+	used := &usage{}
+	used.add(obj)
+	if counted, took := (used.weight()-weight(obj.Object))*weightUnit, heap()-before; int64(counted) < took {
+		t.Errorf("sharing takes %d bytes, and counts as %d", took, counted)
+	}
+	used.remove(obj)
+	if kept := heap() - before; kept > 1<<20 {
+		t.Errorf("%d bytes remain", kept)
+	}
+	runtime.KeepAlive(used)
+	runtime.KeepAlive(obj)
 }
 
 func TestStore_ReportsWhatANewListChanges(t *testing.T) {
