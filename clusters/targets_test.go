@@ -229,11 +229,11 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 				if _, err := on.Inputs().Secret(ctx, key); !apierrors.IsNotFound(err) {
 					return fmt.Errorf("%w: %w", errNotYet, err)
 				}
+				if contentsOf(inputsOf(t, on.Target)) != 0 {
+					return errors.New("the content of a deleted Secret is kept")
+				}
 				return nil
 			})
-			if contentsOf(inputsOf(t, on.Target)) != 0 {
-				t.Error("the content of a deleted Secret is kept")
-			}
 		})
 	}
 }
