@@ -215,12 +215,12 @@ func (i *informer) list(ctx context.Context, opts metav1.ListOptions) (runtime.O
 		return nil, err
 	}
 	items, err := i.compactPage(page)
+	if err != nil {
+		return nil, err
+	}
+	minWeight := max(int(minPageWeight*i.pageSize/pageSize), 1)
 	i.update(func() {
-		atLeast := i.listed.objectWeight + max(int(minPageWeight*i.pageSize/pageSize), 1)
-		for _, item := range items {
-			i.listed.add(item)
-		}
-		i.listed.objectWeight = max(i.listed.objectWeight, atLeast)
+		i.listed.addPage(items, minWeight)
 		if i.cache.checkLimit(); page.GetContinue() == "" {
 			i.listed, i.pageSize = usage{}, pageSize // Replace counts the objects
 		}
@@ -228,7 +228,7 @@ func (i *informer) list(ctx context.Context, opts metav1.ListOptions) (runtime.O
 			i.err = nil
 		}
 	})
-	return page, err
+	return page, nil
 }
 
 // readPage asks for fewer objects if a page is too large or too slow. Otherwise the large objects of one

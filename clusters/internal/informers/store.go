@@ -84,19 +84,19 @@ func (i *informer) Replace(list []any, _ string) (err error) {
 // Resync implements cache.ReflectorStore.
 func (*informer) Resync() error { return nil }
 
-// account records that now has replaced old in the store. old is nil for a new object, and now for a
-// deleted one.
-func (i *informer) account(old, now *cached) {
+// account updates the usage after a change of the store. removed is nil if the object is new. added is
+// nil if the object was deleted.
+func (i *informer) account(removed, added *cached) {
 	i.cache.mu.Lock()
 	defer i.cache.mu.Unlock()
-	key := client.ObjectKeyFromObject(cmp.Or(now, old))
+	key := client.ObjectKeyFromObject(cmp.Or(added, removed))
 	before := i.stored.weight()
-	i.stored.remove(old)
-	i.stored.add(now)
+	i.stored.remove(removed)
+	i.stored.add(added)
 
 	inNamespace := i.storedIn[key.Namespace]
-	inNamespace.remove(old)
-	inNamespace.add(now)
+	inNamespace.remove(removed)
+	inNamespace.add(added)
 	i.storedIn[key.Namespace] = inNamespace
 	if inNamespace.objects == 0 {
 		delete(i.storedIn, key.Namespace)

@@ -15,8 +15,8 @@ import (
 const (
 	// sharingCost is the memory in bytes that it takes to share a file. Smaller values are not shared.
 	sharingCost = 256
-	// maxScriptSize is the size up to which equal files count only once. A list still transfers each
-	// copy, so many Cinders with the same large file could keep the cluster from connecting.
+	// maxScriptSize is the size up to which equal files count only once. Each copy of a larger file
+	// counts, because a list transfers all copies and must end in time.
 	maxScriptSize = 32 << 10
 )
 
@@ -88,6 +88,15 @@ func (u *usage) add(obj *cached) {
 		}
 		u.copies[f]++
 	}
+}
+
+// addPage adds the objects of one page of a list. Together they weigh at least minWeight.
+func (u *usage) addPage(objects []*cached, minWeight int) {
+	before := u.objectWeight
+	for _, obj := range objects {
+		u.add(obj)
+	}
+	u.objectWeight = max(u.objectWeight, before+minWeight)
 }
 
 // remove undoes add.

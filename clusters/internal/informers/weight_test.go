@@ -107,20 +107,16 @@ func TestUsage_CountsAndFreesItsOwnMemory(t *testing.T) {
 		data[strconv.Itoa(n)] = fmt.Sprintf("%0*d", sharingCost, n)
 	}
 	obj := newCached(&corev1.ConfigMap{Data: data})
-	heap := func() int64 {
-		var stats runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&stats)
-		return int64(stats.HeapAlloc)
-	}
-	before := heap()
+	before := servertest.HeapInUse()
 	used := &usage{}
 	used.add(obj)
-	if counted, took := (used.weight()-weight(obj.Object))*weightUnit, heap()-before; int64(counted) < took {
+	took := servertest.HeapInUse() - before
+	counted := int64(used.weight()-weight(obj.Object)) * weightUnit
+	if counted < took {
 		t.Errorf("sharing takes %d bytes, and counts as %d", took, counted)
 	}
 	used.remove(obj)
-	if kept := heap() - before; kept > 1<<20 {
+	if kept := servertest.HeapInUse() - before; kept > 1<<20 {
 		t.Errorf("%d bytes remain", kept)
 	}
 	runtime.KeepAlive(used)

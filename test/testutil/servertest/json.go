@@ -60,25 +60,27 @@ func CheckDecodedSize(t *testing.T, name, content string, accept func(decoded an
 	if !soak.Enabled() {
 		t.Skip(`this test measures memory; "make soak" runs it`)
 	}
-	inUse := func() int64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.GC() // a sync.Pool frees its content at the second collection
-		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc)
-	}
 	var took int64
 	for range 3 {
-		before := inUse()
+		before := HeapInUse()
 		var decoded any = &appsv1.DeploymentList{}
 		if strings.Contains(name, "custom") {
 			decoded = &unstructured.Unstructured{}
 		}
 		_ = json.Unmarshal([]byte(content), decoded) // a decoder keeps what it has read before an error
-		took = inUse() - before
+		took = HeapInUse() - before
 		if runtime.KeepAlive(decoded); accept(decoded, took) {
 			return
 		}
 	}
 	t.Errorf("%s: the estimate is wrong; %d bytes take %d after decoding", name, len(content), took)
+}
+
+// HeapInUse collects the garbage, and returns the bytes that remain on the heap.
+func HeapInUse() int64 {
+	runtime.GC()
+	runtime.GC() // a sync.Pool frees its content at the second collection
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	return int64(stats.HeapAlloc)
 }
