@@ -267,8 +267,9 @@ ALL_RELEASES_TEST = images="$$(test/e2e/real/images.sh node servers 2025.1 2026.
 .PHONY: e2e-real e2e-model e2e-life e2e-drivers e2e-takeover
 e2e-real: ## The next four targets, which run a real Cinder (as root on Debian).
 	@$(MAKE) -j1 e2e-model e2e-life e2e-drivers e2e-takeover
-e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, on all releases.
-	@$(ALL_RELEASES_TEST) -run 'TestCorrections|TestModel' $(TESTFLAGS)
+e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, also at once and during faults, on all releases.
+	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run 'TestCorrections|TestModel' $(TESTFLAGS)
 e2e-life: real-assets e2e-operator ## The life of a Cinder with Ceph, Keystone and managed servers: backups, rotations and an upgrade.
 	@$(ALL_RELEASES_TEST) -run TestFleet $(TESTFLAGS)
 e2e-drivers: real-assets e2e-operator ## Backends of type Driver, host access, and backups on S3 and Swift.

@@ -6,6 +6,7 @@ package real
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/binary"
@@ -15,6 +16,8 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 
 	"c5c3.io/cinder-operator/internal/render"
 )
@@ -112,15 +115,35 @@ var diskScript string
 // arguments make it write a block first.
 func (f *fixture) readDisk(t *testing.T, v volume, arguments ...string) disk {
 	t.Helper()
-	connection := f.connect(t, v)
+	var d disk
+	must(t, json.Unmarshal([]byte(f.kubectl(t, f.diskCommand(v, f.connect(t, v), arguments)...)), &d))
+	return d
+}
+
+// tryDisk is readDisk for a volume or a service that may not work.
+func (f *fixture) tryDisk(ctx context.Context, t *testing.T, v volume, arguments ...string) (d disk, err error) {
+	var answer struct {
+		Info struct{ Data connection } `json:"connection_info"`
+	}
+	opts := volumes.InitializeConnectionOpts{Host: "hypervisor"}
+	if err := volumes.InitializeConnection(ctx, f.api, v.id, opts).ExtractInto(&answer); err != nil {
+		return d, fmt.Errorf("connect to %s: %w", v.id, err)
+	}
+	out, err := f.slowKubectl(t, f.diskCommand(v, answer.Info.Data, arguments)...).CombinedOutput()
+	if err == nil {
+		err = json.Unmarshal(out, &d)
+	}
+	if err != nil {
+		return d, fmt.Errorf("read %s: %w\n%s", v.id, err, out)
+	}
+	return d, nil
+}
+
+// diskCommand returns the arguments of kubectl.
+func (f *fixture) diskCommand(v volume, c connection, arguments []string) []string {
 	pod := "deployment/" + render.VolumeName(f.cinder.Name, v.backend)
 	if v.onCeph() {
 		pod = "ceph-0"
 	}
-	script := []string{"python3", "-c", diskScript, cmp.Or(connection.Format, "rbd"), connection.Name}
-	var d disk
-	if err := json.Unmarshal([]byte(f.exec(t, pod, append(script, arguments...)...)), &d); err != nil {
-		t.Fatal(err)
-	}
-	return d
+	return append([]string{"exec", "--quiet", pod, "--", "timeout", "120", "python3", "-c", diskScript, cmp.Or(c.Format, "rbd"), c.Name}, arguments...)
 }

@@ -9,14 +9,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
+	"runtime"
+	"slices"
 	"strconv"
+	"strings"
+	"sync"
 	"testing"
-
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
-
-	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
 const (
@@ -27,59 +25,167 @@ const (
 	maxGiB, maxVolumes = 2, 5
 )
 
-// Random sequences of operations must give the bytes and the sizes of the model, or an allowed refusal.
-// CINDER_MODEL_FIRST_SEED gives other sequences. -run TestModel/2026.1/Ceph/seed_2$ repeats one.
+// Random operations must give the bytes and the sizes of the model, or an allowed refusal: one by one, at once
+// during faults, and compared with a Cinder without corrections. docs/contributing/real-cinder.md has the
+// variables that select modes and seeds.
 func TestModel(t *testing.T) {
-	first, err := strconv.Atoi(cmp.Or(os.Getenv("CINDER_MODEL_FIRST_SEED"), "1"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, run := range []struct {
-		release string
-		seeds   int
-	}{{release, 20}, {oldestRelease, 5}, {nextRelease, 5}} {
-		t.Run(run.release, func(t *testing.T) {
-			f, _ := newSmallCinder(t, func(c *v1alpha1.Cinder) { c.Spec.OpenStackRelease, c.Spec.Image.Tag = run.release, run.release })
-			f.followsTheModel(t, first, run.seeds)
+	for _, on := range []struct{ release, steps, atOnce string }{
+		{release, "1-20", "1-20"}, {oldestRelease, "1-5", "1-5"}, {nextRelease, "1-5", "11-15"},
+	} {
+		t.Run(on.release, func(t *testing.T) {
+			runs := slices.Concat(stepRuns(seedsOf(t, "CINDER_MODEL_STEPS", on.steps)),
+				faultRuns(seedsOf(t, "CINDER_MODEL_FAULTS", on.atOnce)), comparedRuns(seedsOf(t, "CINDER_MODEL_COMPARE", on.atOnce)))
+			if len(runs) == 0 {
+				t.Skip("no mode has a seed")
+			}
+			for i := range runs {
+				runs[i].setup = runs[i].setup.overridden(t)
+			}
+			// In this order, the Cinder changes at most three times.
+			slices.SortStableFunc(runs, func(a, b modelRun) int { return cmp.Compare(a.setup.rank(), b.setup.rank()) })
+			newModelLab(t, on.release, runs[0].setup).runAll(t, runs)
 		})
 	}
 }
 
-// followsTheModel runs the odd seeds with backups on NFS, and the even ones with backups on Ceph. Both
-// backup targets also get the known faults.
-func (f *fixture) followsTheModel(t *testing.T, firstSeed, seeds int) {
+// followsTheModel is the part of TestModel that runs for each change.
+func (f *fixture) followsTheModel(t *testing.T) {
 	t.Helper()
 	f.addModelBackends(t)
-	f.expectCorrections(t)
-	run := func(t *testing.T, odd bool, known map[string]func(*model)) {
-		for name, steps := range known {
-			f.runModel(t, name, steps)
+	fault := modelRun{"a fault", modelSetup{replicas: 1, cephBackups: true}, func(l *modelLab, t *testing.T, setup modelSetup) {
+		l.survivesFaults(t, setup, []int{1}, 1)
+	}}
+	f.asModelLab(t, modelSetup{replicas: 1}).runAll(t, append(stepRuns([]int{1}), fault))
+}
+
+// seedsOf reads a list such as 1-5,11 from a variable. The value none gives no seed.
+func seedsOf(t *testing.T, variable, fallback string) (seeds []int) {
+	t.Helper()
+	list := cmp.Or(os.Getenv(variable), fallback)
+	if list == "none" {
+		return nil
+	}
+	for part := range strings.SplitSeq(list, ",") {
+		from, to, _ := strings.Cut(part, "-")
+		first, _ := strconv.Atoi(from)
+		last, _ := strconv.Atoi(cmp.Or(to, from))
+		if first < 1 || last < first {
+			t.Fatalf("%s is %q; want none, or seeds such as 1-5,11", variable, list)
 		}
-		for seed := firstSeed; seed < firstSeed+seeds; seed++ {
-			if odd == (seed%2 == 1) {
-				f.runModel(t, fmt.Sprint("seed ", seed), func(m *model) { m.walk(rand.New(rand.NewPCG(uint64(seed), 0))) })
+		for seed := first; seed <= last; seed++ {
+			seeds = append(seeds, seed)
+		}
+	}
+	slices.Sort(seeds)
+	return slices.Compact(seeds)
+}
+
+// modelRun is a subtest that needs one setup.
+type modelRun struct {
+	name  string
+	setup modelSetup
+	test  func(*modelLab, *testing.T, modelSetup)
+}
+
+func (l *modelLab) runAll(t *testing.T, runs []modelRun) {
+	t.Helper()
+	for _, run := range runs {
+		t.Run(run.name, func(t *testing.T) { run.test(l, t, run.setup) })
+		if l.broken {
+			t.Fatal("the Cinder does not work, so the remaining seeds are left out")
+		}
+	}
+}
+
+// groupsOf splits sorted seeds.
+func groupsOf(seeds []int) (groups [][]int) {
+	for i, seed := range seeds {
+		if i == 0 || firstOfGroup(seed) != firstOfGroup(seeds[i-1]) {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], seed)
+	}
+	return groups
+}
+
+func groupName(mode string, seeds []int) string {
+	return fmt.Sprintf("%s %d-%d", mode, seeds[0], seeds[len(seeds)-1])
+}
+
+// faultRuns takes the setup from the place of a seed in modelFaults.
+func faultRuns(seeds []int) (runs []modelRun) {
+	for _, seeds := range groupsOf(seeds) {
+		index := (seeds[0] - 1) % len(modelFaults) / groupSize
+		setup := modelSetup{replicas: int32(1 + index/2), cephBackups: index > 0}
+		runs = append(runs, modelRun{groupName("faults", seeds), setup, func(l *modelLab, t *testing.T, setup modelSetup) {
+			l.survivesFaults(t, setup, seeds, groupSize)
+		}})
+	}
+	return runs
+}
+
+// comparedRuns have two replicas, because some corrections run only with a lock server.
+func comparedRuns(seeds []int) (runs []modelRun) {
+	corrected := map[int]outcomes{}
+	for _, seeds := range groupsOf(seeds) {
+		test := func(l *modelLab, t *testing.T, setup modelSetup) { l.compares(t, setup, seeds, corrected) }
+		runs = append(runs,
+			modelRun{groupName("compare on", seeds), modelSetup{replicas: 2, cephBackups: true}, test},
+			modelRun{groupName("compare off", seeds), modelSetup{replicas: 2, cephBackups: true, uncorrected: true}, test})
+	}
+	return runs
+}
+
+// stepRuns have the odd seeds with backups on NFS, and the even ones with backups on Ceph. Both backup
+// targets also get the known faults.
+func stepRuns(seeds []int) []modelRun {
+	if len(seeds) == 0 {
+		return nil
+	}
+	test := func(odd bool, known map[string]func(*model)) func(*modelLab, *testing.T, modelSetup) {
+		return func(l *modelLab, t *testing.T, setup modelSetup) {
+			l.use(t, setup)
+			l.expectCorrections(t)
+			before := l.storedNames(t)
+			var all sync.WaitGroup
+			// More sequences at once only take longer each.
+			slots := make(chan struct{}, runtime.GOMAXPROCS(0))
+			run := func(name string, steps func(*model)) {
+				slots <- struct{}{}
+				all.Go(func() {
+					defer func() { <-slots }()
+					l.runModel(t, name, steps)
+				})
+			}
+			for name, steps := range known {
+				run(name, steps)
+			}
+			for _, seed := range filter(seeds, func(seed int) bool { return odd == (seed%2 == 1) }) {
+				run(fmt.Sprint("seed ", seed), func(m *model) { m.walk(rand.New(rand.NewPCG(uint64(seed), 0))) })
+			}
+			if all.Wait(); !t.Failed() {
+				l.expectNoNewNames(t, before)
 			}
 		}
 	}
-	t.Run("NFS", func(t *testing.T) { run(t, true, faultsWithBackupsOnNFS) })
-	f.useCephForBackups(t)
-	t.Run("Ceph", func(t *testing.T) { run(t, false, faultsWithBackupsOnCeph) })
-	if left, err := filepath.Glob(filepath.Join(f.export(modelNFS), "volume-*")); !t.Failed() && (err != nil || len(left) > 0) {
-		t.Errorf("the export still has %v (%v)", left, err)
+	return []modelRun{
+		{"steps NFS", modelSetup{replicas: 1}, test(true, faultsWithBackupsOnNFS)},
+		{"steps Ceph", modelSetup{replicas: 1, cephBackups: true}, test(false, faultsWithBackupsOnCeph)},
 	}
 }
 
 func (f *fixture) runModel(t *testing.T, name string, steps func(*model)) {
 	t.Helper()
 	t.Run(name, func(t *testing.T) {
-		t.Parallel()
 		own := *f
-		own.api = blockStorage(t, f.lab.Hub, f.cinder, fmt.Sprintf("%x", sha256.Sum256([]byte(t.Name())))[:32])
+		own.api = blockStorage(t, f.lab.Hub, f.cinder, projectOf(t))
 		m := &model{fixture: &own, t: t}
 		steps(m)
 		m.finish()
 	})
 }
+
+func projectOf(t *testing.T) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(t.Name())))[:32] }
 
 // Without the corrections, each of these sequences ends in available with wrong bytes or a wrong size.
 var (
@@ -187,57 +293,3 @@ func (m *model) possibleSteps(r *rand.Rand, v *modelVolume) []func() {
 }
 
 func pick[T any](r *rand.Rand, choices []T) T { return choices[r.IntN(len(choices))] }
-
-// addModelBackends gives the small Cinder a Ceph, and a backend with snapshots on each storage.
-func (f *fixture) addModelBackends(t *testing.T) {
-	t.Helper()
-	createExports(t, f.export(modelNFS), f.lab.Path("exports", "disks", "ceph"))
-	f.kubectl(t, "create", "configmap", "start", "--from-file", "hack/tilt/servers/ceph.sh")
-	f.kubectl(t, "label", "node", hubNode, "lab/ceph=true")
-	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/ceph.yaml")
-	if out, err := f.slowKubectl(t, "rollout", "status", "statefulset/ceph", "--timeout", timeout.String()).CombinedOutput(); err != nil {
-		t.Fatalf("wait for Ceph: %v\n%s", err, out)
-	}
-	nfs, ceph := harness.Backend(f.cinder, modelNFS), harness.Backend(f.cinder, modelCeph)
-	nfs.Spec.NFS.Snapshots, nfs.Spec.MigrateTo = true, []string{modelCeph}
-	ceph.Spec.Type, ceph.Spec.NFS, ceph.Spec.MigrateTo = v1alpha1.CinderBackendTypeRBD, nil, []string{modelNFS}
-	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
-	// The default, zlib, takes most of the time for the zeros of a volume.
-	harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackupBackend{ObjectMeta: named(smallBackups)}, func(b *v1alpha1.CinderBackupBackend) { b.Spec.Compression = "zstd" })
-	f.attach(t, nfs, ceph)
-	// A restore into a new volume uses the default type.
-	var answer struct {
-		Type struct{ ID string } `json:"volume_type"`
-	}
-	if _, err := f.api.Get(t.Context(), f.api.ServiceURL("types", "default"), &answer, nil); err != nil { //nolint:bodyclose // Get closes it
-		t.Fatal(err)
-	}
-	if err := volumetypes.CreateExtraSpecs(t.Context(), f.api, answer.Type.ID, volumetypes.ExtraSpecsOpts{"volume_backend_name": modelNFS}).Err; err != nil {
-		t.Fatal(err)
-	}
-}
-
-// smallPool creates the user of a pool in the Ceph of the small Cinder.
-func (f *fixture) smallPool(t *testing.T, name string) v1alpha1.RBDPoolSpec {
-	t.Helper()
-	if f.cinder.Spec.OpenStackRelease == oldestRelease {
-		f.createOldCephUser(t, name, name)
-	} else {
-		f.createCephUser(t, name, name)
-	}
-	monitor := f.kubectl(t, "get", "pod", "ceph-0", "--output", "jsonpath={.status.hostIP}")
-	return v1alpha1.RBDPoolSpec{
-		Pool: name, User: name, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph-" + name},
-		Monitors: []v1alpha1.CephHost{v1alpha1.CephHost(monitor)}, Networks: []v1alpha1.IPv4CIDR{"198.18.0.0/24"},
-	}
-}
-
-func (f *fixture) useCephForBackups(t *testing.T) {
-	t.Helper()
-	f.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named(smallBackups)})
-	b := harness.BackupBackend(f.cinder, "rbd-backups")
-	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackupBackendTypeRBD, nil
-	b.Spec.RBD = &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: f.smallPool(t, "backups")}
-	f.lab.Hub.Create(t, b)
-	f.waitCephBackups(t)
-}

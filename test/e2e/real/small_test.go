@@ -27,7 +27,7 @@ import (
 
 // This is the case of `make test-real`.
 func TestSmallCinder_RestoresABackup(t *testing.T) {
-	f, operator := newSmallCinder(t)
+	f, operator := newSmallCinder(t, withModelQuotas)
 	full := f.startBackup(t, smallBackend)
 	f.expectSince(t, time.Now(), namedWithin, healthy...)
 	f.expectService(t, smallBackend, v1alpha1.ServiceUp)
@@ -36,7 +36,7 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	f.addSnapshotBackend(t)
 	t.Run("snapshots on NFS, in a second zone", f.keepsDataWithSnapshots)
 	t.Run("a backup without Nova", f.endsABackupWithoutNova)
-	t.Run("the model", func(t *testing.T) { f.followsTheModel(t, 1, 1) })
+	t.Run("the model", f.followsTheModel)
 }
 
 // The backends of the small Cinder, as Deploy of the harness names them.
@@ -90,10 +90,12 @@ func createExports(t *testing.T, folders ...string) {
 // attach adds backends to the small Cinder, each with a volume type of the same name.
 func (f *fixture) attach(t *testing.T, all ...*v1alpha1.CinderBackend) {
 	t.Helper()
+	var names []string
 	for _, b := range all {
 		f.lab.Hub.Create(t, b)
-		f.createVolumeTypes(t, b.Name)
+		names = append(names, b.Name)
 	}
+	f.createVolumeTypes(t, names...)
 	for _, b := range all {
 		f.lab.WaitFor(t, timeout, b, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue})
 		harness.Eventually(t, timeout, "the service of "+b.Name+" is up", harness.Seldom(func(context.Context) error {
@@ -134,6 +136,7 @@ const cinderUser = 42424
 const (
 	databaseIP = "198.19.0.50"
 	brokerIP   = "198.19.0.51"
+	locksIP    = "198.19.0.52"
 )
 
 // runServices runs the database and the message broker of a Cinder, and waits until they serve.
@@ -161,7 +164,7 @@ func runServers(t *testing.T, on *harness.Cluster, databasePassword, brokerSetti
 	}})
 	pods := []*corev1.Pod{
 		runService(t, on, "mariadb", databaseIP, 3306, "install -d -o mysql /run/mysqld && "+
-			"mariadb-install-db --user=mysql --datadir=/data/mysql && "+
+			"{ test -d /data/mysql || mariadb-install-db --user=mysql --datadir=/data/mysql; } && "+
 			"exec mariadbd --user=mysql --datadir=/data/mysql --bind-address=0.0.0.0 --skip-name-resolve --init-file=/etc/lab/init.sql"),
 		runService(t, on, "rabbitmq", brokerIP, 5672, "install -d -o rabbitmq /data/rabbitmq && "+
 			"RABBITMQ_MNESIA_BASE=/data/rabbitmq RABBITMQ_CONFIG_FILE=/etc/lab/rabbitmq.conf exec rabbitmq-server"),
