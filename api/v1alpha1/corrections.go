@@ -74,7 +74,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "backup-wait", Components: []Component{ComponentBackup},
-			Risk: "A backup or a restore fails if a volume service restarts meanwhile.",
+			Risk: "A backup or a restore fails if a volume service restarts meanwhile, and replica-calls is off too.",
 		},
 		{
 			Name: "backup-zones", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
@@ -91,6 +91,10 @@ func Corrections() []Correction {
 		{
 			Name: "database-pool", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "The services can exceed their limit of database connections.",
+		},
+		{
+			Name: "database-wait", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
+			Risk: "Running operations fail during a failover of the database, and connections stay on the former primary.",
 		},
 		{
 			Name: "driver-failure", Components: []Component{ComponentVolume},
@@ -121,8 +125,8 @@ func Corrections() []Correction {
 			Risk: "The API checks tokens at the address in Keystone's catalog instead of keystoneEndpoint.",
 		},
 		{
-			Name: "lost-requests", Components: []Component{ComponentScheduler},
-			Risk: "A new volume or backup can stay in creating if a scheduler dies.",
+			Name: "lost-requests", Components: []Component{ComponentScheduler, ComponentVolume, ComponentBackup},
+			Risk: "Volumes, snapshots and backups can stay in creating or deleting if a service dies, and replica-start is off too.",
 		},
 		{
 			Name: "nfs-encryption", Components: []Component{ComponentVolume},
@@ -146,23 +150,27 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "replica-calls", Components: []Component{ComponentBackup},
-			Risk: "A backup or a restore waits half an hour for a volume replica that has died, and then fails.",
+			Risk: "A backup or a restore waits half an hour for a volume service that has died, and then fails.",
 		},
 		{
 			Name: "replica-choice", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
-			Risk: "Backups go to a replica that has stopped, and wait or fail there.",
+			Risk: "Backups fail while the backup service restarts, or go to a replica that has stopped.",
 		},
 		{
-			Name: "replica-start", Components: []Component{ComponentScheduler, ComponentBackup},
-			Risk: "A replica that starts sets new volumes and backups to error.",
+			Name: "replica-start", Components: []Component{ComponentScheduler, ComponentVolume, ComponentBackup},
+			Risk: "A service that starts sets new volumes and backups to error.",
 		},
 		{
 			Name: "replica-stop", Components: []Component{ComponentScheduler, ComponentVolume, ComponentBackup},
-			Risk: "A replica that stops still gets requests, which wait or fail.",
+			Risk: "Requests wait or fail while a service finishes its work before it stops.",
 		},
 		{
 			Name: "shared-locks", Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
 			Risk: "A replica that stops gives up the locks of its running work, and an outage of the lock server leaves volumes stuck.",
+		},
+		{
+			Name: "shared-sources", Components: []Component{ComponentAPI, ComponentBackup},
+			Risk: "Simultaneous restores of one backup on NFS, S3 or Swift fail, and so can simultaneous backups of one volume.",
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},

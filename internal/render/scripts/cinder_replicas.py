@@ -3,13 +3,12 @@
 
 """python3 -m cinder_replicas OPTION...: removes the former replicas in REPLICA_HOSTS from Cinder.
 
-The operator has seen that their pods are gone. The first replica gets their volumes, their backups
-and their unfinished work. The options name the configuration files.
+The operator has seen that their pods are gone. The first replica gets their volumes and their backups,
+and the correction lost-requests then ends their unfinished work. The options name the configuration files.
 """
 
 from __future__ import annotations
 
-import importlib
 import json
 import os
 import re
@@ -17,7 +16,7 @@ import sys
 from typing import Any
 
 import sqlalchemy
-from cinder import context, objects, rpc
+from cinder import context, objects
 from cinder.common import config  # noqa: F401 - it registers the options
 from oslo_config import cfg
 
@@ -31,6 +30,7 @@ WHERE SUBSTRING_INDEX(host, '#', 1) = :host"""
 MOVE_SERVICE = """UPDATE volumes SET service_uuid = (
   SELECT uuid FROM services WHERE host = :first AND `binary` = :binary ORDER BY deleted, id DESC LIMIT 1)
 WHERE service_uuid = :uuid"""
+RELEASE_WORKERS = "UPDATE workers SET service_id = NULL WHERE service_id = :id"
 MOVE_BACKUPS = "UPDATE backups SET host = :first WHERE host = :host"
 REMOVE = (
     "UPDATE services SET deleted = 1, deleted_at = UTC_TIMESTAMP() WHERE uuid = :uuid"
@@ -39,42 +39,15 @@ REMOVE_EMPTY_CLUSTER = """UPDATE clusters SET deleted = 1, deleted_at = UTC_TIME
 WHERE deleted = 0 AND name = :first
   AND NOT EXISTS (SELECT 1 FROM services WHERE deleted = 0 AND cluster_name = :first)"""
 
-# Most modules of Cinder can be imported only after its objects are registered.
-load: Any = importlib.import_module
-
-
-def end_volume_work(admin: Any, service: Any) -> None:
-    """Do what the call workers/cleanup does: another member of the cluster takes the work."""
-    if load("cinder.db.api").worker_get_all(admin, service_id=service.id):
-        request = objects.CleanupRequest(
-            service_id=service.id, cluster_name=service.cluster_name
-        )
-        load("cinder.volume.rpcapi").VolumeAPI().do_cleanup(admin, request)
-
-
-def end_backup_work(admin: Any, service: Any, first: str) -> None:
-    """Do what the service does at its start. This pod has no storage, so the first replica deletes backups."""
-    manager_class = load("cinder.backup.manager").BackupManager
-    cfg.CONF.set_override("backup_driver", "cinder.backup.driver.BackupDriver")
-    cfg.CONF.set_override("backup_service_inithost_offload", False)
-    manager = manager_class(host=service.host)
-
-    def delete_backup(_: object, backup: Any) -> None:
-        backup.host = first
-        backup.save()
-        manager.backup_rpcapi.delete_backup(admin, backup)
-
-    manager.delete_backup = delete_backup
-    manager._cleanup_incomplete_backup_operations(admin)
-
 
 def remove_row(service: Any, first: str) -> None:
     statements = [MOVE_BACKUPS]
     if service.binary == VOLUME:
-        statements = [*map(MOVE.format, TABLES), MOVE_SERVICE]
+        statements = [*map(MOVE.format, TABLES), MOVE_SERVICE, RELEASE_WORKERS]
     names = {
         "host": service.host,
         "first": first,
+        "id": service.id,
         "uuid": service.uuid,
         "binary": service.binary,
     }
@@ -90,16 +63,11 @@ def remove_row(service: Any, first: str) -> None:
 def main(hosts: list[str], options: list[str]) -> None:
     objects.register_all()
     cfg.CONF(options, project="cinder")
-    rpc.init(cfg.CONF)
     admin = context.get_admin_context()
     for service in objects.ServiceList.get_all(admin):
         if service.host not in hosts or service.is_up:
             continue
         first = re.sub(r"_replica[2-9](?=@|$)", "", service.host, count=1)
-        if service.binary == VOLUME:
-            end_volume_work(admin, service)
-        else:
-            end_backup_work(admin, service, first)
         remove_row(service, first)
         print("removed", service.host, flush=True)
 

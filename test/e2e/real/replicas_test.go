@@ -114,7 +114,7 @@ func (n *nodeLoss) shrinks(t *testing.T) {
 		UPDATE backups SET status = 'deleting', host = 'cinder-backup_replica2' WHERE id = '%s';
 		UPDATE volumes SET status = 'deleting' WHERE id = '%[2]s';
 		INSERT INTO workers (resource_type, resource_id, status, service_id, updated_at, deleted)
-		SELECT 'Volume', '%[2]s', 'deleting', id, updated_at, 0 FROM services WHERE host = 'cinder_replica2@rbd-a' AND NOT deleted`, saved.id, second.id))
+		SELECT 'Volume', '%[2]s', 'deleting', id, UTC_TIMESTAMP(), 0 FROM services WHERE host = 'cinder_replica2@rbd-a' AND NOT deleted`, saved.id, second.id))
 	n.waitApplied(t)
 	n.expectARound(t)
 	n.waitSQL(t, serviceRows, "cinder-backup NULL cinder@rbd-a cinder@rbd-a")

@@ -11,6 +11,8 @@ that it runs: api/v1alpha1/corrections.go has the list.
     _loader      applies the corrections when a service starts, and to each volume driver
     _states      writes their states to the log and to the database
     _refusals    the operations that a guard can refuse
+    _replicas    the heartbeats that decide which replica gets work
+    _lost_work   what a scheduler does for lost-requests, with _lost_quota
     _nfs         the files of an NFS volume, and their formats
 
 No module imports Cinder at its top: it must load also in an image that lacks what it needs.

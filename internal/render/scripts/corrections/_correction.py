@@ -30,6 +30,8 @@ class Correction:
     services: tuple[str, ...] = ()
     # The name of a class of Cinder. Each volume driver that derives from it gets the correction.
     driver: str = ""
+    # Another correction that this one needs. Its name must come earlier in the alphabet.
+    needs: str = ""
     # The releases with the fault. The correction does no harm to others, such as a vendor's build.
     releases: tuple[str, ...] = ALL_RELEASES
     # The numbers of Cinder's bugs on Launchpad.

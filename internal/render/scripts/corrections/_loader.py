@@ -41,7 +41,10 @@ def refuse_without(correction: Correction, patch: Patch) -> None:
 def apply(correction: Correction, patch: Patch) -> None:
     """Apply a correction, and note its state. No failure keeps the service from starting."""
     if patch.name in os.environ.get(DISABLED, "").split(","):
-        _states.disabled(patch.name)
+        _states.disabled(patch.name, "by spec.corrections.disabled")
+        return
+    if correction.needs and _states.STATES.get(correction.needs) != "active":
+        _states.disabled(patch.name, f"because it needs {correction.needs}")
         return
     try:
         correction.apply(patch)

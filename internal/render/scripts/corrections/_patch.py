@@ -43,6 +43,15 @@ def need(owner: Any, name: str, *parameters: str) -> Any:
     return function
 
 
+def need_attribute(cls: type, *names: str) -> None:
+    """Check that a constructor of a class or of its bases uses these attributes."""
+    constructors = (inspect.unwrap(vars(c).get("__init__", len)) for c in cls.__mro__)
+    codes = [f.__code__ for f in constructors if hasattr(f, "__code__")]
+    for name in names:
+        if not any(name in code.co_names for code in codes):
+            raise Missing(f"the attribute {cls.__name__}.{name}")
+
+
 def load_class(path: str) -> Any:
     """Return the class that the value of an option names."""
     module, _, name = path.rpartition(".")

@@ -9,32 +9,16 @@ old heartbeat needs nobody to take it back.
 
 from __future__ import annotations
 
-import threading
-from collections.abc import Callable
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
 from ._patch import load
 
 MISSED_HEARTBEATS = 3
-# Seconds after which a volume service has taken over each request of a scheduler that runs.
-HANDOVER = 150
 
 
-def admin() -> Any:
-    return load("cinder.context").get_admin_context()
-
-
-def stored(backup: Any) -> Any:
-    """A message has the backup as its sender saw it."""
-    return type(backup).get_by_id(admin().elevated(read_deleted="yes"), backup.id)
-
-
-def after_handover(work: Callable[[], None]) -> None:
-    """Do some work later, unless the process ends before."""
-    timer = threading.Timer(HANDOVER, work)
-    timer.daemon = True
-    timer.start()
+def admin(read_deleted: str = "no") -> Any:
+    return load("cinder.context").get_admin_context(read_deleted)
 
 
 def heartbeat_limit() -> datetime:
@@ -43,7 +27,17 @@ def heartbeat_limit() -> datetime:
     return datetime.now(timezone.utc) - timedelta(seconds=MISSED_HEARTBEATS * interval)
 
 
+def set_heartbeat(service: Any, time: datetime) -> None:
+    """A service that is down stays down."""
+    if (
+        load("cinder.objects")
+        .Service.get_by_id(admin(), service.origin_service_id)
+        .is_up
+    ):
+        values = {"updated_at": time.replace(tzinfo=None, microsecond=0)}
+        load("cinder.db.api").service_update(admin(), service.origin_service_id, values)
+
+
 def take_no_work(service: Any) -> None:
-    """Make the heartbeat of a service too old for new work. Cinder still shows the service as up."""
-    values = {"updated_at": heartbeat_limit().replace(tzinfo=None, microsecond=0)}
-    load("cinder.db.api").service_update(admin(), service.origin_service_id, values)
+    """Make a backup service get work only if no other one runs. Cinder still shows it as up."""
+    set_heartbeat(service, heartbeat_limit())

@@ -39,9 +39,9 @@ def active(name: str) -> None:
     LOG.info("correction %s is active", name)
 
 
-def disabled(name: str) -> None:
+def disabled(name: str, why: str) -> None:
     STATES[name] = "disabled"
-    LOG.warning("correction %s is disabled by spec.corrections.disabled", name)
+    LOG.warning("correction %s is disabled %s", name, why)
 
 
 def missing(name: str, lacks: str, guard: bool) -> None:
@@ -75,6 +75,7 @@ def write(conf: Any, service: str, states: dict[str, str]) -> None:
     )
     now = datetime.now(timezone.utc).replace(tzinfo=None)
     row = {"namespace": NAMESPACE, "initiator": f"{service} {host(conf, service)}"}
+    states = states | {"cinder_version": load("cinder.version").version_string()}
     with engine.begin() as connection:
         connection.execute(sqlalchemy.text(DELETE), row | {"expired": now - EXPIRY})
         for name, state in states.items():

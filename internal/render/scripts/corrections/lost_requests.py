@@ -1,72 +1,125 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
+"""Ends the work that no service has any more, because its process or its message is gone.
 
-"""Ends the new volumes and backups whose request was lost with a scheduler or with its node.
-
-A scheduler acknowledges a message before it chooses a host. If it dies in between, or the API dies
-before it sends the message, the object stays in creating. It has no host, so no service cleans it up.
+Each process knows the messages that it has received and not finished. A scheduler asks for them, and
+ends the rows in a passing state that none of them mentions (_lost_work.py). A message that arrives
+after that is dropped.
 """
 
 from __future__ import annotations
 
-import contextlib
-from datetime import datetime, timezone
+import os
+import re
+import threading
+from contextvars import ContextVar
 from typing import Any
 
-from ._correction import SCHEDULER, Correction
-from ._patch import Patch, Proceed, extension, load
-from ._replicas import admin, after_handover, stored
-from .failed_backups import release_source
+from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
+from ._patch import Patch, Proceed, extension, load, setting
+from ._replicas import admin
+from ._states import LOG
 
-WITHOUT_HOST = {"status": "creating", "host": None}
-REASON = "The request was lost, because a service stopped. Create the backup again."
+UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+
+# For each unfinished message: the message, and the IDs of the rows that its handler has created.
+UNFINISHED: dict[int, list[object]] = {}
+CURRENT: ContextVar[list[object] | None] = ContextVar("current", default=None)
+
+# For the first message of a step: its argument with the object, and the states in which it may begin.
+BEGINS_IN = {
+    "create_volume": ("volume", "Volume", ("creating", "downloading")),
+    "create_snapshot": ("snapshot", "Snapshot", ("creating",)),
+    "restore_backup": ("volume_id", "Volume", ("creating", "restoring-backup")),
+    "delete_backup": ("backup", "Backup", ("deleting",)),
+}
+BACKUP_STEPS = ("create_backup", "get_backup_device", "continue_backup")
 
 
-def in_creating(kind: Any, **filters: str) -> Any:
-    return kind.get_all(admin(), filters={"status": "creating", **filters})
+def _on_incoming(proceed: Proceed, self: Any, incoming: Any) -> None:
+    """A message counts from its arrival, because it can wait long for a thread."""
+    UNFINISHED[id(incoming)] = [part.message for part in incoming]
+    proceed()
 
 
-def end_volumes(before: datetime) -> None:
-    for volume in in_creating(load("cinder.objects").VolumeList):
-        # A volume also has no host between two attempts to create it.
-        if (volume.scheduled_at or volume.created_at) < before:
-            volume.conditional_update({"status": "error"}, WITHOUT_HOST)
+def _process_incoming(proceed: Proceed, self: Any, incoming: Any) -> None:
+    try:
+        with setting(CURRENT, UNFINISHED[id(incoming)]):
+            proceed()
+    finally:
+        UNFINISHED.pop(id(incoming), None)
 
 
-def end_backups(before: datetime) -> None:
-    backups = load("cinder.objects").BackupList
-    # An import does not pass the scheduler.
-    imported = load("cinder.backup.api").IMPORT_VOLUME_ID
-    failed = {"status": "error", "fail_reason": REASON}
-    for backup in in_creating(backups):
-        if backup.created_at >= before or backup.volume_id == imported:
-            continue
-        if not backup.conditional_update(failed, WITHOUT_HOST):
-            continue
-        # Somebody may have reset the source, and then backed it up again or deleted it.
-        others = in_creating(backups, volume_id=backup.volume_id)
-        if all(other.snapshot_id != backup.snapshot_id for other in others):
-            with contextlib.suppress(load("cinder.exception").NotFound):
-                release_source(admin(), backup)
+def create(proceed: Proceed, self: Any) -> None:
+    """No message names a temporary volume or snapshot while a driver makes it."""
+    work = CURRENT.get()
+    if work is None:
+        proceed()
+        return
+    # The NFS driver reserves no quota for this snapshot. Unlike a name, no user can set the flag.
+    if "display_name" in self and str(self.display_name).startswith("tmp-snap-"):
+        self.use_quota = self.obj_name() != "Snapshot"
+    proceed()
+    work.append(self.id)
+
+
+def running_work(self: Any, context: Any) -> dict[str, object]:
+    """Answer a scheduler. This is a method of each manager."""
+    text = repr(list(UNFINISHED.values())).lower()
+    return {
+        "host": self.host,
+        "process": os.getpid(),
+        "processes": getattr(load("oslo_config.cfg").CONF, "backup_workers", 1),
+        "ids": sorted(set(UUID.findall(text))),
+    }
+
+
+def stored(kind: str, argument: Any) -> Any:
+    """A message has an ID, or an object as its sender saw it."""
+    if isinstance(argument, dict):
+        argument = argument["versioned_object.data"]["id"]
+    return getattr(load("cinder.objects"), kind).get_by_id(admin("yes"), argument)
+
+
+def has_ended(method: str, args: dict[str, Any]) -> bool:
+    if method in BACKUP_STEPS:
+        # A backup that somebody has reset or deleted goes on, and then releases its source.
+        backup = stored("Backup", args["backup"])
+        return bool(backup.fail_reason or backup.status == "available")
+    if method in BEGINS_IN:
+        name, kind, states = BEGINS_IN[method]
+        return stored(kind, args[name]).status not in states
+    return False
+
+
+def _do_dispatch(
+    proceed: Proceed, self: Any, endpoint: Any, method: str, ctxt: Any, args: Any
+) -> Any:
+    if has_ended(method, args):
+        LOG.warning("dropping the message %s, because its work has ended", method)
+        return None
+    return proceed()
 
 
 def init_host_with_rpc(proceed: Proceed, self: Any) -> None:
-    began = datetime.now(timezone.utc)
+    """The thread ends with the process."""
     proceed()
-    after_handover(lambda: end_volumes(began))
-    after_handover(lambda: end_backups(began))
-
-
-def create_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
-    """A request that was only late must not read a source that has been released."""
-    if not stored(backup).fail_reason:
-        proceed()
+    threading.Thread(target=load("corrections._lost_work").watch, daemon=True).start()
 
 
 def apply(patch: Patch) -> None:
-    manager = extension("scheduler_manager")
-    patch.wrap(manager, init_host_with_rpc)
-    patch.wrap(manager, create_backup)
+    server = load("oslo_messaging.rpc.server").RPCServer
+    patch.wrap(server, _on_incoming)
+    patch.wrap(server, _process_incoming)
+    patch.wrap(load("oslo_messaging.rpc.dispatcher").RPCDispatcher, _do_dispatch)
+    manager = extension(patch.service.removeprefix("cinder-") + "_manager")
+    patch.set(manager, running_work.__name__, running_work)
+    if patch.service == VOLUME:
+        patch.wrap(load("cinder.objects.volume").Volume, create)
+        patch.wrap(load("cinder.objects.snapshot").Snapshot, create)
+    elif patch.service == SCHEDULER:
+        load("corrections._lost_quota").check_image()
+        patch.wrap(manager, init_host_with_rpc)
 
 
-CORRECTION = Correction(apply, services=(SCHEDULER,))
+CORRECTION = Correction(apply, services=(SCHEDULER, VOLUME, BACKUP))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Lets a backup or a restore call a volume service again, because the replica with the call may be dead.
+"""Lets a backup or a restore call a volume service again, because the call or its answer may be lost.
 
 Cinder requires that drivers can repeat these calls. A call that no replica has taken expires in the
 queue with its timeout.
@@ -15,7 +15,12 @@ from typing import Any
 from ._correction import BACKUP, Correction
 from ._patch import Patch, Proceed, load
 
-REPEATABLE = ("initialize_connection", "terminate_connection", "remove_export")
+REPEATABLE = (
+    "initialize_connection",
+    "remove_export",
+    "secure_file_operations_enabled",
+    "terminate_connection",
+)
 
 
 def call(proceed: Proceed, self: Any, ctxt: Any, method: str) -> Any:
@@ -34,4 +39,4 @@ def apply(patch: Patch) -> None:
     patch.wrap(load("oslo_messaging.rpc.client")._BaseCallContext, call)
 
 
-CORRECTION = Correction(apply, services=(BACKUP,))
+CORRECTION = Correction(apply, services=(BACKUP,), needs="backup-wait")

@@ -4,8 +4,8 @@
 """Gives new work only to replicas that run.
 
 The scheduler never forgets a backup service, and the API needs service_down_time for that. The
-scheduler also keeps the first host and cluster that it has seen for a backend. This runs also without
-a lock server, because one change can remove that server and the replicas.
+scheduler fails a backup if the only service restarts, although the request could wait in its queue. It
+also keeps the first host and cluster that it has seen for a backend.
 """
 
 from __future__ import annotations
@@ -22,16 +22,15 @@ def _get_any_available_backup_service(
     proceed: Proceed, self: Any, availability_zone: str | None
 ) -> Any:
     services = load("cinder.objects").ServiceList.get_all_by_topic(admin(), BACKUP)
-    chosen = proceed()
-    hosts = [chosen or "", *(row.host for row in services)]
-    if not any("_replica" in host for host in hosts):
-        return chosen
     rows = [row for row in services if row.is_up and not row.disabled]
     if availability_zone:
         rows = [row for row in rows if row.availability_zone == availability_zone]
-    if recent := [row for row in rows if row.updated_at > heartbeat_limit()]:
-        return random.choice(recent).host
-    return max(rows, key=lambda row: row.updated_at).host if rows else None
+    heartbeats = {row.host: row.updated_at or row.created_at for row in rows}
+    if recent := [
+        host for host, time in heartbeats.items() if time > heartbeat_limit()
+    ]:
+        return random.choice(recent)
+    return max(heartbeats, key=heartbeats.__getitem__, default=None)
 
 
 def _update_backend_state_map(proceed: Proceed, self: Any) -> None:

@@ -1,30 +1,35 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
+"""Lets a service start without failing the work that waits for it, or that others do.
 
-"""Lets a replica start while the others work.
-
-A service that starts sets the unfinished work of its host name to error. All schedulers have one
-host name. A backup service is shown as up before that cleanup, and afterwards still gets the messages
-of the work that it has ended.
+A service that starts ends all unfinished work of its host name: also the backups in its queue, a volume
+that a backup service fills, and the requests of other schedulers. lost-requests does that instead. A
+backup service also takes requests before its driver is ready.
 """
 
 from __future__ import annotations
 
-from datetime import datetime, timezone
+import time
+from contextvars import ContextVar
 from typing import Any
 
-from ._correction import BACKUP, SCHEDULER, Correction
-from ._patch import Patch, Proceed, extension, load
-from ._replicas import after_handover, stored, take_no_work
+from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
+from ._patch import Patch, Proceed, extension, load, need_attribute, setting
+from ._replicas import take_no_work
+
+# Seconds that a request waits for the driver.
+DRIVER_START = 60
+IN_REQUEST: ContextVar[bool] = ContextVar("in_request", default=False)
 
 
 def do_cleanup(proceed: Proceed, self: Any, context: Any, cleanup_request: Any) -> None:
     """Only the cleanup at the start has no time limit."""
     if cleanup_request.until:
         proceed()
-        return
-    cleanup_request.until = datetime.now(timezone.utc)
-    after_handover(proceed)
+
+
+def _cleanup_incomplete_backup_operations(proceed: Proceed, self: Any) -> None:
+    pass
 
 
 def __init__(proceed: Proceed, self: Any) -> None:
@@ -32,36 +37,40 @@ def __init__(proceed: Proceed, self: Any) -> None:
     take_no_work(self)
 
 
-def create_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
-    if not stored(backup).fail_reason:
+def is_working(proceed: Proceed, self: Any) -> Any:
+    """A request proves that messages arrive. Debian's service would send itself one more, and get no
+    answer while it stops or while all its threads are busy."""
+    if not IN_REQUEST.get():
+        return proceed()
+    end = time.monotonic() + DRIVER_START
+    while not self.is_initialized and time.monotonic() < end:
+        time.sleep(1)
+    return self.is_initialized
+
+
+def create_backup(proceed: Proceed, self: Any) -> None:
+    with setting(IN_REQUEST, True):
         proceed()
 
 
-def continue_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
-    now = stored(backup)
-    if now.fail_reason or now.status == "available":
-        self._cleanup_temp_volumes_snapshots_when_backup_created(context, now)
-    else:
-        proceed()
-
-
-def restore_backup(
-    proceed: Proceed, self: Any, context: Any, backup: Any, volume_id: str
-) -> None:
-    now = stored(backup)
-    if (now.status, now.restore_volume_id) == ("restoring", volume_id):
+def delete_backup(proceed: Proceed, self: Any) -> None:
+    with setting(IN_REQUEST, True):
         proceed()
 
 
 def apply(patch: Patch) -> None:
-    if patch.service == SCHEDULER:
-        patch.wrap(extension("scheduler_manager"), do_cleanup)
+    manager = extension(patch.service.removeprefix("cinder-") + "_manager")
+    if patch.service != BACKUP:
+        patch.wrap(manager, do_cleanup)
         return
+    need_attribute(manager, "is_initialized")
     patch.wrap(load("cinder.service").Service, __init__)
-    manager = extension("backup_manager")
+    patch.wrap(manager, _cleanup_incomplete_backup_operations)
+    patch.wrap(manager, is_working)
     patch.wrap(manager, create_backup)
-    patch.wrap(manager, continue_backup)
-    patch.wrap(manager, restore_backup)
+    patch.wrap(manager, delete_backup)
 
 
-CORRECTION = Correction(apply, services=(SCHEDULER, BACKUP))
+CORRECTION = Correction(
+    apply, services=(SCHEDULER, VOLUME, BACKUP), needs="lost-requests"
+)

@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Lets a replica that stops leave new requests to the others.
+"""Lets a service that stops leave new requests to the other replicas, or to its next pod.
 
-A service stays a consumer of its queues until its work has ended, but reads none of them. A backup
+A service stays a consumer of its queues until its work has ended, but reads none of them. It sends no
+heartbeats meanwhile, so the scheduler would fail the requests that can wait for the next pod. A backup
 service has a queue of its own, and each backup needs two messages from it.
 """
 
@@ -13,11 +14,12 @@ import functools
 import logging
 import threading
 import time
+from datetime import datetime, timezone
 from typing import Any
 
 from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
-from ._patch import Patch, Proceed, load, need
-from ._replicas import admin, take_no_work
+from ._patch import Patch, Proceed, load, need, need_attribute
+from ._replicas import admin, set_heartbeat, take_no_work
 
 LOG = logging.getLogger(__name__)
 # Seconds in which another service notes a choice that it has already made.
@@ -76,14 +78,31 @@ def finish_backups(service: Any) -> None:
         waiting &= unfinished_backups(service)
 
 
+def stay_up(service: Any) -> None:
+    """Run until the process ends. A scheduler that restarts too needs the capabilities again."""
+    while True:
+        try:
+            if service.binary == BACKUP:
+                take_no_work(service)
+            else:
+                set_heartbeat(service, datetime.now(timezone.utc))
+                service.manager._publish_service_capabilities(admin())
+        except Exception as error:  # noqa: BLE001 - a server may be down
+            LOG.warning("cannot send a heartbeat: %s", type(error).__name__)
+        time.sleep(service.report_interval)
+
+
 def report_state(proceed: Proceed, self: Any) -> None:
     if "stopping" not in vars(self):
         proceed()
 
 
 def stop(proceed: Proceed, self: Any) -> None:
-    if "stopping" not in vars(self):
+    # The process that forks the services stops its own copies, which have not started.
+    if self.rpcserver and "stopping" not in vars(self):
         self.stopping = True
+        if self.binary != SCHEDULER and self.report_interval:
+            threading.Thread(target=stay_up, args=(self,), daemon=True).start()
         prepare = finish_backups if self.binary == BACKUP else cancel_consumers
         try:
             prepare(self)
@@ -93,9 +112,20 @@ def stop(proceed: Proceed, self: Any) -> None:
 
 
 def apply(patch: Patch) -> None:
-    need(load("oslo_messaging._drivers.impl_rabbit").Consumer, "cancel", "tag")
-    need(load("oslo_messaging._drivers.amqpdriver").MessageOperationsHandler, "do")
+    rabbit = load("oslo_messaging._drivers.impl_rabbit")
+    amqp = load("oslo_messaging._drivers.amqpdriver")
+    adapter = load("oslo_messaging._drivers.base").PollStyleListenerAdapter
     service = load("cinder.service").Service
+    need(rabbit.Consumer, "cancel", "tag")
+    need(amqp.MessageOperationsHandler, "do")
+    need(
+        load("cinder.manager").SchedulerDependentManager,
+        "_publish_service_capabilities",
+    )
+    need_attribute(rabbit.Connection, "_consumers")
+    need_attribute(amqp.AMQPListener, "conn", "_message_operations_handler")
+    need_attribute(adapter, "_poll_style_listener")
+    need_attribute(service, "rpcserver", "backend_rpcserver", "cluster_rpcserver")
     patch.wrap(service, report_state)
     patch.wrap(service, stop)
 

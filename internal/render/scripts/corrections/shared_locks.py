@@ -14,7 +14,7 @@ import time
 from typing import Any
 
 from ._correction import API, BACKUP, VOLUME, Correction
-from ._patch import Patch, Proceed, load
+from ._patch import Patch, Proceed, load, need_attribute
 
 LOG = logging.getLogger(__name__)
 # Seconds between two attempts.
@@ -51,9 +51,13 @@ def apply(patch: Patch) -> None:
     patch.wrap(coordination.Coordinator, stop)
     # An image needs only the library for its server.
     if coordination.CONF.coordination.backend_url.startswith("redis:"):
-        lock = load("tooz.drivers.redis").RedisLock
+        module = load("tooz.drivers.redis")
+        driver, lock = module.RedisDriver, module.RedisLock
     else:
-        lock = load("tooz.drivers.etcd3gw").Etcd3Lock
+        module = load("tooz.drivers.etcd3gw")
+        driver, lock = module.Etcd3Driver, module.Etcd3Lock
+    need_attribute(lock, "_coord")
+    need_attribute(driver, "_acquired_locks")
     patch.wrap(lock, release)
     # A request that waits would take a thread from those that need no lock.
     if patch.service != API:

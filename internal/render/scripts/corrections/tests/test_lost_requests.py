@@ -1,28 +1,63 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
+"""Lost work, with real RPC servers on oslo.messaging's bus in memory. The managers are stand-ins."""
 
-"""The requests that a dead scheduler has taken with it."""
-
+import queue
+import threading
 import unittest
-from datetime import datetime, timedelta, timezone
+import uuid
 from unittest import mock
 
-from .support import CONTEXT, backup_row, fresh, row
+from .support import CONF, CONTEXT, OWNER, TYPE, backup_row, change, fresh, row
 
 # isort: split
-from cinder.backup.api import IMPORT_VOLUME_ID
+import oslo_messaging
+from cinder import objects, quota, rpc
+from cinder.backup import rpcapi as backup_rpcapi
+from cinder.db import api as db
+from cinder.objects import base
+from cinder.volume import rpcapi as volume_rpcapi
 
-from corrections import lost_requests
+from corrections import _lost_work, lost_requests
+from corrections._correction import BACKUP, SCHEDULER, VOLUME
+from corrections._lost_quota import sql
+from corrections._patch import Patch
+
+HOST, BACKUPS = "cinder@lost", "cinder-backup"
+TEMPORARY = {"use_quota": False, "display_name": "backup-vol-1"}
 
 
-def source():
-    return row(status="backing-up", previous_status="in-use")
+class Manager:
+    """Notes the requests that reach it, and holds each until the test ends."""
+
+    running_work = lost_requests.running_work
+
+    def __init__(self, host, version, requests):
+        self.host, self.requests = host, requests
+        self.target = oslo_messaging.Target(version=version)
+        self.done = threading.Event()
+
+    def hold(self, context, **arguments):
+        self.requests.put(arguments)
+        self.done.wait()
+
+    def get_backup_device(self, context, backup, **_):
+        self.hold(context, temporary=volume("creating", **TEMPORARY))
+
+    create_volume = delete_volume = delete_snapshot = hold
+    restore_backup = delete_backup = hold
 
 
-def start_scheduler():
-    """The time for the handover passes at once."""
-    with mock.patch.object(lost_requests, "after_handover", lambda work: work()):
-        lost_requests.init_host_with_rpc(lambda: None, None)
+def volume(status, **fields):
+    return row(status=status, **({"host": HOST + "#pool"} | fields))
+
+
+def snapshot(status, of=None, **fields):
+    of = of or volume("available")
+    fields |= {"volume_id": of.id, "volume_size": 1, "volume_type_id": TYPE}
+    stored = objects.Snapshot(CONTEXT, status=status, **OWNER, **fields)
+    stored.create()
+    return stored
 
 
 def statuses(*all_stored):
@@ -30,26 +65,171 @@ def statuses(*all_stored):
 
 
 class LostRequests(unittest.TestCase):
-    def test_work_without_a_host_ends_and_its_late_request_is_dropped(self):
-        volume = source()
-        backup = backup_row(volume)
-        new = row(status="creating", host=None)
-        start_scheduler()
-        self.assertEqual(statuses(backup, volume, new), ["error", "in-use", "error"])
-        lost_requests.create_backup(self.fail, None, CONTEXT, backup)
+    def setUp(self):
+        # Other tests leave rows in passing states.
+        for table in "volumes", "snapshots", "backups", "reservations":
+            sql(f"UPDATE {table} SET deleted = 1")
+        patch = Patch("test", VOLUME)
+        self.addCleanup(patch.undo)
+        lost_requests.apply(patch)
+        patch.set(_lost_work, "TIMEOUT", 1)
+        patch.set(_lost_work, "QUESTIONS", 1)
+        CONF.set_override("host", "cinder-scheduler")
+        self.addCleanup(CONF.clear_override, "host")
+        self.requests = queue.Queue()
+        self.serve(None, "3.12", topic=SCHEDULER, server="any")
+        self.serve(HOST, "3.20", topic=f"{VOLUME}.{HOST}", server="cinder")
+        self.serve(BACKUPS, "2.4", topic=BACKUP, server=BACKUPS)
+        self.register(VOLUME, HOST)
+        self.register(BACKUP, BACKUPS)
 
-    def test_other_work_goes_on(self):
-        later = datetime.now(timezone.utc) + timedelta(minutes=1)
-        volume = source()
-        backup_row(volume)
-        work = (
-            backup_row(volume, host="backup"),
-            backup_row(source(), created_at=later),
-            backup_row(source(), volume_id=IMPORT_VOLUME_ID),
-            row(status="creating"),
-            row(status="creating", host=None, created_at=later),
-            row(status="creating", host=None, scheduled_at=later),
+    def serve(self, host, version, **target):
+        manager = Manager(host, version, self.requests)
+        server = oslo_messaging.get_rpc_server(
+            rpc.TRANSPORT,
+            oslo_messaging.Target(**target),
+            [manager],
+            executor="threading",
+            serializer=rpc.RequestContextSerializer(base.CinderObjectSerializer()),
         )
-        start_scheduler()
-        self.assertEqual(set(statuses(*work)), {"creating"})
-        self.assertEqual(statuses(volume), ["backing-up"])
+        server.start()
+        for step in server.wait, server.stop, manager.done.set:
+            self.addCleanup(step)
+
+    def register(self, binary, host, **fields):
+        service = objects.Service(CONTEXT, host=host, binary=binary, topic=binary)
+        service.rpc_current_version = "3.20" if binary == VOLUME else "2.4"
+        service.object_current_version = base.OBJ_VERSIONS.get_current()
+        service.create()
+        self.addCleanup(change(service, **fields).destroy)
+
+    def sweep(self, rounds=_lost_work.ROUNDS, counts=None):
+        for _ in range(rounds):
+            counts = _lost_work.sweep(counts or {})
+        return counts
+
+    def request(self):
+        return self.requests.get(timeout=30)
+
+    def test_lost_work_gets_its_final_state(self):
+        attached = volume("backing-up", attach_status="attached")
+        want = [
+            (volume("creating", host=None), "error"),
+            (volume("creating"), "error"),
+            (volume("restoring-backup"), "error_restoring"),
+            (volume("backing-up"), "available"),
+            (attached, "in-use"),
+            (snapshot("creating"), "error"),
+            (snapshot("deleting"), "error"),
+            (snapshot("backing-up"), "available"),
+            (backup_row(attached), "error"),
+            (backup_row(attached, status="restoring"), "available"),
+        ]
+        all_stored = [stored for stored, _ in want]
+        before = statuses(*all_stored)
+        counts = self.sweep(_lost_work.ROUNDS - 1)
+        self.assertEqual(statuses(*all_stored), before)
+        self.sweep(1, counts)
+        self.assertEqual(statuses(*all_stored), [status for _, status in want])
+
+    def test_running_work_goes_on_with_its_temporary_volume(self):
+        source, new = volume("backing-up"), volume("creating")
+        backup = backup_row(source)
+        volume_rpcapi.VolumeAPI().get_backup_device(CONTEXT, backup, source)
+        temporary = self.request()["temporary"]
+        other = backup_row(source, status="restoring")
+        restore = backup_rpcapi.BackupAPI().restore_backup
+        restore(CONTEXT, BACKUPS, other, new.id, True)
+        self.request()
+        self.sweep()
+        self.assertEqual(
+            statuses(source, backup, temporary, new, other),
+            ["backing-up", "creating", "creating", "creating", "restoring"],
+        )
+
+    def test_the_work_of_a_silent_service_goes_on(self):
+        self.register(VOLUME, "cinder_replica2@lost")
+        work = volume("creating"), volume("creating", host="without@service")
+        self.sweep()
+        self.assertEqual(statuses(*work), ["creating", "creating"])
+
+    def test_only_a_backup_service_of_this_cinder_holds_work_while_it_is_down(self):
+        for host, want in ("foreign", "error"), (BACKUPS + "_replica2", "creating"):
+            self.register(BACKUP, host)
+            sql("UPDATE services SET updated_at = '2020-01-01 00:00:00.000000'")
+            backup = backup_row(volume("available"))
+            self.sweep()
+            self.assertEqual(statuses(backup), [want])
+
+    def test_a_late_message_is_dropped(self):
+        ended = volume("creating")
+        self.sweep()
+        running = volume("creating")
+        with self.assertLogs("cinder.corrections", "WARNING") as log:
+            for new in ended, running:
+                volume_rpcapi.VolumeAPI().create_volume(CONTEXT, new, None, {})
+            self.assertEqual(self.request()["volume"].id, running.id)
+            self.sweep(1)
+        self.assertRegex(log.output[0], "dropping the message create_volume")
+        self.assertTrue(self.requests.empty())
+
+    def test_deletions_are_repeated_and_temporary_objects_deleted(self):
+        sent = change(volume("available"), status="deleting")
+        sent.create_worker(pinned=False)
+        want = [
+            sent,
+            volume("backing-up", **TEMPORARY),
+            snapshot("creating", use_quota=False, display_name="tmp-snap-1"),
+            backup_row(sent, status="deleting", host="removed"),
+        ]
+        self.sweep()
+        arguments = [value for _ in want for value in self.request().values()]
+        got = {value.id for value in arguments if hasattr(value, "id")}
+        self.assertEqual(got, {stored.id for stored in want})
+
+    def test_a_status_or_a_name_alone_deletes_nothing(self):
+        kept = (
+            change(volume("available"), status="deleting"),
+            volume("creating", display_name="backup-vol-1"),
+            snapshot("creating", display_name="tmp-snap-1"),
+        )
+        self.sweep()
+        self.assertEqual(set(statuses(*kept)), {"error"})
+
+    def test_unsafe_work_is_only_reported(self):
+        work = (
+            volume("available", migration_status="migrating"),
+            volume("creating", migration_status="target:1", use_quota=False),
+            volume("retyping"),
+            snapshot("restoring"),
+        )
+        volume("in-use", migration_status="migrating", attach_status="attached")
+        before = statuses(*work)
+        self.sweep()
+        self.assertEqual(statuses(*work), before)
+        noted = sql("SELECT initiator FROM driver_initiator_data WHERE value IS NULL")
+        self.assertEqual({id for (id,) in noted}, {stored.id for stored in work})
+
+    def test_a_lost_reservation_is_counted_when_no_other_is_open(self):
+        project = uuid.uuid4().hex
+
+        def usage():
+            return db.quota_usage_get_all_by_project(CONTEXT, project)["volumes"]
+
+        def reserve():
+            return quota.QUOTAS.reserve(CONTEXT, project_id=project, volumes=1)
+
+        reserve()
+        change(volume("available"), project_id=project)
+        counts = self.sweep(_lost_work.ROUNDS - 1)
+        running = reserve()
+        counts = self.sweep(1, counts)
+        self.assertEqual(usage(), {"in_use": 0, "reserved": 2})
+        quota.QUOTAS.rollback(CONTEXT, running, project_id=project)
+        self.sweep(1, counts)
+        self.assertEqual(usage(), {"in_use": 1, "reserved": 0})
+
+    def test_the_temporary_snapshot_of_a_clone_has_no_quota(self):
+        with mock.patch.object(lost_requests, "CURRENT", mock.Mock(get=list)):
+            made = snapshot("creating", display_name="tmp-snap-1")
+        self.assertFalse(fresh(made).use_quota)

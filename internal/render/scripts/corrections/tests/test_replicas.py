@@ -7,26 +7,30 @@ import types
 import unittest
 from unittest import mock
 
-from .support import CONTEXT, backup_row, change, fresh, objects, row
+from .support import CONF, CONTEXT, backup_row, change, fresh, objects, row
 
 # isort: split
 import oslo_messaging
 import tooz
-from cinder import coordination, rpc
+from cinder import coordination, exception, rpc
 from cinder.scheduler import host_manager
+from oslo_messaging._drivers import impl_rabbit
 from tooz.drivers import etcd3gw
 
 from corrections import (
+    _loader,
     _replicas,
+    _states,
     cluster_membership,
     replica_calls,
     replica_choice,
     replica_start,
     replica_stop,
     shared_locks,
+    shared_sources,
 )
 from corrections._correction import BACKUP, SCHEDULER, VOLUME
-from corrections._patch import Patch
+from corrections._patch import Missing, Patch, load_class
 
 
 class Replicas(unittest.TestCase):
@@ -69,15 +73,78 @@ class Replicas(unittest.TestCase):
             replica_stop.finish_backups(self.replica("leaving"))
         self.assertEqual(fresh(earlier).status, "available")
 
-    def test_the_messages_of_ended_work_are_dropped(self):
-        sent = backup_row(row())
-        proceed, manager = mock.Mock(), mock.Mock()
-        replica_start.continue_backup(proceed, manager, CONTEXT, sent)
-        proceed.assert_called_once()
-        change(sent, status="error", fail_reason="reset")
-        replica_start.continue_backup(proceed, manager, CONTEXT, sent)
-        replica_start.restore_backup(proceed, manager, CONTEXT, sent, sent.volume_id)
-        proceed.assert_called_once()
+    def test_a_backup_waits_in_the_queue_of_the_only_service(self):
+        self.correct(replica_choice, SCHEDULER)
+        _replicas.take_no_work(self.replica("only"))
+        manager = host_manager.HostManager()
+        manager.backup_service_states["only"] = {"backend_state": False}
+        self.assertEqual(manager._get_any_available_backup_service(None), "only")
+
+    def test_a_service_that_finishes_its_work_stays_up(self):
+        service = self.replica("leaving")
+        service.binary, service.report_interval = VOLUME, 10
+        service.manager = mock.Mock()
+        _replicas.take_no_work(service)
+        clock = mock.Mock(sleep=mock.Mock(side_effect=SystemExit))
+        with mock.patch.object(replica_stop, "time", clock):
+            self.assertRaises(SystemExit, replica_stop.stay_up, service)
+        stored = objects.Service.get_by_id(CONTEXT, service.origin_service_id)
+        self.assertGreater(stored.updated_at, _replicas.heartbeat_limit())
+        service.manager._publish_service_capabilities.assert_called_once()
+
+    def test_a_start_ends_no_work(self):
+        self.correct(replica_start, BACKUP)
+        manager = load_class(CONF.backup_manager)(host="starting")
+        queued = backup_row(row(status="backing-up"), host="starting")
+        manager._cleanup_incomplete_backup_operations(CONTEXT)
+        self.assertEqual(fresh(queued).status, "creating")
+
+    def test_a_request_waits_for_the_driver_of_a_new_service(self):
+        self.correct(replica_start, BACKUP)
+        manager = load_class(CONF.backup_manager)()
+        manager.volume_rpcapi = mock.Mock()
+        clock = mock.Mock(monotonic=lambda: 0)
+        clock.sleep = lambda _: setattr(manager, "is_initialized", True)
+        with mock.patch.object(replica_start, "time", clock):
+            manager.create_backup(CONTEXT, backup_row(row(status="backing-up")))
+        manager.volume_rpcapi.get_backup_device.assert_called_once()
+
+    def test_a_correction_is_off_with_the_one_that_it_needs(self):
+        with mock.patch.dict(_states.STATES, {"backup-wait": "disabled"}):
+            _loader.apply(replica_calls.CORRECTION, Patch("replica-calls", BACKUP))
+            self.assertEqual(_states.STATES["replica-calls"], "disabled")
+
+    def test_a_renamed_private_attribute_is_noticed(self):
+        for module, cls in (
+            (replica_stop, impl_rabbit.Connection),
+            (shared_locks, etcd3gw.Etcd3Driver),
+        ):
+            with mock.patch.object(cls, "__init__", lambda self: None):
+                self.assertRaises(Missing, self.correct, module, VOLUME)
+
+    def test_a_restore_goes_on_after_another_one_but_not_after_a_reset(self):
+        self.correct(shared_sources, BACKUP)
+        backup = backup_row(row(), status="restoring", restore_volume_id="second")
+
+        def restore(volume_id, step):
+            shared_sources.restore_backup(step, None, volume_id=volume_id)
+
+        restore("second", lambda: change(backup, status="available"))
+        restore("first", backup.refresh)
+        self.assertEqual((backup.status, fresh(backup).status), ("restoring",) * 2)
+        change(backup, status="available")
+        restore("first", backup.refresh)
+        self.assertEqual(backup.status, "available")
+
+    def test_a_source_has_one_backup_that_begins(self):
+        source = {"volume_id": row().id, "snapshot_id": None}
+
+        def create(step):
+            return shared_sources.create(step, mock.Mock(), CONTEXT, **source)
+
+        with self.assertRaisesRegex(exception.InvalidVolume, "must be available"):
+            create(lambda: create(self.fail))
+        self.assertEqual(create(lambda: "accepted"), "accepted")
 
     def test_the_last_replica_stays_only_in_its_own_cluster(self):
         for host, want in ("first@ceph", "first@ceph"), ("other@ceph", None):

@@ -53,6 +53,8 @@ def setUpModule():
 
 
 class All(unittest.TestCase):
+    maxDiff = None
+
     def test_each_correction_fits_this_cinder(self):
         new_driver(type("Unused", (new_driver().uncorrected,), {}))
         want = {name: "active" for name, _ in _loader.corrections()}

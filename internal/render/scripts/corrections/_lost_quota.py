@@ -1,0 +1,66 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The part of lost-requests that corrects quotas.
+
+Cinder reserves quota, creates or deletes a row, and then commits the reservation. If the process dies
+in between, the reservation stays for a day, and nobody knows whether the usage has the row.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ._patch import load, need
+from ._replicas import admin
+from ._states import LOG
+
+# These operations hold their reservations for as long as they take.
+RESERVATIONS = """
+SELECT uuid FROM reservations r WHERE deleted = 0 AND NOT EXISTS (SELECT 1 FROM volumes
+  WHERE project_id = r.project_id AND deleted = 0 AND status IN ('extending', 'retyping', 'managing'))"""
+OPEN = "SELECT uuid, project_id, resource FROM reservations WHERE deleted = 0"
+
+
+def database() -> Any:
+    """Return the module with Cinder's transactions, which has moved in 2026.2."""
+    module = load("cinder.db.api")
+    return load("cinder.db.sqlalchemy.api") if hasattr(module, "IMPL") else module
+
+
+def check_image() -> None:
+    need(database().main_context_manager.writer, "using", "context")
+    need(database(), "_get_quota_usages", "project_id")
+    need(database(), "_get_sync_updates", "project_id", "resources", "resource_name")
+
+
+def sql(statement: str, **parameters: object) -> Any:
+    """Run a statement in a transaction of its own. Return its rows, or how many it has changed."""
+    with database().main_context_manager.writer.using(admin()) as session:
+        result = session.execute(load("sqlalchemy").text(statement), parameters)
+        return result.all() if result.returns_rows else result.rowcount
+
+
+def recount_project(project: str, lost: set[str]) -> None:
+    """Do what `cinder-manage quota sync` does, for the resources that only lost reservations have."""
+    quota, context = load("cinder.quota"), admin()
+    resources = {**quota.QUOTAS.resources, **quota.GROUP_QUOTAS.resources}
+    with database().main_context_manager.writer.using(context) as session:
+        # This is the lock that each reservation takes. The next reads must follow it.
+        usages = database()._get_quota_usages(context, project)
+        rows = session.execute(load("sqlalchemy").text(OPEN)).all()
+        names = {uuid: name for uuid, owner, name in rows if owner == project}
+        # The row of a running request may or may not exist yet, so its resources wait for a later round.
+        busy = {name for uuid, name in names.items() if uuid not in lost}
+        ended = {uuid: name for uuid, name in names.items() if name not in busy}
+        database().reservation_rollback(context, list(ended), project_id=project)
+        for name in set(ended.values()) & resources.keys():
+            counts = database()._get_sync_updates(context, project, resources, name)
+            usages[name].in_use = counts[name]
+            LOG.warning("counted the quota %s of project %s again", name, project)
+
+
+def recount(lost: set[str]) -> None:
+    """Remove these reservations, and count their resources again."""
+    if lost:
+        for project in {owner for uuid, owner, _ in sql(OPEN) if uuid in lost}:
+            recount_project(project, lost)

@@ -1,0 +1,102 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Lets running work wait through a failover or a restart of the database.
+
+Cinder repeats no transaction that the server refuses, and its pool stays connected to a former primary.
+A commit without an answer is not repeated, because it may have succeeded. The API, the heartbeats and
+the start of a service do not wait.
+"""
+
+from __future__ import annotations
+
+import functools
+import inspect
+import time
+from contextvars import ContextVar
+from dataclasses import dataclass
+from typing import Any
+
+from ._correction import API, BACKUP, SCHEDULER, VOLUME, Correction
+from ._patch import Patch, Proceed, load, setting
+from ._states import LOG
+
+# The server is read-only, or a member of Galera is not ready.
+REFUSED = (1047, 1290, 1836)
+# The server shuts down, or takes no connection.
+UNREACHABLE = (1053, 2002, 2003)
+# Seconds that a transaction waits. The sender of a call gives up after a minute.
+CAST_LIMIT, CALL_LIMIT, PAUSE = 900, 45, 2
+
+
+@dataclass
+class Attempt:
+    sent_commit: bool = False
+    repeatable: bool = False
+
+
+LIMIT: ContextVar[int] = ContextVar("limit", default=0)
+ATTEMPT: ContextVar[Attempt | None] = ContextVar("attempt", default=None)
+
+
+def on_commit(connection: Any) -> None:
+    if attempt := ATTEMPT.get():
+        attempt.sent_commit = True
+
+
+def on_error(context: Any) -> None:
+    code = next(iter(context.original_exception.args), None)
+    if code in REFUSED:
+        # The pool then replaces its connections.
+        context.is_disconnect = True
+    if (attempt := ATTEMPT.get()) and not context.is_pre_ping:
+        lost = context.is_disconnect or code in UNREACHABLE
+        attempt.repeatable = code in REFUSED or (lost and not attempt.sent_commit)
+
+
+def waiting(function: Any) -> Any:
+    """Return a function of Cinder's database that repeats itself, unless another one has called it."""
+
+    @functools.wraps(function)
+    def repeat(*args: Any, **kwargs: Any) -> Any:
+        if ATTEMPT.get() or not LIMIT.get():
+            return function(*args, **kwargs)
+        end = time.monotonic() + LIMIT.get()
+        # The functions take values out of their arguments.
+        given = [(v, dict(v)) for v in (*args, *kwargs.values()) if isinstance(v, dict)]
+        while True:
+            attempt = Attempt()
+            try:
+                with setting(ATTEMPT, attempt):
+                    return function(*args, **kwargs)
+            except Exception:
+                if not attempt.repeatable or time.monotonic() > end:
+                    raise
+            LOG.warning("%s waits for the database", function.__name__)
+            time.sleep(PAUSE)
+            for argument, content in given:
+                argument.clear()
+                argument.update(content)
+
+    return repeat
+
+
+def dispatch(proceed: Proceed, self: Any, incoming: Any) -> Any:
+    is_call = getattr(incoming, "reply_q", None)
+    with setting(LIMIT, CALL_LIMIT if is_call else CAST_LIMIT):
+        return proceed()
+
+
+def apply(patch: Patch) -> None:
+    if patch.service != API:
+        patch.wrap(load("oslo_messaging.rpc.dispatcher").RPCDispatcher, dispatch)
+        for module in load("cinder.db"), load("cinder.db.api"):
+            for name, function in inspect.getmembers(module, inspect.isfunction):
+                first = next(iter(inspect.signature(function).parameters), "")
+                if first in ("context", "ctxt") and not name.startswith("_"):
+                    patch.set(module, name, waiting(function))
+    sqlalchemy = load("sqlalchemy")
+    sqlalchemy.event.listen(sqlalchemy.engine.Engine, "commit", on_commit)
+    sqlalchemy.event.listen(sqlalchemy.engine.Engine, "handle_error", on_error)
+
+
+CORRECTION = Correction(apply, services=(API, SCHEDULER, VOLUME, BACKUP))

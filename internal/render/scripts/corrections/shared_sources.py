@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Lets several clients use one backup, or back up one source, at the same moment.
+
+The first restore that ends makes its backup available. The drivers for NFS, S3 and Swift take that for
+an administrator's reset, and cancel the others. So a restore that ends also removes its volume from the
+backup, which a reset does not.
+
+The API checks the status of a source, and sets backing-up later. It can accept two backups in between.
+The first one that ends then releases the source, and the other fails, or reads a volume that changes.
+"""
+
+from __future__ import annotations
+
+from contextvars import ContextVar
+from datetime import datetime, timedelta, timezone
+from typing import Any
+
+from ._correction import API, BACKUP, Correction
+from ._patch import Patch, Proceed, extension, load, setting
+from ._refusals import refusal
+from ._replicas import admin
+
+VOLUME_ID: ContextVar[str] = ContextVar("volume_id", default="")
+
+
+def create(
+    proceed: Proceed, self: Any, context: Any, *, volume_id: str, snapshot_id: Any
+) -> Any:
+    """The table workers has one row for an object. That of an API that has died expires."""
+    # This fails for the volume of another project.
+    self.volume_api.get(context, volume_id)
+    db = load("cinder.db.api")
+    source = {"resource_type": "BackupSource", "resource_id": snapshot_id or volume_id}
+    expired = datetime.now(timezone.utc).replace(tzinfo=None) - timedelta(minutes=1)
+    db.worker_destroy(admin(), until=expired, **source)
+    try:
+        db.worker_create(admin(), status="backing-up", **source)
+    except load("cinder.exception").WorkerExists:
+        raise refusal(
+            "the source must be available, but a backup of it begins"
+        ) from None
+    try:
+        return proceed()
+    finally:
+        db.worker_destroy(admin(), **source)
+
+
+def restore_backup(proceed: Proceed, self: Any, *, volume_id: str) -> None:
+    with setting(VOLUME_ID, volume_id):
+        proceed()
+
+
+def save(proceed: Proceed, self: Any) -> None:
+    if VOLUME_ID.get() and self.status == "available":
+        self.restore_volume_id = None
+    proceed()
+
+
+def refresh(proceed: Proceed, self: Any) -> None:
+    proceed()
+    free = {"status": "available", "restore_volume_id": None}
+    while VOLUME_ID.get() and all(self[key] == value for key, value in free.items()):
+        taken = {"status": "restoring", "restore_volume_id": VOLUME_ID.get()}
+        if not self.conditional_update(taken, free):
+            proceed()
+
+
+def apply(patch: Patch) -> None:
+    if patch.service == API:
+        patch.wrap(extension("backup_api_class"), create)
+        return
+    patch.wrap(extension("backup_manager"), restore_backup)
+    patch.wrap(load("cinder.objects.backup").Backup, save)
+    patch.wrap(load("cinder.objects.backup").Backup, refresh)
+
+
+CORRECTION = Correction(apply, services=(API, BACKUP))

@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""SQLite with injected errors stands for MariaDB, which the model test makes read-only and restarts."""
+
+import sqlite3
+import types
+import unittest
+from unittest import mock
+
+from .support import CONTEXT, fresh, row
+
+# isort: split
+from cinder.db import api as db
+from oslo_db.exception import DBError
+
+from corrections import database_wait
+from corrections._correction import VOLUME
+from corrections._lost_quota import database
+from corrections._patch import Patch
+
+
+class DatabaseWait(unittest.TestCase):
+    def setUp(self):
+        patch = Patch("test", VOLUME)
+        self.addCleanup(patch.undo)
+        database_wait.apply(patch)
+        patch.set(database_wait, "PAUSE", 0)
+        self.volume = row()
+
+    def fails_once(self, step, code):
+        dialect = database().get_engine().dialect
+        errors = [sqlite3.OperationalError(code, "injected")]
+        original = getattr(dialect, step)
+
+        def run(*arguments):
+            if errors:
+                raise errors.pop()
+            return original(*arguments)
+
+        return mock.patch.object(dialect, step, run)
+
+    def update(self, value):
+        db.volume_update(
+            CONTEXT, self.volume.id, {"metadata": {"key": value}, "size": 2}
+        )
+
+    def handle_a_message(self, value):
+        incoming = types.SimpleNamespace(reply_q=None)
+        database_wait.dispatch(lambda: self.update(value), None, incoming)
+
+    def test_a_transaction_that_was_not_committed_is_repeated_whole(self):
+        for step, code in (
+            ("do_execute", 1290),
+            ("do_execute", 2003),
+            ("do_commit", 1290),
+        ):
+            with self.fails_once(step, code):
+                self.handle_a_message(f"{step} {code}")
+            self.assertEqual(fresh(self.volume).metadata, {"key": f"{step} {code}"})
+
+    def test_a_commit_without_an_answer_and_other_errors_are_not_repeated(self):
+        for step, code in ("do_commit", 1053), ("do_execute", 1146):
+            with self.fails_once(step, code), self.assertRaises(Exception) as raised:
+                self.handle_a_message("lost")
+            self.assertIn("injected", str(raised.exception))
+
+    def test_a_heartbeat_does_not_wait_but_leaves_the_former_primary(self):
+        pool = database().get_engine().pool
+        before = pool._invalidate_time
+        with self.fails_once("do_execute", 1290), self.assertRaises(DBError):
+            self.update("refused")
+        self.assertGreater(pool._invalidate_time, before)
