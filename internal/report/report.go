@@ -166,6 +166,7 @@ const StateError = "error"
 var inFlight = map[string]bool{
 	"creating": true, "downloading": true, "uploading": true, "deleting": true, "extending": true, "retyping": true,
 	"backing-up": true, "restoring-backup": true, "restoring": true, "migrating": true,
+	"reverting": true, "managing": true, "unmanaging": true,
 	"attaching": false, "detaching": false, StateError: false,
 }
 

@@ -220,7 +220,7 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 	began := time.Now()
 	quota("4G")
 	f.changeService(t, "disable-log-reason", "nfs-a")
-	change(stuck, "status = 'creating', updated_at = UTC_TIMESTAMP() - INTERVAL 2 DAY")
+	change(stuck, "status = 'attaching', updated_at = UTC_TIMESTAMP() - INTERVAL 11 MINUTE")
 	change(stranded, "status = 'deleting', host = '"+foreignHost+"#rbd1'")
 	f.sql(t, "INSERT INTO cinder.services (uuid, host, `binary`, topic, report_count, disabled, deleted, updated_at, rpc_current_version, object_current_version) "+
 		"SELECT UUID(), '"+foreignHost+"', `binary`, topic, 1, 0, 0, UTC_TIMESTAMP() - INTERVAL 2 DAY, rpc_current_version, object_current_version "+
@@ -229,14 +229,14 @@ func (f *fixture) namesFaultsWithinCinder(t *testing.T) {
 		isFalseFor(v1alpha1.ConditionServicesUp, v1alpha1.ReasonServiceDisabled, "nfs-a is disabled"),
 		isFalseFor(v1alpha1.ConditionUpgradeable, v1alpha1.ReasonStaleServices, foreignHost),
 		isFalseFor(v1alpha1.ConditionVolumesHealthy, v1alpha1.ReasonVolumesStranded, "1 volume on "+foreignHost),
-		isFalse(v1alpha1.ConditionVolumesHealthy, "1 volume in creating"),
+		isFalse(v1alpha1.ConditionVolumesHealthy, "1 volume in attaching"),
 		isFalse(v1alpha1.ConditionServicesUp, "rbd-a has reached its limit"),
 		isFalse(v1alpha1.ConditionServicesUp, "cinder freeze-host cinder@nfs-a && cinder thaw-host cinder@nfs-a"))
 	f.expectService(t, "nfs-a", v1alpha1.ServiceDisabled)
 	f.expectService(t, "nfs-b", v1alpha1.ServiceUp)
 	f.expectService(t, "rbd-a", v1alpha1.ServiceFull)
 	f.waitReady(t)
-	f.plugin(t, "health", false, "nfs-a is disabled", "rbd-a has reached its limit", "1 volume on "+foreignHost, "1 volume in creating", "stale service")
+	f.plugin(t, "health", false, "nfs-a is disabled", "rbd-a has reached its limit", "1 volume on "+foreignHost, "1 volume in attaching", "stale service")
 	f.testsItself(t, false, "nfs-a +Failed", "nfs-b +Passed", "rbd-a +Failed")
 
 	began = time.Now()

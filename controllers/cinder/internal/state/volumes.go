@@ -47,7 +47,7 @@ func (v view) volumesHealthy() metav1.Condition {
 	}
 	if len(stuck) > 0 {
 		messages = append(messages, fmt.Sprintf(
-			"stuck work: %s; check in the logs that no service still works on it, then reset its state with the OpenStack client", list(stuck, ", ")))
+			"stuck work: %s; find it in the log of the scheduler, check its data, and reset its state, as the runbook CinderWorkStuck says", list(stuck, ", ")))
 	}
 	if len(messages) == 0 {
 		return isTrue(typ, v1alpha1.ReasonNoStuckWork, "no work is stuck, and every volume has a service")

@@ -20,9 +20,12 @@ MAX_ROWS = 4000
 # A service has a row for each of its corrections.
 MAX_CORRECTION_ROWS = 16000
 
-# These states end within seconds. So does creating, until the scheduler has chosen a host.
-# reserved is not among them: the volumes of a shelved server stay in it for any time.
-SHORT_STATES = ("attaching", "detaching", "extending")
+# Nova ends these states, and no service of Cinder knows whether it still will. reserved is not among
+# them: the volumes of a shelved server stay in it for any time.
+ATTACH_STATES = ("attaching", "detaching")
+ATTACH_LIMIT = timedelta(minutes=10)
+# This state ends within seconds. So does creating, until the scheduler has chosen a host.
+SHORT_STATES = ("extending",)
 SHORT_LIMIT = timedelta(hours=1)
 # These states can copy or erase a whole volume, and write no progress meanwhile.
 LONG_STATES = (
@@ -30,13 +33,18 @@ LONG_STATES = (
     "creating",
     "deleting",
     "downloading",
+    "managing",
     "migrating",
     "restoring",
     "restoring-backup",
     "retyping",
+    "reverting",
+    "unmanaging",
     "uploading",
 )
 LONG_LIMIT = timedelta(days=1)
+# A scheduler renews its note on lost work twice a minute, if the services answer.
+LOST_LIMIT = timedelta(minutes=10)
 ERROR = "error"
 
 # The detail of a user message that means "Could not find any available weighted backend".
@@ -85,6 +93,11 @@ SELECT COUNT(*), COUNT(CASE WHEN detail_id = :detail THEN 1 END) FROM messages
 WHERE created_at >= :since"""
 
 
+# When a scheduler has last seen that no service has the work on a row. corrections/_lost_work.py writes it.
+LOST_AT = """SELECT MAX(lost.updated_at) FROM driver_initiator_data AS lost
+WHERE lost.initiator = work.id AND lost.namespace = 'cinder-operator.lost-work' AND lost.updated_at >= :lost"""
+
+
 def _list(words: Sequence[str]) -> str:
     return ", ".join(f"'{word}'" for word in words)
 
@@ -95,7 +108,7 @@ def _states(table: str, unscheduled: str = "FALSE", migrating: str = "FALSE") ->
     No index has the status. "deleted + 0" keeps the server from using an index on deleted: it
     would fetch each row on its own, in random order, which takes much longer than one scan.
     """
-    busy = f"status IN ({_list(SHORT_STATES + LONG_STATES)})"
+    busy = f"status IN ({_list(ATTACH_STATES + SHORT_STATES + LONG_STATES)})"
     failed = f"SUBSTR(status, 1, {len(ERROR)}) = '{ERROR}'"
     short = (
         f"status IN ({_list(SHORT_STATES)}) OR status = 'creating' AND {unscheduled}"
@@ -103,9 +116,10 @@ def _states(table: str, unscheduled: str = "FALSE", migrating: str = "FALSE") ->
     return f"""
 SELECT CASE WHEN {busy} THEN status WHEN {failed} THEN '{ERROR}' ELSE 'migrating' END AS state,
   COUNT(*),
-  COUNT(CASE WHEN COALESCE(updated_at, created_at) < CASE WHEN {short} THEN :short ELSE :long END
-        THEN 1 END)
-FROM {table}
+  COUNT(CASE WHEN COALESCE(updated_at, created_at) < COALESCE(({LOST_AT}),
+    CASE WHEN status IN ({_list(ATTACH_STATES)}) THEN :attach WHEN {short} THEN :short ELSE :long END)
+    THEN 1 END)
+FROM {table} AS work
 WHERE deleted + 0 = 0
   AND (status NOT IN ('available', 'in-use') AND ({busy} OR {failed}) OR {migrating})
 GROUP BY state ORDER BY state"""
@@ -148,15 +162,18 @@ def corrections(query: Query, now: datetime) -> list[Data]:
     """Return the items of the part corrections. Hosts with the same states share an item."""
     rows = query(CORRECTIONS, {"since": _time(now - CORRECTIONS_LIMIT)})
     by_service: dict[str, dict[str, list[str]]] = {}
+    versions: dict[str, str] = {}
     for initiator, name, state in rows:
-        if state in CORRECTION_STATES:
+        if name == "cinder_version":
+            versions[initiator] = state
+        elif state in CORRECTION_STATES:
             by_service.setdefault(initiator, {}).setdefault(state, []).append(name)
     items: dict[bytes, Data] = {}
     size = 0
     # The services keep the order of the rows, so those that miss a correction get room first.
     for kept, (initiator, states) in enumerate(by_service.items()):
         binary, _, host = initiator.partition(" ")
-        item: Data = {"binary": binary, "hosts": []}
+        item: Data = {"binary": binary, "hosts": [], "version": versions.get(initiator)}
         item.update({state: states.get(state, []) for state in CORRECTION_STATES})
         key = encode(item)
         size += len(encode(host)) + 1 + (0 if key in items else len(key) + 1)
@@ -170,7 +187,12 @@ def corrections(query: Query, now: datetime) -> list[Data]:
 def work(query: Query, now: datetime) -> Data:
     """Return the part work."""
     hosts = ({"host": host, "volumes": int(n)} for host, n in query(HOSTS, {}))
-    limits = {"short": _time(now - SHORT_LIMIT), "long": _time(now - LONG_LIMIT)}
+    limits = {
+        "attach": _time(now - ATTACH_LIMIT),
+        "lost": _time(now - LOST_LIMIT),
+        "short": _time(now - SHORT_LIMIT),
+        "long": _time(now - LONG_LIMIT),
+    }
     states = [
         {
             "kind": kind,

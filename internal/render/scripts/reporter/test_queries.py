@@ -67,7 +67,9 @@ class Queries(unittest.TestCase):
             ("volume", "creating", HOURS, {"updated_at": None}, ("creating", 1)),
             ("volume", "creating", HOURS, on, ("creating", 0)),
             ("volume", "creating", DAYS, on, ("creating", 1)),
-            ("volume", "attaching", HOURS, on, ("attaching", 1)),
+            ("volume", "attaching", 9 * 60, on, ("attaching", 0)),
+            ("volume", "attaching", 11 * 60, on, ("attaching", 1)),
+            ("volume", "reverting", DAYS, on, ("reverting", 1)),
             ("volume", "deleting", HOURS, on, ("deleting", 0)),
             ("volume", "error_deleting", DAYS, on, ("error", 0)),
             ("volume", "in-use", HOURS, migrating, ("migrating", 0)),
@@ -87,6 +89,22 @@ class Queries(unittest.TestCase):
                 got = [tuple(state.values()) for state in self.work()["states"]]
                 self.assertEqual(got, [(kind, want[0], 1, want[1])] if want else [])
 
+    def test_work_that_no_service_has_is_stuck_at_once(self):
+        for case, age, noted, stuck in [
+            ("noted", 120, 20, 1),
+            ("begun again since the note", 10, 20, 0),
+            ("an old note", HOURS, 11 * 60, 0),
+        ]:
+            with self.subTest(case):
+                self.db = Database()
+                row = {"status": "available", "migration_status": "migrating"}
+                self.db.add("volumes", age, id="lost", **row)
+                self.db.add("volumes", age, id="runs", **row)
+                note = {"initiator": "lost", "namespace": "cinder-operator.lost-work"}
+                self.db.add("driver_initiator_data", noted, **note)
+                [state] = self.work()["states"]
+                self.assertEqual((state["count"], state["stuck"]), (2, stuck))
+
     def test_failures_are_those_of_the_last_hour(self):
         for detail, age in (("003", 60), ("003", HOURS), ("001", 60), (None, 60)):
             self.db.add("messages", age, detail_id=detail)
@@ -100,12 +118,13 @@ class Queries(unittest.TestCase):
         add("cinder-volume c@a", "old", "missing", age=16 * 60)
         add("cinder-volume c@a", "of-a-driver", "active", namespace="driver")
         add("cinder-volume c@a", "odd", None)
+        add("cinder-volume c@c", "cinder_version", "30.0.0")
         same = {"binary": "cinder-volume", "active": ["one"], "disabled": []}
         self.assertEqual(
             queries.corrections(self.db.query, utc_now()),
             [
-                {**same, "hosts": ["c@c"], "missing": ["two"]},
-                {**same, "hosts": ["c@a", "c@b"], "missing": []},
+                {**same, "hosts": ["c@c"], "missing": ["two"], "version": "30.0.0"},
+                {**same, "hosts": ["c@a", "c@b"], "missing": [], "version": None},
             ],
         )
 

@@ -45,9 +45,9 @@ class Database:
         for table, columns in {
             "services": "id INTEGER PRIMARY KEY, binary, host, cluster_name, disabled, frozen",
             "clusters": "name, disabled",
-            "volumes": "host, status, migration_status",
-            "snapshots": "status",
-            "backups": "host, status",
+            "volumes": "id, host, status, migration_status",
+            "snapshots": "id, status",
+            "backups": "id, host, status",
             "messages": "detail_id",
         }.items():
             self._db.execute(
@@ -94,6 +94,7 @@ def sample(name):
     db.add("messages", detail_id="003")
     for state in ("active", "missing", "disabled"):
         db.add_correction("cinder-volume cinder@a", "is-" + state, state)
+    db.add_correction("cinder-volume cinder@a", "cinder_version", "28.0.0")
     full = {**RBD, "allocated_capacity_gb": 2000, "backend_state": "down"}
     pools = [{"name": "cinder@a#a", "capabilities": full}]
     for n in range(5000 if name == "huge" else 0):
