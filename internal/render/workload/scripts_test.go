@@ -87,7 +87,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"audit-map.conf":                    "api-company",
 		"corrections/glance_region.py":      "api-company",
 		"corrections/notification_queue.py": "api-company backup-company",
-		"corrections/_lost_quota.py":        scheduler,
+		"corrections/_lost_quota.py":        scheduler + volume + backup,
 		"corrections/_lost_work.py":         scheduler,
 		"corrections/shared_locks.py":       "api-company backup-company",
 		"cinder_replicas.py":                "replica-cleanup",

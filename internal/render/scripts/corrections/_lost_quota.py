@@ -14,10 +14,12 @@ from ._patch import load, need
 from ._replicas import admin
 from ._states import LOG
 
-# These operations hold their reservations for as long as they take.
+# These operations hold their reservations for as long as they take. A backup waits for its key manager.
 RESERVATIONS = """
 SELECT uuid FROM reservations r WHERE deleted = 0 AND NOT EXISTS (SELECT 1 FROM volumes
-  WHERE project_id = r.project_id AND deleted = 0 AND status IN ('extending', 'retyping', 'managing'))"""
+  WHERE project_id = r.project_id AND deleted = 0 AND status IN ('extending', 'retyping', 'managing'))
+AND NOT (resource LIKE 'backup%' AND EXISTS (SELECT 1 FROM backups
+  WHERE project_id = r.project_id AND deleted = 0 AND status = 'deleting'))"""
 OPEN = "SELECT uuid, project_id, resource FROM reservations WHERE deleted = 0"
 
 

@@ -33,11 +33,13 @@ FINAL = {
     ("volumes", "creating"): "error",
     ("volumes", "downloading"): "error",
     ("volumes", "deleting"): "error",
+    ("volumes", "error_managing_deleting"): "error_managing",
     ("volumes", "restoring-backup"): "error_restoring",
     ("volumes", "backing-up"): RELEASED,
     ("volumes", "uploading"): RELEASED,
     ("snapshots", "creating"): "error",
     ("snapshots", "deleting"): "error",
+    ("snapshots", "error_deleting"): "error",
     ("snapshots", "backing-up"): "available",
     ("backups", "creating"): "error",
     ("backups", "deleting"): "error",
@@ -63,25 +65,30 @@ class Row(NamedTuple):
 
 
 # No index has the status, so "deleted + 0" makes the server scan a table once. Nova copies an attached
-# volume that migrates. It can also be using the temporary snapshot of an attached volume on NFS.
+# volume once it has the target. It can also be using the temporary snapshot of an attached volume on NFS.
+# The target of a migration has no quota either, but the name of its source.
 ROWS = """
 SELECT 'volumes', v.id, v.status, COALESCE(v.updated_at, v.created_at), v.host, v.attach_status = 'attached', g.id,
-  CASE WHEN v.migration_status IN ('starting', 'migrating', 'completing') OR v.migration_status LIKE 'target:%' THEN 'migration'
-       WHEN v.use_quota = 0 AND v.display_name LIKE 'backup-vol-%' THEN 'temporary' ELSE '' END
+  CASE WHEN v.migration_status IN ('starting', 'migrating', 'completing') OR v.migration_status LIKE 'target:%'
+         THEN 'migration'
+       WHEN v.use_quota = 0 AND v.display_name LIKE 'backup-vol-________-____-____-____-____________'
+         THEN 'temporary' ELSE '' END
 FROM volumes v LEFT JOIN `groups` g ON g.id = v.group_id AND g.status IN ('creating', 'updating', 'deleting')
-WHERE v.deleted + 0 = 0 AND NOT (v.attach_status = 'attached' AND COALESCE(v.migration_status, '') = 'migrating')
+WHERE v.deleted + 0 = 0
   AND (v.status IN ('creating', 'downloading', 'deleting', 'restoring-backup', 'backing-up', 'uploading',
-                    'extending', 'retyping', 'reverting', 'managing', 'unmanaging')
+                    'extending', 'retyping', 'reverting', 'managing', 'unmanaging', 'error_managing_deleting')
     OR v.migration_status IN ('starting', 'migrating', 'completing')
     OR v.status = 'error_deleting' AND v.use_quota = 0)
+  AND v.id NOT IN (SELECT SUBSTR(migration_status, 8) FROM volumes
+    WHERE deleted + 0 = 0 AND migration_status LIKE 'target:%' AND status IN ('reserved', 'attaching', 'in-use'))
 UNION ALL
 SELECT 'snapshots', s.id, s.status, COALESCE(s.updated_at, s.created_at), v.host, 0, g.id,
-  CASE WHEN s.use_quota = 0 AND (s.display_name LIKE 'backup-snap-%'
+  CASE WHEN s.use_quota = 0 AND v.status <> 'error' AND (s.display_name LIKE 'backup-snap-%'
          OR s.display_name LIKE 'tmp-snap-%' AND v.attach_status <> 'attached') THEN 'temporary' ELSE '' END
 FROM snapshots s JOIN volumes v ON v.id = s.volume_id AND v.status <> 'deleting'
   LEFT JOIN group_snapshots g ON g.id = s.group_snapshot_id AND g.status IN ('creating', 'deleting')
 WHERE s.deleted + 0 = 0 AND (s.status IN ('creating', 'deleting', 'backing-up', 'restoring', 'unmanaging')
-  OR s.status = 'available' AND s.use_quota = 0 AND s.display_name LIKE 'backup-snap-%')
+  OR s.use_quota = 0 AND (s.status = 'error_deleting' OR s.status = 'available' AND s.display_name LIKE 'backup-snap-%'))
 UNION ALL
 SELECT 'backups', b.id, b.status, COALESCE(b.updated_at, b.created_at), v.host, 0, NULL, ''
 FROM backups b LEFT JOIN volumes v ON v.id = b.volume_id AND b.status = 'creating'
@@ -116,8 +123,10 @@ def ask(binary: str, host: str | None) -> set[str] | None:
     target = load("oslo_messaging").Target(topic=topic, server=server, version=version)
     client = load("cinder.rpc").get_client(target).prepare(timeout=TIMEOUT, retry=0)
     ids: set[str] = set()
-    processes = set()
-    for _ in range(QUESTIONS):
+    processes: set[int] = set()
+    questions = 0
+    while questions < QUESTIONS * max(1, len(processes)):
+        questions += 1
         try:
             answer = client.call(admin(), "running_work")
         except Exception as error:  # noqa: BLE001 - the service may be down, or lack the method
@@ -139,10 +148,27 @@ class Services:
         self.ask = functools.cache(ask)
         # The database of a takeover can have the rows of backup services that never come back.
         own = load("oslo_config.cfg").CONF.host.removesuffix("-scheduler") + "-backup"
-        self.backup_hosts = [
-            row.host
+        self.backups = [
+            row
             for row in self.rows
             if row.binary == BACKUP and (row.is_up or first_replica(row.host) == own)
+        ]
+
+    def backup_hosts(self, row: Row) -> list[str]:
+        """Return the backup services that could have the work."""
+        theirs = row.status in ("backing-up", "restoring-backup")
+        if theirs or row.table == "backups" or row.role == "temporary":
+            return [service.host for service in self.backups]
+        if (row.table, row.status) != ("volumes", "creating") or not row.host:
+            return []
+        # A backup service may fill this volume, unless that service has been down since before the request.
+        volume = load("cinder.objects").Volume.get_by_id(admin("yes"), row.id)
+        down_time = timedelta(seconds=load("oslo_config.cfg").CONF.service_down_time)
+        return [
+            service.host
+            for service in self.backups
+            if (service.updated_at or service.created_at) + down_time
+            > volume.created_at
         ]
 
     def lack(self, row: Row) -> bool:
@@ -158,8 +184,7 @@ class Services:
             if not replicas:
                 return False
             asked += replicas
-        if row.table == "backups" or row.status != "deleting":
-            asked += [(BACKUP, host) for host in self.backup_hosts]
+        asked += [(BACKUP, host) for host in self.backup_hosts(row)]
         answers = (self.ask(*service) for service in asked)
         return all(ids is not None and not ids & {row.id, row.group} for ids in answers)
 
@@ -237,7 +262,7 @@ def sweep(earlier: dict[Any, int]) -> dict[Any, int]:
     for row in lost:
         if rounds[row] >= ROUNDS:
             try:
-                end(row, services.backup_hosts)
+                end(row, services.backup_hosts(row))
             except Exception:  # noqa: BLE001 - one row must not hold the others
                 LOG.exception("cannot end the lost work on %s", row.id)
     recount({uuid for uuid in reservations if rounds[uuid] >= ROUNDS})

@@ -15,6 +15,7 @@ import threading
 from contextvars import ContextVar
 from typing import Any
 
+from . import _lost_quota
 from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
 from ._patch import Patch, Proceed, extension, load, setting
 from ._replicas import admin
@@ -37,9 +38,12 @@ BACKUP_STEPS = ("create_backup", "get_backup_device", "continue_backup")
 
 
 def _on_incoming(proceed: Proceed, self: Any, incoming: Any) -> None:
-    """A message counts from its arrival, because it can wait long for a thread."""
-    UNFINISHED[id(incoming)] = [part.message for part in incoming]
-    proceed()
+    """A message counts from its arrival, because it can wait long for a thread. The question does not."""
+    UNFINISHED[id(incoming)] = [incoming[0].message]
+    if incoming[0].message.get("method") == running_work.__name__:
+        threading.Thread(target=self._process_incoming, args=(incoming,)).start()
+    else:
+        proceed()
 
 
 def _process_incoming(proceed: Proceed, self: Any, incoming: Any) -> None:
@@ -57,8 +61,9 @@ def create(proceed: Proceed, self: Any) -> None:
         proceed()
         return
     # The NFS driver reserves no quota for this snapshot. Unlike a name, no user can set the flag.
-    if "display_name" in self and str(self.display_name).startswith("tmp-snap-"):
-        self.use_quota = self.obj_name() != "Snapshot"
+    name = self.display_name if "display_name" in self else None
+    if self.obj_name() == "Snapshot" and str(name).startswith("tmp-snap-"):
+        self.use_quota = False
     proceed()
     work.append(self.id)
 
@@ -108,6 +113,8 @@ def init_host_with_rpc(proceed: Proceed, self: Any) -> None:
 
 
 def apply(patch: Patch) -> None:
+    # If the scheduler cannot end any work, the other services must keep their own cleanup.
+    _lost_quota.check_image()
     server = load("oslo_messaging.rpc.server").RPCServer
     patch.wrap(server, _on_incoming)
     patch.wrap(server, _process_incoming)
@@ -118,7 +125,6 @@ def apply(patch: Patch) -> None:
         patch.wrap(load("cinder.objects.volume").Volume, create)
         patch.wrap(load("cinder.objects.snapshot").Snapshot, create)
     elif patch.service == SCHEDULER:
-        load("corrections._lost_quota").check_image()
         patch.wrap(manager, init_host_with_rpc)
 
 

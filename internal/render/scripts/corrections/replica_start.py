@@ -4,7 +4,8 @@
 
 A service that starts ends all unfinished work of its host name: also the backups in its queue, a volume
 that a backup service fills, and the requests of other schedulers. lost-requests does that instead. A
-backup service also takes requests before its driver is ready.
+backup service also takes requests before its driver is ready, and a scheduler before it knows a backend
+that restarts too.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ from ._replicas import take_no_work
 
 # Seconds that a request waits for the driver.
 DRIVER_START = 60
+STARTED = time.monotonic()
 IN_REQUEST: ContextVar[bool] = ContextVar("in_request", default=False)
 
 
@@ -26,6 +28,14 @@ def do_cleanup(proceed: Proceed, self: Any, context: Any, cleanup_request: Any) 
     """Only the cleanup at the start has no time limit."""
     if cleanup_request.until:
         proceed()
+
+
+def _wait_for_scheduler(proceed: Proceed, self: Any) -> None:
+    """Cinder's own wait ends after a minute. Its option would also delay the first heartbeat."""
+    proceed()
+    end = STARTED + load("oslo_config.cfg").CONF.service_down_time
+    while not self.driver.is_ready() and time.monotonic() < end:
+        time.sleep(1)
 
 
 def _cleanup_incomplete_backup_operations(proceed: Proceed, self: Any) -> None:
@@ -60,6 +70,8 @@ def delete_backup(proceed: Proceed, self: Any) -> None:
 
 def apply(patch: Patch) -> None:
     manager = extension(patch.service.removeprefix("cinder-") + "_manager")
+    if patch.service == SCHEDULER:
+        patch.wrap(manager, _wait_for_scheduler)
     if patch.service != BACKUP:
         patch.wrap(manager, do_cleanup)
         return

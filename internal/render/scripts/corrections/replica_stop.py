@@ -20,6 +20,7 @@ from typing import Any
 from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
 from ._patch import Patch, Proceed, load, need, need_attribute
 from ._replicas import admin, set_heartbeat, take_no_work
+from .lost_requests import UNFINISHED
 
 LOG = logging.getLogger(__name__)
 # Seconds in which another service notes a choice that it has already made.
@@ -53,6 +54,21 @@ def cancel_consumers(service: Any) -> None:
             listener._message_operations_handler.do(task)
     for event in events:
         event.wait(LISTENER)
+
+
+def migrations() -> set[int]:
+    messages: dict[int, Any] = {key: work[0] for key, work in list(UNFINISHED.items())}
+    return {
+        k for k, m in messages.items() if m["method"] in ("migrate_volume", "retype")
+    }
+
+
+def leave_queues(service: Any) -> None:
+    """A migration calls the queue of its own service, so the service goes on until its earlier ones end."""
+    waiting = migrations()
+    while waiting := waiting & migrations():
+        time.sleep(1)
+    cancel_consumers(service)
 
 
 def unfinished_backups(service: Any) -> set[str]:
@@ -103,7 +119,7 @@ def stop(proceed: Proceed, self: Any) -> None:
         self.stopping = True
         if self.binary != SCHEDULER and self.report_interval:
             threading.Thread(target=stay_up, args=(self,), daemon=True).start()
-        prepare = finish_backups if self.binary == BACKUP else cancel_consumers
+        prepare = finish_backups if self.binary == BACKUP else leave_queues
         try:
             prepare(self)
         except Exception:

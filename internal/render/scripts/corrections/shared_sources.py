@@ -53,7 +53,10 @@ def restore_backup(proceed: Proceed, self: Any, *, volume_id: str) -> None:
 
 def save(proceed: Proceed, self: Any) -> None:
     if VOLUME_ID.get() and self.status == "available":
-        self.restore_volume_id = None
+        # Its owner can have deleted the backup after the end of another restore.
+        ended = {"status": "available", "restore_volume_id": None}
+        self.conditional_update(ended, {"status": self.Not("deleting")})
+        self.obj_reset_changes(["status"])
     proceed()
 
 

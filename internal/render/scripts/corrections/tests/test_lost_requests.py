@@ -24,7 +24,7 @@ from corrections._lost_quota import sql
 from corrections._patch import Patch
 
 HOST, BACKUPS = "cinder@lost", "cinder-backup"
-TEMPORARY = {"use_quota": False, "display_name": "backup-vol-1"}
+TEMPORARY = {"use_quota": False, "display_name": f"backup-vol-{uuid.uuid4()}"}
 
 
 class Manager:
@@ -160,6 +160,23 @@ class LostRequests(unittest.TestCase):
             backup = backup_row(volume("available"))
             self.sweep()
             self.assertEqual(statuses(backup), [want])
+        later = volume("creating")
+        self.sweep()
+        self.assertEqual(statuses(later), ["error"])
+
+    def test_a_service_answers_while_all_its_threads_are_busy(self):
+        CONF.set_override("executor_thread_pool_size", 1)
+        self.addCleanup(CONF.clear_override, "executor_thread_pool_size")
+        self.serve(
+            "cinder@busy", "3.20", topic=f"{VOLUME}.cinder@busy", server="cinder"
+        )
+        self.register(VOLUME, "cinder@busy")
+        work = [volume("creating", host="cinder@busy") for _ in range(3)]
+        for new in work[:2]:
+            volume_rpcapi.VolumeAPI().create_volume(CONTEXT, new, None, {})
+        self.request()
+        self.sweep()
+        self.assertEqual(statuses(*work), ["creating", "creating", "error"])
 
     def test_a_late_message_is_dropped(self):
         ended = volume("creating")
@@ -190,7 +207,8 @@ class LostRequests(unittest.TestCase):
     def test_a_status_or_a_name_alone_deletes_nothing(self):
         kept = (
             change(volume("available"), status="deleting"),
-            volume("creating", display_name="backup-vol-1"),
+            volume("creating", display_name=TEMPORARY["display_name"]),
+            volume("creating", display_name="backup-vol-1", use_quota=False),
             snapshot("creating", display_name="tmp-snap-1"),
         )
         self.sweep()
@@ -203,7 +221,8 @@ class LostRequests(unittest.TestCase):
             volume("retyping"),
             snapshot("restoring"),
         )
-        volume("in-use", migration_status="migrating", attach_status="attached")
+        copied = volume("in-use", migration_status="migrating")
+        volume("reserved", migration_status=f"target:{copied.id}")
         before = statuses(*work)
         self.sweep()
         self.assertEqual(statuses(*work), before)
@@ -232,4 +251,5 @@ class LostRequests(unittest.TestCase):
     def test_the_temporary_snapshot_of_a_clone_has_no_quota(self):
         with mock.patch.object(lost_requests, "CURRENT", mock.Mock(get=list)):
             made = snapshot("creating", display_name="tmp-snap-1")
-        self.assertFalse(fresh(made).use_quota)
+            target = volume("creating", display_name="tmp-snap-1", use_quota=False)
+        self.assertEqual((fresh(made).use_quota, target.use_quota), (False, False))

@@ -32,6 +32,8 @@ from corrections import (
 from corrections._correction import BACKUP, SCHEDULER, VOLUME
 from corrections._patch import Missing, Patch, load_class
 
+SERVERS = "rpcserver", "backend_rpcserver", "cluster_rpcserver"
+
 
 class Replicas(unittest.TestCase):
     def correct(self, module, service):
@@ -135,6 +137,24 @@ class Replicas(unittest.TestCase):
         change(backup, status="available")
         restore("first", backup.refresh)
         self.assertEqual(backup.status, "available")
+        change(backup, status="deleting")
+        restore("first", lambda: change(backup, status="available"))
+        self.assertEqual(fresh(backup).status, "deleting")
+
+    def test_a_service_reads_its_queue_until_its_migration_ends(self):
+        work = {1: [{"method": "retype"}], 2: [{"method": "create_volume"}]}
+        clock = mock.Mock(sleep=lambda _: work.pop(1))
+        with mock.patch.multiple(replica_stop, UNFINISHED=work, time=clock):
+            replica_stop.leave_queues(mock.Mock(spec=[], **dict.fromkeys(SERVERS)))
+        self.assertEqual(list(work), [2])
+
+    def test_a_new_scheduler_waits_for_a_backend_that_restarts(self):
+        scheduler = mock.Mock()
+        scheduler.driver.is_ready.side_effect = [False, False, True]
+        clock = mock.Mock(monotonic=lambda: replica_start.STARTED + 1)
+        with mock.patch.object(replica_start, "time", clock):
+            replica_start._wait_for_scheduler(lambda: None, scheduler)
+        self.assertEqual(clock.sleep.call_count, 2)
 
     def test_a_source_has_one_backup_that_begins(self):
         source = {"volume_id": row().id, "snapshot_id": None}
