@@ -51,6 +51,12 @@ type CorrectionsStatus struct {
 	// +listType=atomic
 	Services []string `json:"services,omitempty"`
 
+	// untestedVersion is the version of Cinder in the image, if the corrections were not
+	// tested with its major version. An active correction may then work wrongly. Use an
+	// image of a tested release, or update the operator.
+	// +optional
+	UntestedVersion string `json:"untestedVersion,omitempty"`
+
 	// active are the corrections that run.
 	// +optional
 	// +listType=atomic

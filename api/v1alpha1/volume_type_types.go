@@ -45,7 +45,8 @@ type VolumeTypeSpec struct {
 	// +optional
 	Encryption *EncryptionSpec `json:"encryption,omitempty"`
 
-	// access makes the type private. By default all projects may use it.
+	// access makes the type private. By default all projects may use it. The operator
+	// refuses to take the access from a project that has volumes of the type.
 	// +optional
 	Access *VolumeTypeAccessSpec `json:"access,omitempty"`
 }

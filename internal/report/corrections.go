@@ -23,6 +23,8 @@ type CorrectionStates struct {
 	Active   []string `json:"active"`
 	Missing  []string `json:"missing"`
 	Disabled []string `json:"disabled"`
+	// Version is the version of Cinder, such as 28.0.0, or InvalidVersion. It is empty for older scripts.
+	Version string `json:"version"`
 }
 
 // Of returns the corrections of a service. The result is empty if the service has written none.
@@ -38,7 +40,13 @@ func (c Corrections) Of(binary, host string) CorrectionStates {
 // served reports whether the reporter has this part. It sends the interval even before its first read.
 func (c Corrections) served() bool { return c.IntervalSeconds > 0 }
 
-var correctionName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
+// InvalidVersion replaces a version that is not safe to print.
+const InvalidVersion = "(invalid version)"
+
+var (
+	correctionName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
+	cinderVersion  = regexp.MustCompile(`^[-+.0-9A-Za-z]{0,40}$`)
+)
 
 func (c *Corrections) clean(now time.Time) {
 	c.Part.clean(now)
@@ -48,6 +56,9 @@ func (c *Corrections) clean(now time.Time) {
 	for i := range c.Items {
 		item := &c.Items[i]
 		item.Hosts = matching(item.Hosts, hostName)
+		if !cinderVersion.MatchString(item.Version) {
+			item.Version = InvalidVersion
+		}
 		for _, names := range []*[]string{&item.Active, &item.Missing, &item.Disabled} {
 			*names = matching(*names, correctionName)
 		}

@@ -16,8 +16,17 @@ func withCorrections(t *testing.T, part string) *Report {
 func TestParse_KeepsOnlySafeCorrections(t *testing.T) {
 	r := withCorrections(t, `{"ageSeconds":0,"items":[{"binary":"sh","hosts":["a"],"active":["x"]},
 		{"binary":"cinder-api","hosts":["a b","a"],"active":["y","x","y"],"missing":["\u001b[0m",""],"disabled":["z"]}]}`)
-	if got, want := fmt.Sprint(r.Corrections.Items), "[{cinder-api [a] [x y] [] [z]}]"; got != want {
+	if got, want := fmt.Sprint(r.Corrections.Items), "[{cinder-api [a] [x y] [] [z] }]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestParse_KeepsOnlyASafeVersion(t *testing.T) {
+	for version, want := range map[string]string{`null`: "", `"28.0.1.dev7"`: "28.0.1.dev7", `"28\u001b[0m"`: InvalidVersion} {
+		r := withCorrections(t, `{"items":[{"binary":"cinder-api","version":`+version+`}]}`)
+		if got := r.Corrections.Items[0].Version; got != want {
+			t.Errorf("%s becomes %q, want %q", version, got, want)
+		}
 	}
 }
 

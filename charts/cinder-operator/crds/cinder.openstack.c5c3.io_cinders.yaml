@@ -5927,8 +5927,9 @@ spec:
                     specs, limits, encryption and projects that it does not name.
                   properties:
                     access:
-                      description: access makes the type private. By default all projects
-                        may use it.
+                      description: |-
+                        access makes the type private. By default all projects may use it. The operator
+                        refuses to take the access from a project that has volumes of the type.
                       properties:
                         projects:
                           description: projects may use the type. Without projects,
@@ -6417,6 +6418,12 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    untestedVersion:
+                      description: |-
+                        untestedVersion is the version of Cinder in the image, if the corrections were not
+                        tested with its major version. An active correction may then work wrongly. Use an
+                        image of a tested release, or update the operator.
+                      type: string
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic

@@ -45,6 +45,9 @@ func (t *treeBuilder) corrections(root *output.Node) {
 		case len(entry.Missing)+len(entry.Disabled) > 0:
 			style = output.Warn
 		}
-		parent.Add(style, "%s (%s)", strings.Join(entry.Services, ", "), strings.Join(parts, "; "))
+		line := parent.Add(style, "%s (%s)", strings.Join(entry.Services, ", "), strings.Join(parts, "; "))
+		if entry.UntestedVersion != "" {
+			line.Add(output.Warn, "the image has Cinder %s, with which the corrections were not tested; change spec.image, or update the operator", entry.UntestedVersion)
+		}
 	}
 }

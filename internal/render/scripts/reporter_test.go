@@ -76,7 +76,7 @@ func TestReporter_WritesEachFieldThatTheHubReads(t *testing.T) {
 			States: []report.State{{Kind: report.KindVolume, State: "creating", Count: 1, Stuck: 1}},
 		},
 		Corrections: report.Corrections{Part: part(10), Items: []report.CorrectionStates{{
-			Binary: report.BinaryVolume, Hosts: []string{"cinder@a"},
+			Binary: report.BinaryVolume, Hosts: []string{"cinder@a"}, Version: "28.0.0",
 			Active: []string{"is-active"}, Missing: []string{"is-missing"}, Disabled: []string{"is-disabled"},
 		}}},
 	}

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/report"
@@ -18,6 +19,9 @@ var components = map[v1alpha1.ServiceType]v1alpha1.Component{
 	v1alpha1.ServiceVolume:    v1alpha1.ComponentVolume,
 	v1alpha1.ServiceBackup:    v1alpha1.ComponentBackup,
 }
+
+// testedMajors are the major versions of Cinder with which the corrections are tested.
+var testedMajors = []string{"26", "28", "29"}
 
 // corrections returns status.corrections. While a fetch is pending, each ready service keeps what it has in
 // was, because a restart of the operator must not change the status.
@@ -65,6 +69,9 @@ func withoutServices(entry v1alpha1.CorrectionsStatus) v1alpha1.CorrectionsStatu
 // knownCorrections returns the states of the corrections that a component runs. It takes no name from the
 // report, so a reporter can neither fill the status nor add series.
 func knownCorrections(component v1alpha1.Component, reported report.CorrectionStates) (states v1alpha1.CorrectionsStatus) {
+	if major, _, _ := strings.Cut(reported.Version, "."); !slices.Contains(testedMajors, major) {
+		states.UntestedVersion = reported.Version
+	}
 	for _, c := range v1alpha1.Corrections() {
 		switch {
 		case !c.RunsIn(component):

@@ -5,6 +5,7 @@ package state
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -42,6 +43,9 @@ func TestView_Corrections(t *testing.T) {
 			v.report.Corrections.Items[1].Hosts = []string{"c@a"}
 			v.report.Corrections.Items[2] = report.CorrectionStates{Binary: report.BinaryVolume, Hosts: []string{"c@b"}, Active: guard}
 		}, false, entries{api, volumes("volume-a"), {Services: []string{"volume-b"}, Active: guard}}},
+		"a tested and an untested Cinder": {func(v *view) {
+			v.report.Corrections.Items[0].Version, v.report.Corrections.Items[1].Version = "27.0.0", "28.1.0"
+		}, false, entries{{Services: api.Services, Missing: ofAPI, UntestedVersion: "27.0.0"}, seen[1]}},
 		"no ready pod":      {func(v *view) { v.apiReady, v.services[0].ready = false, false }, false, entries{volumes("volume-b")}},
 		"an old report":     {func(v *view) { v.now = v.now.Add(time.Hour) }, false, nil},
 		"an older reporter": {func(v *view) { v.report.Corrections = report.Corrections{} }, false, nil},
@@ -61,6 +65,22 @@ func TestView_Corrections(t *testing.T) {
 		if diff := cmp.Diff(c.want, v.corrections(seen, c.pending)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
+	}
+}
+
+func TestTestedMajors_AreThoseOfTheImages(t *testing.T) {
+	list, err := os.ReadFile("../../../../images/cinder/releases.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var want []string
+	for line := range strings.Lines(string(list)) {
+		if fields := strings.Fields(line); len(fields) > 1 && fields[0] != "#" {
+			want = append(want, fields[1])
+		}
+	}
+	if !slices.Equal(testedMajors, want) {
+		t.Errorf("testedMajors is %v, but the tests run with %v", testedMajors, want)
 	}
 }
 
