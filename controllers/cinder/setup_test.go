@@ -6,6 +6,7 @@ package cinder_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -128,6 +129,33 @@ func TestVolumeTypes_WaitForTheWindowButNotForARepair(t *testing.T) {
 	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonChangeInProgress)
 	f.endTypesJob("edited")
 	f.awaitUpToDate()
+}
+
+func TestVolumeTypes_ShowAWarningUntilALaterJobHasNone(t *testing.T) {
+	f, job := withVolumeType(t)
+	hasMessage := func(want string) func(context.Context) error {
+		return func(ctx context.Context) error {
+			cr := &v1alpha1.Cinder{}
+			if err := f.hub.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: cinderName}, cr); err != nil {
+				return err
+			}
+			if types := cr.Status.VolumeTypes; len(types) != 1 || types[0].State != v1alpha1.VolumeTypeReady || types[0].Message != want {
+				return fmt.Errorf("the types are %+v", types)
+			}
+			return nil
+		}
+	}
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.VolumeTypes[0].Description = "other" })
+	f.another(job)
+	job = &batchv1.Job{}
+	f.awaitChild(job, typesJob)
+	f.pod("pod-of-"+string(job.UID), job.UID, corev1.PodSucceeded, `[{"value":"first","warning":"add a project"}]`)
+	job = f.endJobAt(typesJob, true, metav1.NewTime(time.Now().Add(-2*time.Hour)))
+	f.another(job)
+	f.eventually("the warning", hasMessage("add a project"))
+	f.awaitCondition(v1alpha1.ConditionVolumeTypesReady, metav1.ConditionTrue, v1alpha1.ReasonSetupComplete)
+	f.endTypesJob("first")
+	f.eventually("no warning", hasMessage(""))
 }
 
 func TestVolumeTypes_ARefusalLetsTheServicesStart(t *testing.T) {

@@ -20,10 +20,13 @@ func (t *treeBuilder) volumeTypes(root *output.Node) {
 	}
 	parent := root.Add(output.Plain, "Volume types")
 	for _, status := range types {
-		text := status.Name + ": " + string(status.State)
+		text, style := status.Name+": "+string(status.State), volumeTypeStyles[status.State]
 		if status.Message != "" {
 			text += ", " + t.message(status.Message)
+			if status.State == v1alpha1.VolumeTypeReady {
+				style = output.Warn
+			}
 		}
-		parent.Add(volumeTypeStyles[status.State], "%s", text)
+		parent.Add(style, "%s", text)
 	}
 }

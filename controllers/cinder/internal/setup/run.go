@@ -31,6 +31,8 @@ const (
 type result struct {
 	Value   string `json:"value"`
 	Refusal string `json:"refusal"`
+	// Warning says what is wrong with an applied item.
+	Warning string `json:"warning"`
 }
 
 // run is the Job that has the current input of a task.
@@ -91,8 +93,10 @@ func (r *Reconciler) runOf(ctx context.Context, p *pass.Pass, t task, job *batch
 		results = make([]result, len(t.items))
 	}
 	for i := range results {
-		if results[i].Refusal, err = p.Redact(ctx, results[i].Refusal); err != nil {
-			return run{}, err
+		for _, text := range []*string{&results[i].Refusal, &results[i].Warning} {
+			if *text, err = p.Redact(ctx, *text); err != nil {
+				return run{}, err
+			}
 		}
 	}
 	r.results.Add(job.UID, results)

@@ -69,7 +69,8 @@ func (f typeFacts) statusOf(spec v1alpha1.VolumeTypeSpec) (_ v1alpha1.VolumeType
 	status := func(state v1alpha1.VolumeTypeState, message string) v1alpha1.VolumeTypeStatus {
 		return v1alpha1.VolumeTypeStatus{Name: string(spec.Name), State: state, Message: message}
 	}
-	switch i := slices.Index(f.names, spec.Name); {
+	i := slices.Index(f.names, spec.Name)
+	switch {
 	case i < 0:
 		return status(v1alpha1.VolumeTypeNoBackend, fmt.Sprintf("CinderBackend %q is not attached to this Cinder; create it, or correct the field backend", spec.Backend)), true
 	case f.results == nil:
@@ -81,13 +82,16 @@ func (f typeFacts) statusOf(spec v1alpha1.VolumeTypeSpec) (_ v1alpha1.VolumeType
 	case slices.Contains(f.unserved, string(spec.Name)):
 		return status(v1alpha1.VolumeTypeNoBackend, "the scheduler finds no backend for the type; check its extraSpecs, and that its backend is up"), false
 	}
-	return status(v1alpha1.VolumeTypeReady, ""), false
+	return status(v1alpha1.VolumeTypeReady, f.results[i].Warning), false
 }
 
 func (r *Reconciler) runVolumeTypes(ctx context.Context, p *pass.Pass, t task, names []v1alpha1.OpenStackName) error {
 	last, err := r.lastRun(ctx, p, t)
 	if err != nil {
 		return err
+	}
+	if slices.ContainsFunc(last.results, func(item result) bool { return item.Warning != "" }) {
+		t.interval = checkInterval // the reporter does not see when the volumes of a warning are gone
 	}
 	now, err := r.ensure(ctx, p, t, last, r.typeFactsOf(p, names, last).anyOutdated())
 	switch {

@@ -12,8 +12,9 @@ import os
 import signal
 import sys
 import warnings
+from types import ModuleType
 
-from . import Refusal
+from . import Object, Refusal
 
 EXIT_REFUSED = 10
 # Kubernetes cuts a longer termination message.
@@ -21,15 +22,26 @@ MAX_MESSAGE = 4096
 
 
 def encode(results: list[dict[str, str]]) -> str:
-    """Return the results as JSON. The log has the whole text of a refusal that does not fit."""
+    """Return the results as JSON. The log has the whole of a text that does not fit."""
     for length in range(1000, 0, -10):
         for result in results:
-            if len(result.get("refusal", "")) > length:
-                result["refusal"] = result["refusal"][:length] + "..."
+            for key in "refusal", "warning":
+                if len(result.get(key, "")) > length:
+                    result[key] = result[key][:length] + "..."
         text = json.dumps(results, separators=(",", ":"))
         if len(text) <= MAX_MESSAGE:
             break
     return text
+
+
+def result_of(task: ModuleType, item: Object) -> dict[str, str]:
+    try:
+        result = {"value": task.apply(item)}
+        if hasattr(task, "warning") and (warning := task.warning(item)):
+            result["warning"] = warning
+    except Refusal as refusal:
+        return {"refusal": str(refusal)}
+    return result
 
 
 def main(name: str, *options: str) -> int:
@@ -37,10 +49,7 @@ def main(name: str, *options: str) -> int:
     importlib.import_module("oslo_config.cfg").CONF(list(options), project="cinder")
     results: list[dict[str, str]] = []
     while item := os.environ.get(f"SETUP_ITEM_{len(results)}"):
-        try:
-            results.append({"value": task.apply(json.loads(item))})
-        except Refusal as refusal:
-            results.append({"refusal": str(refusal)})
+        results.append(result_of(task, json.loads(item)))
         print(item, results[-1], flush=True)
     with open("/dev/termination-log", "w", encoding="ascii") as file:
         file.write(encode(results))

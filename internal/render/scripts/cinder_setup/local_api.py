@@ -12,9 +12,11 @@ from __future__ import annotations
 import functools
 import importlib
 import textwrap
+from collections.abc import Mapping, Sequence
 from http import HTTPStatus
 from typing import Any
 
+import sqlalchemy
 from cinder import context, objects, rpc
 from cinder.common import config  # noqa: F401 - it registers the options
 from oslo_config import cfg
@@ -46,6 +48,11 @@ def database() -> Any:
     """Return Cinder's engine of SQLAlchemy. Its module differs between the releases."""
     api = load("cinder.db.api")
     return getattr(api, "IMPL", api).get_engine()
+
+
+def query(sql: str, parameters: Mapping[str, object], /) -> Sequence[Sequence[Any]]:
+    with database().connect() as connection:
+        return list(connection.execute(sqlalchemy.text(sql), parameters))
 
 
 def admin() -> Any:

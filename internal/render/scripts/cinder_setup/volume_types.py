@@ -5,23 +5,24 @@
 
 Cinder fixes the extra specs and the encryption of a type with its first volume. So a type is
 private, and has no project, while they change.
+
+Cinder accepts other changes that take something from the owners of volumes. This module refuses them.
 """
 
 from __future__ import annotations
 
 import contextlib
+import re
 import secrets
-from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 from urllib.parse import quote
 
-import sqlalchemy
-from cinder import objects
+from cinder import exception, objects
+from cinder.db import api as db
 from reporter import type_digests
 
-from . import Object, Refusal, identity, local_api
-from .local_api import call
+from . import Object, Refusal, identity, local_api, type_owners
+from .local_api import call, query
 
 # For each field of Cinder's encryption, the field of the spec and its default.
 ENCRYPTION = {
@@ -30,6 +31,11 @@ ENCRYPTION = {
     "key_size": ("keySize", 256),
     "control_location": ("controlLocation", "front-end"),
 }
+
+# The limits that Cinder computes or passes to libvirt. The webhook warns of the same mistakes.
+QEMU_LIMIT = re.compile(
+    r"size_iops_sec|(total|read|write)_(bytes|iops)_sec(_max|_per_gb|_per_gb_min)?"
+)
 
 
 @dataclass(frozen=True)
@@ -60,9 +66,14 @@ def apply(spec: Object) -> str:
     return digest
 
 
-def query(sql: str, parameters: Mapping[str, object], /) -> Sequence[Sequence[Any]]:
-    with local_api.database().connect() as connection:
-        return list(connection.execute(sqlalchemy.text(sql), parameters))
+def warning(spec: Object) -> str:
+    """Name the owners that had no access before the last change either. They may be administrators."""
+    if names := VolumeType(spec["name"]).locked_out():
+        return (
+            "projects use the type without access, so only administrators can snapshot, extend "
+            f"or clone their volumes; add these IDs to access.projects: {names}"
+        )
+    return ""
 
 
 def state_of(spec: Object) -> State:
@@ -91,6 +102,21 @@ def fixed_differences(a: State, b: State) -> list[str]:
     """Name the differences that Cinder refuses for a type with volumes."""
     keys = {key for key, _ in a.extra_specs.items() ^ b.extra_specs.items()}
     return sorted(keys) + (["encryption"] if a.encryption != b.encryption else [])
+
+
+def invalid_limits(qos: Object) -> list[str]:
+    """Name the limits that Cinder stores without a check, and with which each attachment fails."""
+    if qos.get("consumer") == "back-end":
+        return []
+    limits = {k: v.strip() for k, v in qos.items() if QEMU_LIMIT.fullmatch(k)}
+    invalid = {k for k, v in limits.items() if not re.fullmatch(r"\+?[0-9]+", v)}
+    # For libvirt, 0 is no limit.
+    used = {
+        k.removesuffix("_per_gb") for k in limits.keys() - invalid if int(limits[k])
+    }
+    totals = {k.removeprefix("total_") for k in used if k.startswith("total_")}
+    parts = {side + rest for side in ("read_", "write_") for rest in totals}
+    return sorted(invalid | (used & parts))
 
 
 def limits_of(qos: Object) -> Object:
@@ -129,18 +155,56 @@ class VolumeType:
         before = self.read()
         if before == wanted:
             return
-        if (fixed := fixed_differences(before, wanted)) and self._has_volumes():
-            raise Refusal(
-                f"the type has volumes, so Cinder refuses to change {', '.join(fixed)}; "
-                "take that back, or add a type with another name and retype the volumes"
-            )
+        self._refuse_losses(before, wanted)
         try:
             self._write(wanted)
+            # A project may have created its first volume in the meantime.
+            self._refuse_lost_access(before, wanted)
         except Refusal:
             # If this is refused too, the half-made type stays private.
             with contextlib.suppress(Refusal):
                 self._write(before)
             raise
+
+    def locked_out(self) -> str:
+        """Describe the owners that have no access."""
+        if self._fields()["is_public"]:
+            return ""
+        owners = type_owners.read(self._id)
+        projects = type_owners.without_access(owners, self._projects())
+        return type_owners.describe(owners, projects)
+
+    def _refuse_losses(self, before: State, wanted: State) -> None:
+        if (fixed := fixed_differences(before, wanted)) and self._has_volumes():
+            raise Refusal(
+                f"the type has volumes, so Cinder refuses to change {', '.join(fixed)}; "
+                "take that back, or add a type with another name and retype the volumes"
+            )
+        if before.encryption not in ({}, wanted.encryption) and self._has_backups():
+            raise Refusal(
+                "the type has encrypted backups, and their restore needs its encryption; "
+                "take that back and add a type with another name, or delete the backups first"
+            )
+        invalid = invalid_limits(wanted.qos) if before.qos != wanted.qos else []
+        if invalid and self._has_volumes():
+            raise Refusal(
+                f"no server could attach the volumes of the type with {', '.join(invalid)}; "
+                "write whole numbers, and no read_ or write_ limit beside its total_ limit"
+            )
+        self._refuse_lost_access(before, wanted)
+
+    def _refuse_lost_access(self, before: State, wanted: State) -> None:
+        if wanted.projects in (None, before.projects):
+            return
+        owners = type_owners.read(self._id)
+        losers = type_owners.without_access(owners, wanted.projects)
+        losers -= type_owners.without_access(owners, before.projects)
+        if losers:
+            raise Refusal(
+                "projects that use the type would lose access, and could not snapshot, extend or "
+                "clone their volumes; first move them to another type, or add these IDs to "
+                f"access.projects: {type_owners.describe(owners, losers)}"
+            )
 
     def _write(self, wanted: State) -> None:
         now = self.read()
@@ -167,6 +231,10 @@ class VolumeType:
         admin = local_api.admin()
         return len(objects.VolumeList.get_all(admin, limit=1, filters=filters)) > 0
 
+    def _has_backups(self) -> bool:
+        owners = type_owners.read(self._id)
+        return any(type_owners.BACKUPS in kinds for kinds in owners.values())
+
     def _projects(self) -> frozenset[str]:
         entries = call("GET", self._path + "/os-volume-type-access")
         return frozenset(entry["project_id"] for entry in entries["volume_type_access"])
@@ -174,6 +242,10 @@ class VolumeType:
     def _set_projects(self, wanted: frozenset[str] | None) -> None:
         public = wanted is None
         if self._fields()["is_public"] != public:
+            # The API adds projects only to a private type, so their requests would fail meanwhile.
+            for project in wanted or ():
+                with contextlib.suppress(exception.VolumeTypeAccessExists):
+                    db.volume_type_access_add(local_api.admin(), self._id, project)
             self._update(is_public=public)
         if wanted is None:
             return

@@ -9,6 +9,10 @@ from unittest import mock
 
 from corrections.tests import support
 
+# isort: split
+from cinder import objects, quota
+from cinder.db import api as db
+
 from .. import Refusal, __main__, volume_types
 from ..local_api import call
 
@@ -26,7 +30,11 @@ OTHER = {
 }
 
 
-class VolumeTypesTest(unittest.TestCase):
+def only(*projects):
+    return {"access": {"projects": [{"id": project} for project in projects]}}
+
+
+class TypeCase(unittest.TestCase):
     def apply(self, spec):
         return volume_types.apply({"name": self.id(), **spec})
 
@@ -50,6 +58,8 @@ class VolumeTypesTest(unittest.TestCase):
             self.apply(spec)
         return states
 
+
+class VolumeTypesTest(TypeCase):
     def test_no_project_sees_a_half_made_type(self):
         allowed = [volume_types.state_of(spec) for spec in (FULL, OTHER, {})]
         for spec in FULL, OTHER, FULL, {}, FULL:
@@ -75,7 +85,7 @@ class VolumeTypesTest(unittest.TestCase):
         with self.assertRaisesRegex(Refusal, "has volumes.*vendor:a.b, encryption"):
             self.apply(OTHER)
         self.assertEqual(self.state(), volume_types.state_of(FULL))
-        self.apply(FULL | {"qos": OTHER["qos"], "access": OTHER["access"]})
+        self.apply(FULL | {"qos": OTHER["qos"], **only("project")})
         self.assertEqual(self.state().qos, {"consumer": "both", "read_iops_sec": "3"})
 
     def test_an_invalid_spec_changes_nothing(self):
@@ -97,6 +107,133 @@ class VolumeTypesTest(unittest.TestCase):
         self.assertEqual(call("GET", qos)["qos_specs"]["specs"], FULL["qos"]["limits"])
 
     def test_many_refusals_fit_the_termination_message(self):
-        text = __main__.encode([{"refusal": "ü" * 2000} for _ in range(32)])
-        self.assertLessEqual(len(text), 4096)
-        self.assertEqual(len(json.loads(text)), 32)
+        for result in {"refusal": "ü" * 2000}, {"value": "0" * 12, "warning": "ü" * 99}:
+            text = __main__.encode([dict(result) for _ in range(32)])
+            self.assertLessEqual(len(text), 4096)
+            self.assertEqual(len(json.loads(text)), 32)
+
+
+class OwnersTest(TypeCase):
+    """A change takes nothing from what exists."""
+
+    def setUp(self):
+        self.apply({})
+        self.type = self.stored()["id"]
+
+    def create(self, kind, project, **fields):
+        row = kind(support.CONTEXT, user_id="user", project_id=project, **fields)
+        row.create()
+        return row
+
+    def volume(self, project):
+        return self.create(objects.Volume, project, size=1, volume_type_id=self.type)
+
+    def encrypted_backup(self, project):
+        volume = self.volume(project)
+        backup = self.create(
+            objects.Backup, project, volume_id=volume.id, encryption_key_id="key"
+        )
+        volume.destroy()
+        return backup
+
+    def refused(self, spec, text):
+        before = self.state()
+        with self.assertRaisesRegex(Refusal, text):
+            self.apply(spec)
+        self.assertEqual(self.state(), before)
+
+    def reserve(self, project):
+        """Do what Cinder does for a member's snapshot or extension."""
+        member = support.context.RequestContext("user", project, is_admin=False)
+        quota.QUOTAS.add_volume_type_opts(member, {"gigabytes": 1}, self.type)
+
+    def warning(self, spec):
+        result = __main__.result_of(volume_types, {"name": self.id(), **spec})
+        self.assertIn("value", result)
+        return result.get("warning", "")
+
+    def test_a_type_with_volumes_is_not_hidden_from_their_owners(self):
+        volume = self.volume("a")
+        self.refused({"access": {}}, r"access\.projects.*: a \(volumes\)$")
+        self.reserve("a")
+        volume.destroy()
+        self.apply({"access": {}})
+
+    def test_only_a_project_without_volumes_loses_its_access(self):
+        self.apply(only("a", "b", "c"))
+        self.volume("a")
+        self.refused(only("b"), r": a \(volumes\)$")
+        self.apply(only("a"))
+
+    def test_an_owner_has_access_during_the_whole_change(self):
+        self.volume("a")
+
+        def watch(*arguments):
+            self.reserve("a")
+            return call(*arguments)
+
+        with mock.patch.object(volume_types, "call", watch):
+            for spec in only("a", "b"), {}, only("a"):
+                self.apply(spec)
+        self.assertEqual(self.state().projects, {"a"})
+
+    def test_a_volume_that_arrives_during_the_change_undoes_it(self):
+        def late(method, path, body=None):
+            if method == "PUT" and body["volume_type"].get("is_public") is False:
+                self.volume("a")
+            return call(method, path, body)
+
+        with mock.patch.object(volume_types, "call", late):
+            self.refused({"access": {}}, r"a \(volumes\)")
+
+    def test_snapshots_groups_backups_and_defaults_keep_their_type(self):
+        # A transfer can leave the snapshots of a volume in the old project.
+        volume = self.volume("a")
+        self.create(
+            objects.Snapshot, "b", volume_id=volume.id, volume_type_id=self.type
+        )
+        self.create(objects.Group, "c", group_type_id="g", volume_type_ids=[self.type])
+        self.encrypted_backup("d")
+        self.create(objects.Backup, "unencrypted", volume_id=volume.id)
+        db.project_default_volume_type_set(support.CONTEXT, self.type, "e")
+        self.refused(
+            only("a"),
+            r": b \(snapshots\), c \(groups\), d \(encrypted backups\), e \(default type\)$",
+        )
+        self.apply(only(*"abcde"))
+
+    def test_the_image_cache_needs_no_access(self):
+        volume = self.volume("internal")
+        db.image_volume_cache_create(
+            support.CONTEXT, "host", None, "image", volume.created_at, volume.id, 1
+        )
+        self.assertEqual(self.warning({"access": {}}), "")
+
+    def test_encrypted_backups_keep_the_encryption(self):
+        self.apply({"encryption": {}})
+        backup = self.encrypted_backup("a")
+        for spec in {}, {"encryption": {"provider": "plain"}}:
+            self.refused(spec, "encrypted backups")
+        self.apply({"encryption": {}, "extraSpecs": {"other": "backend"}})
+        backup.destroy()
+        self.apply({})
+
+    def test_volumes_get_no_limits_with_which_attachments_fail(self):
+        unit = {"total_bytes_sec": "100M"}
+        both = {"total_iops_sec": "2", "read_iops_sec": "1"}
+        self.apply({"qos": {"limits": unit}})
+        self.volume("a")
+        self.apply({"qos": {"limits": unit}, "description": "the limits stay"})
+        self.apply({"qos": {"limits": both, "consumer": "back-end"}})
+        self.refused({"qos": {"limits": unit}}, "attach.*total_bytes_sec")
+        for limits in both, {"total_iops_sec_per_gb": "2", "read_iops_sec": "1"}:
+            self.refused({"qos": {"limits": limits}}, "attach.*read_iops_sec")
+        self.apply({"qos": {"limits": both | {"total_iops_sec": "0", "vendor": "x"}}})
+
+    def test_an_owner_without_access_gets_a_warning_and_blocks_no_change(self):
+        self.apply({"access": {}})
+        self.volume("a")
+        for spec in {"access": {}}, only("b"):
+            self.assertRegex(self.warning(spec), r"access\.projects: a \(volumes\)$")
+        for spec in only("a"), {}:
+            self.assertEqual(self.warning(spec), "")
