@@ -83,7 +83,7 @@ def hook_service_start(log: Any) -> None:
 @functools.cache
 def corrected(driver: type) -> Any:
     """Return the class of a driver with the corrections. They also surround a vendor's methods."""
-    bases = {base.__name__ for base in driver.__mro__}
+    bases = {base.__name__: base for base in driver.__mro__}
     result: Any = driver
     # The guards compare the methods with Cinder's own. Some other drivers do not work as a subclass.
     if "NfsDriver" in bases:
@@ -91,7 +91,7 @@ def corrected(driver: type) -> Any:
         result.uncorrected = driver
     for name, correction in corrections():
         if correction.driver in bases:
-            apply(correction, Patch(name, VOLUME, result))
+            apply(correction, Patch(name, VOLUME, result, bases[correction.driver]))
     return result
 
 

@@ -6,7 +6,7 @@ A volume starts as one file, its base. Each snapshot puts a qcow2 overlay on top
 file below it. The file NAME.info names the active file. An overlay can stay after its snapshot is
 gone. Only Cinder and QEMU write the header of an overlay, but a guest writes all bytes of a raw base.
 
-Of a driver, this module needs only the public method local_path, so a missing guard can use it too.
+Of a driver, only chain needs more than the public method local_path, so a missing guard can use the rest.
 """
 
 from __future__ import annotations
@@ -70,15 +70,26 @@ def read_info(driver: Any, volume: Any) -> dict[str, str]:
             time.sleep(0.1)
 
 
+def beside(driver: Any, volume: Any, name: str) -> str:
+    """Return the path of a file in the folder of a volume."""
+    return os.path.join(os.path.dirname(driver.local_path(volume)), name)
+
+
 def active_path(driver: Any, volume: Any) -> str:
     """Return the file that a server opens."""
-    base: str = driver.local_path(volume)
-    active = read_info(driver, volume).get("active")
-    return os.path.join(os.path.dirname(base), active) if active else base
+    return beside(driver, volume, read_info(driver, volume).get("active", volume.name))
 
 
 def has_overlay(driver: Any, volume: Any) -> bool:
     return bool(read_info(driver, volume).get("active", volume.name) != volume.name)
+
+
+def chain(driver: Any, volume: Any) -> list[str]:
+    """Return the files that the volume consists of, from the active one down."""
+    if not has_overlay(driver, volume):
+        return [volume.name]
+    files = driver._get_backing_chain_for_path(volume, active_path(driver, volume))
+    return [file["filename"] for file in files]
 
 
 def first_bytes(path: str, count: int) -> bytes:

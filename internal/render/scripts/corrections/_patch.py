@@ -88,11 +88,13 @@ def setting(variable: ContextVar[T], value: T) -> Iterator[None]:
 class Patch:
     """The changes of one correction. They can be undone together."""
 
-    def __init__(self, name: str, service: str, driver: Any = None) -> None:
+    def __init__(
+        self, name: str, service: str, driver: Any = None, model: Any = None
+    ) -> None:
         self.name = name
         self.service = service
-        # The class to change, for a correction of a volume driver.
-        self.driver = driver
+        # For a correction of a volume driver: the class to change, and its base class in Cinder.
+        self.driver, self.model = driver, model
         self._earlier: list[tuple[Any, str, object]] = []
 
     def set(self, owner: Any, name: str, value: object) -> None:
@@ -100,19 +102,22 @@ class Patch:
         self._earlier.append((owner, name, vars(owner).get(name, ABSENT)))
         setattr(owner, name, value)
 
-    def wrap(self, owner: Any, wrapper: Callable[..., Any], like: Any = None) -> None:
-        """Put wrapper around the function of the same name.
+    def wrap(
+        self, owner: Any, wrapper: Callable[..., Any], like: Any = None, name: str = ""
+    ) -> None:
+        """Put wrapper around a function, by default the one of the same name.
 
         The first parameter of wrapper is a Proceed. The next ones must be the first parameters of the
-        function, and those after a * any of its others. For a driver, like is Cinder's own class,
-        because vendors rename parameters.
+        function, those after a * any of its others, and a ** gets the rest. For a driver, like is
+        Cinder's own class, because vendors rename parameters.
         """
-        name = wrapper.__name__
-        wanted = list(inspect.signature(wrapper).parameters.values())[1:]
-        first = [p.name for p in wanted if p.kind != p.KEYWORD_ONLY]
+        name = name or wrapper.__name__
+        declared = list(inspect.signature(wrapper).parameters.values())[1:]
+        wanted = [p.name for p in declared if p.kind != p.VAR_KEYWORD]
+        first = [p.name for p in declared if p.kind == p.POSITIONAL_OR_KEYWORD]
         original = need(owner, name)
-        model = inspect.signature(need(like or owner, name, *(p.name for p in wanted)))
-        order = list(model.parameters)
+        model = inspect.signature(need(like or owner, name, *wanted)).parameters
+        order = list(model)
         if order[: len(first)] != first:
             raise Missing(f"the signature {owner.__name__}.{name}({', '.join(first)})")
 
@@ -125,10 +130,15 @@ class Patch:
                 return original(*values, **(kwargs | changes))
 
             given = dict(zip(order, args)) | kwargs
-            defaults = {p.name: model.parameters[p.name].default for p in wanted}
-            return wrapper(proceed, **{k: given.get(k, v) for k, v in defaults.items()})
+            named = {key: given.get(key, model[key].default) for key in wanted}
+            rest = given if len(declared) > len(wanted) else {}
+            return wrapper(proceed, **(rest | named))
 
         self.set(owner, name, replacement)
+
+    def wrap_driver(self, *wrappers: Callable[..., Any]) -> None:
+        for wrapper in wrappers:
+            self.wrap(self.driver, wrapper, like=self.model)
 
     def undo(self) -> None:
         """Restore everything that this patch has changed."""

@@ -10,12 +10,11 @@ from __future__ import annotations
 
 import contextlib
 import enum
-import functools
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from ._patch import Missing, Patch, load, need
+from ._patch import Missing, Patch, Proceed, load, need
 
 GIB = 1 << 30
 LUKS_MAGIC = b"LUKS\xba\xbe"
@@ -35,6 +34,9 @@ class Operation(enum.Enum):
     BACKUP = "backup"
     RESTORE = "restore"
     MIGRATE = "migration"
+
+
+COPIES = (Operation.CLONE, Operation.FROM_SNAPSHOT)
 
 
 @dataclass(frozen=True)
@@ -80,24 +82,19 @@ def refusal(text: str) -> Exception:
     return error
 
 
-def enforce(owner: Any, request: Request | None) -> None:
-    if request and (text := reason(owner, request)):
-        raise refusal(text)
-
-
-# The method of a driver that starts each operation, and the position of the argument that it works on.
+# The method of Cinder's driver that starts each operation, and the parameter that it works on.
 ENTRIES = {
-    Operation.SNAPSHOT: ("create_snapshot", 0),
-    Operation.DELETE_SNAPSHOT: ("delete_snapshot", 0),
-    Operation.REVERT: ("revert_to_snapshot", 1),
-    Operation.CLONE: ("create_cloned_volume", 1),
-    Operation.FROM_SNAPSHOT: ("create_volume_from_snapshot", 1),
-    Operation.EXTEND: ("extend_volume", 0),
-    Operation.UPLOAD: ("copy_volume_to_image", 1),
-    Operation.REIMAGE: ("copy_image_to_volume", 1),
-    Operation.BACKUP: ("get_backup_device", 1),
-    Operation.RESTORE: ("initialize_connection", 0),
-    Operation.MIGRATE: ("before_volume_copy", 1),
+    Operation.SNAPSHOT: ("create_snapshot", "snapshot"),
+    Operation.DELETE_SNAPSHOT: ("delete_snapshot", "snapshot"),
+    Operation.REVERT: ("revert_to_snapshot", "volume"),
+    Operation.CLONE: ("create_cloned_volume", "src_vref"),
+    Operation.FROM_SNAPSHOT: ("create_volume_from_snapshot", "snapshot"),
+    Operation.EXTEND: ("extend_volume", "volume"),
+    Operation.UPLOAD: ("copy_volume_to_image", "volume"),
+    Operation.REIMAGE: ("copy_image_to_volume", "volume"),
+    Operation.BACKUP: ("get_backup_device", "backup"),
+    Operation.RESTORE: ("initialize_connection", "volume"),
+    Operation.MIGRATE: ("before_volume_copy", "src_vol"),
 }
 # In these states, Cinder connects to write raw data, whether or not a server has the volume.
 OVERWRITING_STATES = ("restoring-backup", "reverting", "downloading")
@@ -113,23 +110,42 @@ def volume_of(subject: Any) -> Any:
     return subject.volume if subject.obj_name() == "Snapshot" else subject
 
 
-def request_for(operation: Operation, arguments: Sequence[Any]) -> Request | None:
-    """Return the request for the arguments of a method in ENTRIES. Cinder passes them by position."""
-    position = ENTRIES[operation][1]
-    subject = arguments[position] if position < len(arguments) else None
+def request_for(operation: Operation, arguments: dict[str, Any]) -> Request | None:
+    """Return the request for the arguments of a method in ENTRIES."""
+    subject = arguments.get(ENTRIES[operation][1])
     if operation == Operation.BACKUP and subject:
-        volume = read_volume(arguments[0], subject.volume_id)
+        volume = read_volume(subject.obj_context, subject.volume_id)
         return Request(
             Operation.FROM_SNAPSHOT if subject.snapshot_id else operation, volume
         )
     volume = volume_of(subject)
     if not volume:
         return None
-    if operation in (Operation.CLONE, Operation.FROM_SNAPSHOT):
-        return Request(operation, volume, arguments[0]["size"])
-    if operation == Operation.RESTORE and volume.status not in OVERWRITING_STATES:
-        return None
+    if operation in COPIES:
+        return Request(operation, volume, arguments["volume"]["size"])
     return Request(operation, volume)
+
+
+def around(
+    patch: Patch, wrapper: Callable[[Proceed, Any, Request], Any], operation: Operation
+) -> None:
+    """Put wrapper around the method that starts an operation. It gets the driver and the request."""
+
+    def entry(proceed: Proceed, self: Any, **arguments: Any) -> Any:
+        request = request_for(operation, arguments)
+        return wrapper(proceed, self, request) if request else proceed()
+
+    need(patch.model, *ENTRIES[operation])
+    patch.wrap(patch.driver, entry, like=patch.model, name=ENTRIES[operation][0])
+
+
+def enforce(proceed: Proceed, driver: Any, request: Request) -> Any:
+    """Run the checks before an operation. Most connections are not for a restore."""
+    overwrites = request.volume.status in OVERWRITING_STATES
+    checked = overwrites or request.operation != Operation.RESTORE
+    if checked and (text := reason(driver, request)):
+        raise refusal(text)
+    return proceed()
 
 
 def add_check(
@@ -141,24 +157,11 @@ def add_check(
     patch.set(owner, "refusal_checks", (new, *checks) if first else (*checks, new))
 
 
-def enforce_at_entry(patch: Patch, operation: Operation) -> None:
-    """Make the driver run its checks before an operation."""
-    name = ENTRIES[operation][0]
-    original = need(patch.driver, name)
-
-    @functools.wraps(original)
-    def entry(self: Any, *args: Any, **kwargs: Any) -> Any:
-        enforce(self, request_for(operation, args))
-        return original(self, *args, **kwargs)
-
-    patch.set(patch.driver, name, entry)
-
-
 def refuse(patch: Patch, check: Check, *operations: Operation) -> None:
     """Make a driver refuse these operations whenever check gives a reason."""
     add_check(patch, patch.driver, check, *operations)
     for operation in operations:
-        enforce_at_entry(patch, operation)
+        around(patch, enforce, operation)
 
 
 def missing_guard(patch: Patch) -> str:
@@ -168,15 +171,18 @@ def missing_guard(patch: Patch) -> str:
     )
 
 
-def refuse_at_risk(
-    patch: Patch, at_risk: Callable[[Any, Request], bool], *operations: Operation
-) -> None:
-    """Stand in for a missing guard. If a method of the driver is gone too, only the API refuses."""
+def refusing(
+    at_risk: Callable[[Any, Request], bool], *operations: Operation
+) -> Callable[[Patch], None]:
+    """Return the stand-in for a missing guard of a driver."""
 
-    def check(driver: Any, request: Request) -> str | None:
-        return missing_guard(patch) if at_risk(driver, request) else None
+    def stand_in(patch: Patch) -> None:
+        def check(driver: Any, request: Request) -> str | None:
+            return missing_guard(patch) if at_risk(driver, request) else None
 
-    add_check(patch, patch.driver, check, *operations)
-    for operation in operations:
-        with contextlib.suppress(Missing):
-            enforce_at_entry(patch, operation)
+        add_check(patch, patch.driver, check, *operations)
+        for operation in operations:
+            with contextlib.suppress(Missing):
+                around(patch, enforce, operation)
+
+    return stand_in

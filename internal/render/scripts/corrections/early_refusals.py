@@ -70,8 +70,7 @@ def before(patch: Patch, api: Any, method: str, operation: Operation) -> None:
             ask_driver(context, operation, volume)
         return proceed()
 
-    wrapper.__name__ = method
-    patch.wrap(api, wrapper)
+    patch.wrap(api, wrapper, name=method)
 
 
 def delete_snapshot(proceed: Proceed, self: Any, context: Any, snapshot: Any) -> Any:

@@ -110,14 +110,11 @@ def refuse_without(patch: Patch) -> None:
     def backup(proceed: Proceed, *, backup: Any) -> Any:
         return unless_encrypted(proceed, backup)
 
-    def restore(proceed: Proceed, *, backup: Any) -> Any:
-        return unless_encrypted(proceed, backup)
-
     if patch.service == VOLUME:
         patch.wrap(extension("volume_manager"), _copy_volume_data)
     else:
         patch.wrap(ceph_backups(), backup)
-        patch.wrap(ceph_backups(), restore)
+        patch.wrap(ceph_backups(), backup, name="restore")
 
 
 CORRECTION = Correction(apply, refuse_without, services=(VOLUME, BACKUP))

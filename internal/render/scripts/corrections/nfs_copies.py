@@ -17,9 +17,7 @@ from . import _nfs as nfs
 from ._correction import Correction
 from ._nfs import QCOW2, RAW
 from ._patch import Patch, Proceed, load, need, setting
-from ._refusals import GIB, Operation, Request, refuse, refuse_at_risk, volume_of
-
-COPIES = (Operation.CLONE, Operation.FROM_SNAPSHOT)
+from ._refusals import COPIES, GIB, Operation, Request, refuse, refusing, volume_of
 
 # The files that qemu-img writes for the current copy, with their formats.
 WRITTEN: ContextVar[dict[str, str] | None] = ContextVar("written", default=None)
@@ -55,8 +53,8 @@ def finish(driver: Any, copy: Any, written: dict[str, str]) -> None:
         resize(path, copy.size, file_format=info.file_format)
 
 
-def make_copy(proceed: Proceed, driver: Any, copy: Any) -> Any:
-    if not volume_of(copy):
+def make_copy(proceed: Proceed, self: Any, volume: Any) -> Any:
+    if not (copy := volume_of(volume)):
         return proceed()
     written: dict[str, str] = {}
     try:
@@ -64,7 +62,7 @@ def make_copy(proceed: Proceed, driver: Any, copy: Any) -> Any:
             update = proceed()
         if location := (update or {}).get("provider_location"):
             copy.provider_location = location
-            finish(driver, copy, written)
+            finish(self, copy, written)
     except Exception:
         # Cinder does not know where the unfinished file is.
         for path in written:
@@ -73,14 +71,6 @@ def make_copy(proceed: Proceed, driver: Any, copy: Any) -> Any:
                     os.remove(path)
         raise
     return update
-
-
-def create_cloned_volume(proceed: Proceed, self: Any, volume: Any) -> Any:
-    return make_copy(proceed, self, volume)
-
-
-def create_volume_from_snapshot(proceed: Proceed, self: Any, volume: Any) -> Any:
-    return make_copy(proceed, self, volume)
 
 
 def grows(driver: Any, request: Request) -> bool:
@@ -101,19 +91,15 @@ def grows_encrypted(driver: Any, request: Request) -> str | None:
 
 
 def apply(patch: Patch) -> None:
-    generic, images = nfs.generic_driver(), load("cinder.image.image_utils")
-    need(generic, "_set_rw_permissions", "path")
-    need(generic, "_qemu_img_info", "path", "volume_name")
+    images = load("cinder.image.image_utils")
+    need(patch.model, "_set_rw_permissions", "path")
+    need(patch.model, "_qemu_img_info", "path", "volume_name")
     need(images, "resize_image", "file_format")
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
     patch.wrap(images, convert_image)
-    patch.wrap(patch.driver, create_cloned_volume, like=generic)
-    patch.wrap(patch.driver, create_volume_from_snapshot, like=generic)
+    for name in "create_cloned_volume", "create_volume_from_snapshot":
+        patch.wrap(patch.driver, make_copy, like=patch.model, name=name)
     refuse(patch, grows_encrypted, *COPIES)
 
 
-def refuse_without(patch: Patch) -> None:
-    refuse_at_risk(patch, grows, *COPIES)
-
-
-CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)
+CORRECTION = Correction(apply, refusing(grows, *COPIES), driver=nfs.NFS)

@@ -121,19 +121,18 @@ def gets_overlay(driver: Any, request: Request) -> str | None:
 
 
 def apply(patch: Patch) -> None:
-    generic, images = nfs.generic_driver(), load("cinder.image.image_utils")
-    need(generic, "_set_rw_permissions", "path")
-    need(generic, "_delete", "path")
+    images = load("cinder.image.image_utils")
+    need(patch.model, "_set_rw_permissions", "path")
+    need(patch.model, "_delete", "path")
     need(images, "convert_image", "cipher_spec", "passphrase_file")
     need(images, "fetch_to_raw", "size", "run_as_root")
     need(images, "decode_cipher")
-    for wrapper in (
+    patch.wrap_driver(
         _create_encrypted_volume_file,
         _do_create_volume,
         copy_image_to_encrypted_volume,
         _create_cloned_volume,
-    ):
-        patch.wrap(patch.driver, wrapper, like=generic)
+    )
     refuse(patch, gets_overlay, Operation.SNAPSHOT)
 
 

@@ -90,10 +90,8 @@ def _create_cloned_volume(
 
 
 def apply(patch: Patch) -> None:
-    generic = nfs.generic_driver()
-    need(generic, "_get_new_snap_path", "snapshot")
-    patch.wrap(patch.driver, _create_snapshot, like=generic)
-    patch.wrap(patch.driver, _create_cloned_volume, like=generic)
+    need(patch.model, "_get_new_snap_path", "snapshot")
+    patch.wrap_driver(_create_snapshot, _create_cloned_volume)
 
 
 CORRECTION = Correction(apply, driver=nfs.NFS)

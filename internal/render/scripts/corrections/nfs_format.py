@@ -25,11 +25,11 @@ from ._refusals import (
     GIB,
     Operation,
     Request,
+    around,
     attached,
     refusal,
     refuse,
-    refuse_at_risk,
-    volume_of,
+    refusing,
 )
 
 # The methods of Cinder's driver that inspect a file before they run a tool on it.
@@ -126,10 +126,10 @@ def correct_records(driver: Any, volume: Any, decided: str | None) -> None:
         nfs.record(volume, **changes)
 
 
-def on_volume(proceed: Proceed, driver: Any, subject: Any) -> Any:
-    """Run an operation on a volume or a snapshot, with the format of the volume."""
-    volume = volume_of(subject)
-    if not volume or not volume.provider_location:
+def on_volume(proceed: Proceed, driver: Any, request: Request) -> Any:
+    """Run an operation with the format of its volume."""
+    volume = request.volume
+    if not volume.provider_location:
         return proceed()
     base, decided = driver.local_path(volume), nfs.base_format(driver, volume)
     correct_records(driver, volume, decided)
@@ -139,32 +139,6 @@ def on_volume(proceed: Proceed, driver: Any, subject: Any) -> Any:
         os.truncate(base, volume.size * GIB)
     with setting(CURRENT, Files(driver, volume.name, base, decided)):
         return proceed()
-
-
-def initialize_connection(proceed: Proceed, self: Any, volume: Any) -> Any:
-    return on_volume(proceed, self, volume)
-
-
-def extend_volume(proceed: Proceed, self: Any, volume: Any) -> Any:
-    return on_volume(proceed, self, volume)
-
-
-def create_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
-    return on_volume(proceed, self, snapshot)
-
-
-def delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
-    return on_volume(proceed, self, snapshot)
-
-
-def revert_to_snapshot(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
-    return on_volume(proceed, self, volume)
-
-
-def create_cloned_volume(
-    proceed: Proceed, self: Any, volume: Any, src_vref: Any
-) -> Any:
-    return on_volume(proceed, self, src_vref)
 
 
 def _create_cloned_volume(
@@ -179,16 +153,6 @@ def _create_cloned_volume(
         return proceed()
     finally:
         nfs.forget_formats(src_vref)
-
-
-def create_volume_from_snapshot(
-    proceed: Proceed, self: Any, volume: Any, snapshot: Any
-) -> Any:
-    return on_volume(proceed, self, snapshot)
-
-
-def copy_volume_to_image(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
-    return on_volume(proceed, self, volume)
 
 
 def copy_image_to_volume(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
@@ -328,31 +292,22 @@ def misread_base(driver: Any, request: Request) -> str | None:
 
 
 def apply(patch: Patch) -> None:
-    generic, images = nfs.generic_driver(), load("cinder.image.image_utils")
-    need(generic, "_qemu_img_info", "volume_name")
+    images = load("cinder.image.image_utils")
+    need(patch.model, "_qemu_img_info", "volume_name")
     need(images, "convert_image", "src_format", "data")
     need(images, "resize_image", "file_format")
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
     patch.wrap(images, convert_image)
     patch.wrap(images, resize_image)
     patch.wrap(images, qemu_img_info)
-    for wrapper in (
-        initialize_connection,
-        extend_volume,
-        create_snapshot,
-        delete_snapshot,
-        revert_to_snapshot,
-        create_cloned_volume,
-        create_volume_from_snapshot,
-        copy_volume_to_image,
-        copy_image_to_volume,
-        _qemu_img_info,
-        _create_snapshot,
-        _create_cloned_volume,
-    ):
-        patch.wrap(patch.driver, wrapper, like=generic)
-    if parameters_of(generic, "_is_file_size_equal") == ["self", "path", "size"]:
-        patch.wrap(patch.driver, _is_file_size_equal, like=generic)
+    patch.wrap_driver(copy_image_to_volume, _qemu_img_info)
+    patch.wrap_driver(_create_snapshot, _create_cloned_volume)
+    # The entry of a restore is that of every connection. A backup starts one of the other operations.
+    for operation in Operation.RESTORE, Operation.EXTEND, *READING:
+        if operation != Operation.BACKUP:
+            around(patch, on_volume, operation)
+    if parameters_of(patch.model, "_is_file_size_equal") == ["self", "path", "size"]:
+        patch.wrap_driver(_is_file_size_equal)
     refuse(patch, unknown_format, Operation.SNAPSHOT)
     refuse(patch, misread_base, *READING)
 
@@ -373,8 +328,9 @@ def at_risk(driver: Any, request: Request) -> bool:
     return looks_like_image(driver.local_path(volume))
 
 
-def refuse_without(patch: Patch) -> None:
-    refuse_at_risk(patch, at_risk, Operation.EXTEND, *READING)
-
-
-CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS, bugs=(2073146, 2103742))
+CORRECTION = Correction(
+    apply,
+    refusing(at_risk, Operation.EXTEND, *READING),
+    driver=nfs.NFS,
+    bugs=(2073146, 2103742),
+)

@@ -14,13 +14,7 @@ from typing import Any
 from . import _nfs as nfs
 from ._correction import Correction
 from ._patch import Patch, Proceed, need
-from ._refusals import Operation, Request, attached, refusal, refuse_at_risk
-
-
-def chain(driver: Any, volume: Any) -> list[str]:
-    """Return the files that the volume consists of, from the active one down."""
-    files = driver._get_backing_chain_for_path(volume, nfs.active_path(driver, volume))
-    return [file["filename"] for file in files]
+from ._refusals import Operation, Request, attached, refusal, refusing
 
 
 def _nova_assisted_vol_snap_delete(
@@ -30,18 +24,17 @@ def _nova_assisted_vol_snap_delete(
     if delete_info["merge_target_file"]:
         obsolete = delete_info["file_to_merge"]
     else:
-        obsolete = chain(self, snapshot.volume)[1]
+        obsolete = nfs.chain(self, snapshot.volume)[1]
     snapshot.update({"status": "deleting", "progress": "0%"})
     snapshot.save()
     proceed()
-    if obsolete in chain(self, snapshot.volume):
+    if obsolete in nfs.chain(self, snapshot.volume):
         raise refusal(f"the server has not merged the file {obsolete}, so it stays")
 
 
 def apply(patch: Patch) -> None:
-    generic = nfs.generic_driver()
-    need(generic, "_get_backing_chain_for_path", "volume", "path")
-    patch.wrap(patch.driver, _nova_assisted_vol_snap_delete, like=generic)
+    need(patch.model, "_get_backing_chain_for_path", "volume", "path")
+    patch.wrap_driver(_nova_assisted_vol_snap_delete)
 
 
 def at_risk(driver: Any, request: Request) -> bool:
@@ -52,8 +45,8 @@ def at_risk(driver: Any, request: Request) -> bool:
     return nfs.has_overlay(driver, request.volume)
 
 
-def refuse_without(patch: Patch) -> None:
-    refuse_at_risk(patch, at_risk, Operation.BACKUP, Operation.DELETE_SNAPSHOT)
-
-
-CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)
+CORRECTION = Correction(
+    apply,
+    refusing(at_risk, Operation.BACKUP, Operation.DELETE_SNAPSHOT),
+    driver=nfs.NFS,
+)

@@ -19,7 +19,7 @@ from ._refusals import GIB, missing_guard, refusal
 
 def name_is_taken(driver: Any, copy: Any, volume_id: str) -> bool:
     name = load("oslo_config.cfg").CONF.volume_name_template % volume_id
-    return os.path.lexists(os.path.join(os.path.dirname(driver.local_path(copy)), name))
+    return os.path.lexists(nfs.beside(driver, copy, name))
 
 
 def update_migrated_volume(
@@ -45,7 +45,7 @@ def update_migrated_volume(
 
 def apply(patch: Patch) -> None:
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
-    patch.wrap(patch.driver, update_migrated_volume, like=nfs.generic_driver())
+    patch.wrap_driver(update_migrated_volume)
 
 
 def refuse_without(patch: Patch) -> None:
@@ -58,7 +58,7 @@ def refuse_without(patch: Patch) -> None:
             raise refusal(f"{text}: {missing_guard(patch)}")
         return proceed()
 
-    patch.wrap(patch.driver, initialize_connection, like=nfs.generic_driver())
+    patch.wrap_driver(initialize_connection)
 
 
 CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)

@@ -53,7 +53,7 @@ def execute(proceed: Proceed) -> Any:
 
 
 def apply(patch: Patch) -> None:
-    patch.wrap(patch.driver, _do_create_snapshot, like=nfs.generic_driver())
+    patch.wrap_driver(_do_create_snapshot)
     patch.wrap(load("oslo_concurrency.processutils"), execute)
 
 

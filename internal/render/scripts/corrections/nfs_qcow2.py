@@ -24,7 +24,7 @@ from ._refusals import (
     on_nfs,
     refusal,
     refuse,
-    refuse_at_risk,
+    refusing,
     volume_of,
 )
 
@@ -162,17 +162,15 @@ def convert_image(proceed: Proceed, source: str, dest: str, out_format: str) -> 
 
 
 def apply(patch: Patch) -> None:
-    generic = nfs.generic_driver()
-    need(generic, "_create_temp_cloned_volume", "status")
+    need(patch.model, "_create_temp_cloned_volume", "status")
     patch.wrap(load("cinder.image.image_utils"), convert_image)
-    for wrapper in (
+    patch.wrap_driver(
         create_cloned_volume,
         _create_cloned_volume,
         before_volume_copy,
         initialize_connection,
         get_backup_device,
-    ):
-        patch.wrap(patch.driver, wrapper, like=generic)
+    )
     refuse(patch, overwrites_overlay, *OVERWRITING)
     refuse(patch, migrates_image, Operation.MIGRATE)
     refuse(patch, unknown_code, *KNOW_OVERLAYS)
@@ -192,8 +190,8 @@ def at_risk(driver: Any, request: Request) -> bool:
     return unknown_code(driver, request) is not None
 
 
-def refuse_without(patch: Patch) -> None:
-    refuse_at_risk(patch, at_risk, Operation.MIGRATE, *OVERWRITING, *KNOW_OVERLAYS)
-
-
-CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)
+CORRECTION = Correction(
+    apply,
+    refusing(at_risk, Operation.MIGRATE, *OVERWRITING, *KNOW_OVERLAYS),
+    driver=nfs.NFS,
+)

@@ -15,7 +15,7 @@ from typing import Any
 from . import _nfs as nfs
 from ._correction import Correction
 from ._patch import Patch, Proceed, need
-from ._refusals import Operation, Request, attached, refusal, refuse, refuse_at_risk
+from ._refusals import Operation, Request, attached, refusal, refuse, refusing
 
 
 def replace_overlay(driver: Any, volume: Any, snapshot: Any) -> None:
@@ -58,13 +58,15 @@ def in_use(driver: Any, request: Request) -> str | None:
 
 
 def apply(patch: Patch) -> None:
-    generic = nfs.generic_driver()
-    need(generic, "_qemu_img_info", "path", "volume_name")
+    need(patch.model, "_qemu_img_info", "path", "volume_name")
     need(
-        generic, "_do_create_snapshot", "snapshot", "backing_filename", "new_snap_path"
+        patch.model,
+        "_do_create_snapshot",
+        "snapshot",
+        "backing_filename",
+        "new_snap_path",
     )
-    patch.wrap(patch.driver, _revert_to_snapshot, like=generic)
-    patch.wrap(patch.driver, snapshot_revert_use_temp_snapshot, like=generic)
+    patch.wrap_driver(_revert_to_snapshot, snapshot_revert_use_temp_snapshot)
     refuse(patch, in_use, Operation.REVERT)
 
 
@@ -72,8 +74,4 @@ def at_risk(driver: Any, request: Request) -> bool:
     return nfs.has_overlay(driver, request.volume)
 
 
-def refuse_without(patch: Patch) -> None:
-    refuse_at_risk(patch, at_risk, Operation.REVERT)
-
-
-CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)
+CORRECTION = Correction(apply, refusing(at_risk, Operation.REVERT), driver=nfs.NFS)

@@ -66,7 +66,7 @@ def apply(patch: Patch) -> None:
     add_check(patch, patch.driver, cannot_read, *Operation, first=True)
     add_check(patch, patch.driver, needs_detach, *ONLY_DETACHED)
     add_check(patch, patch.driver, lacks_snapshots, Operation.SNAPSHOT)
-    patch.wrap(patch.driver, initialize_connection, like=nfs.generic_driver())
+    patch.wrap_driver(initialize_connection)
 
 
 CORRECTION = Correction(apply, driver=nfs.NFS)

@@ -10,6 +10,7 @@ It also removes a merged overlay while NAME.info or another overlay still names 
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
 import os
 from collections.abc import Iterator
@@ -19,7 +20,7 @@ from typing import Any
 from . import _nfs as nfs
 from ._correction import Correction
 from ._patch import Patch, Proceed, load, need, setting
-from ._refusals import Operation, Request, attached, refuse_at_risk, volume_of
+from ._refusals import COPIES, Operation, Request, attached, refusing, volume_of
 
 # The files that the current deletion of a snapshot removes at its end.
 OBSOLETE: ContextVar[list[str] | None] = ContextVar("obsolete", default=None)
@@ -95,7 +96,7 @@ def _delete(proceed: Proceed, self: Any, path: str) -> None:
 def clear_old_errors(driver: Any, volume: Any) -> None:
     """The kernel reports the errors of a failed merge to the next one, which writes that data again."""
     for name in {volume.name, *nfs.read_info(driver, volume).values()}:
-        path = os.path.join(os.path.dirname(driver.local_path(volume)), name)
+        path = nfs.beside(driver, volume, name)
         with contextlib.suppress(OSError), open(path, "rb") as file:
             os.fsync(file.fileno())
 
@@ -105,46 +106,30 @@ def has_left_chain(driver: Any, snapshot: Any) -> bool:
     files = nfs.read_info(driver, snapshot.volume)
     if snapshot.id not in files or files[snapshot.id] == files["active"]:
         return False
-    active = nfs.active_path(driver, snapshot.volume)
-    chain = driver._get_backing_chain_for_path(snapshot.volume, active)
-    return all(link["filename"] != files[snapshot.id] for link in chain)
-
-
-def merge(proceed: Proceed, driver: Any, snapshot: Any) -> Any:
-    """Delete a snapshot of a detached volume, also after a failed attempt."""
-    clear_old_errors(driver, snapshot.volume)
-    try:
-        return proceed()
-    except (load("cinder.exception").RemoteFSException, TypeError):
-        # Cinder raises one of these if no file links to the overlay.
-        if not has_left_chain(driver, snapshot):
-            raise
-        return driver._delete_stale_snapshot(snapshot)
+    return files[snapshot.id] not in nfs.chain(driver, snapshot.volume)
 
 
 def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
     volume = volume_of(snapshot)
-    detached = volume and volume.provider_location and not attached(volume)
+    if volume and volume.provider_location and not attached(volume):
+        clear_old_errors(self, volume)
+        if has_left_chain(self, snapshot):
+            proceed = functools.partial(self._delete_stale_snapshot, snapshot)
     obsolete: list[str] = []
     with setting(OBSOLETE, obsolete):
-        result = merge(proceed, self, snapshot) if detached else proceed()
+        result = proceed()
     for path in obsolete:
         self._delete(path)
     return result
 
 
 def apply(patch: Patch) -> None:
-    need(nfs.generic_driver(), "_get_backing_chain_for_path", "volume", "path")
-    need(nfs.generic_driver(), "_delete_stale_snapshot", "snapshot")
+    need(patch.model, "_get_backing_chain_for_path", "volume", "path")
+    need(patch.model, "_delete_stale_snapshot", "snapshot")
     patch.wrap(load("cinder.image.image_utils"), convert_image)
-    for wrapper in (
-        _rebase_img,
-        _read_info_file,
-        _write_info_file,
-        _delete,
-        _delete_snapshot,
-    ):
-        patch.wrap(patch.driver, wrapper, like=nfs.generic_driver())
+    patch.wrap_driver(
+        _rebase_img, _read_info_file, _write_info_file, _delete, _delete_snapshot
+    )
 
 
 def at_risk(driver: Any, request: Request) -> bool:
@@ -154,9 +139,6 @@ def at_risk(driver: Any, request: Request) -> bool:
     return not deleted and nfs.has_overlay(driver, request.volume)
 
 
-def refuse_without(patch: Patch) -> None:
-    copies = Operation.CLONE, Operation.FROM_SNAPSHOT
-    refuse_at_risk(patch, at_risk, Operation.DELETE_SNAPSHOT, *copies)
-
-
-CORRECTION = Correction(apply, refuse_without, driver=nfs.NFS)
+CORRECTION = Correction(
+    apply, refusing(at_risk, Operation.DELETE_SNAPSHOT, *COPIES), driver=nfs.NFS
+)

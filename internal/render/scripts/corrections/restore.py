@@ -156,15 +156,16 @@ def refuse_without(patch: Patch) -> None:
         larger = request.volume.size > request.size
         return text if larger and (on_nfs(request.volume) or from_ceph()) else None
 
-    def restore_backup(self: Any, context: Any, **arguments: Any) -> Any:
-        backup = arguments["backup"]
-        volume = read_volume(context, arguments["volume_id"])
+    def restore_backup(
+        proceed: Proceed, self: Any, *, backup: Any, volume_id: str, **arguments: Any
+    ) -> Any:
+        volume = read_volume(backup.obj_context, volume_id)
         why = reason(self, Request(Operation.RESTORE, volume, backup.size))
         skips_wrongly = on_nfs(volume) or backup.parent_id or from_ceph()
         if arguments.get("volume_is_new") and skips_wrongly:
             why = f"the restore into a new volume is refused: {text}"
         if not why:
-            return original(self, context, **arguments)
+            return proceed()
         volume.status = "error_restoring"
         volume.save()
         backup.status, backup.fail_reason = "available", why[:255]
@@ -174,9 +175,7 @@ def refuse_without(patch: Patch) -> None:
     manager = extension("backup_manager")
     add_check(patch, manager, loses_size, Operation.RESTORE)
     with contextlib.suppress(Missing):
-        # The message bus passes these arguments by name.
-        original = need(manager, "restore_backup", "backup", "volume_id")
-        patch.set(manager, "restore_backup", restore_backup)
+        patch.wrap(manager, restore_backup)
 
 
 CORRECTION = Correction(apply, refuse_without, services=(BACKUP,), bugs=(2155612,))

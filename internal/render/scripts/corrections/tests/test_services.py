@@ -279,7 +279,7 @@ class Restore(DriverCase):
         manager = load_class(CONF.backup_manager)
         self.addCleanup(patch.undo)
         patch.set(
-            manager, "restore_backup", lambda _, c, backup, volume_id, **__: "runs"
+            manager, "restore_backup", lambda self, c, backup, volume_id, **_: "runs"
         )
         restore.refuse_without(patch)
 
