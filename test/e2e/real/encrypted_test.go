@@ -40,6 +40,9 @@ func (g *guest) usesAnEncryptedVolume(t *testing.T, backend string) {
 	if v.onCeph() {
 		c.retype(t, v, "nfs-a"+encryptedSuffix)
 		c.waitMoved(t, v, "nfs-a")
+		// The file is longer than the volume until the extension.
+		g.check(t, v, data)
+		g.checkCopy(t, "nfs-a"+encryptedSuffix, volumes.CreateOpts{SourceVolID: v.id}, data)
 	} else {
 		expectRefusal(t, snapshots.Create(t.Context(), c.api, snapshots.CreateOpts{VolumeID: v.id}).Err, "encrypted")
 	}

@@ -22,6 +22,8 @@ from ._refusals import GIB, LUKS_MAGIC, read_volume
 NFS = "NfsDriver"
 RAW, QCOW2 = "raw", "qcow2"
 QCOW2_MAGIC = b"QFI\xfb"
+# With the longest key, the header of a LUKS file is a little shorter than this.
+LUKS_HEADER = 2 << 20
 # Cinder writes NAME.info in place, so the file can be empty for a moment.
 INFO_WRITE_SECONDS = 10
 

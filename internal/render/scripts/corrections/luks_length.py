@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Copy the end of an encrypted volume too.
 
-On Ceph, such a volume is longer than its size, by the 2 MiB of its LUKS header. A migration and the
-driver for backups on Ceph copy only as many bytes as the size says, and report success. The RBD driver
-also cuts off the end of an image that fills the volume.
+On Ceph, such a volume is longer than its size, by the 2 MiB of its LUKS header, and it stays so on NFS.
+A migration and the driver for backups on Ceph copy only as many bytes as the size says, and report
+success. The RBD driver also cuts off the end of an image that fills the volume.
 """
 
 from __future__ import annotations
@@ -28,14 +28,15 @@ def ceph_image(file: Any) -> Any:
 
 
 def luks_length(file: Any) -> int:
-    """Return the length of an open Ceph image or regular file that has a LUKS header, or else 0."""
-    image = ceph_image(file)
+    """Return the length of a Ceph image or file with a LUKS header, or 0. A file of whole GiB gives 0."""
+    image, path = ceph_image(file), getattr(file, "name", file)
     if image is not None:
         header = image.read(0, len(LUKS_MAGIC))
         length = image.size()
-    elif os.path.isfile(getattr(file, "name", "")):
-        header = os.pread(file.fileno(), len(LUKS_MAGIC), 0)
-        length = os.fstat(file.fileno()).st_size
+    elif isinstance(path, str) and os.path.isfile(path) and os.path.getsize(path) % GIB:
+        with load("cinder.utils").temporary_chown(path), open(path, "rb") as opened:
+            header = opened.read(len(LUKS_MAGIC))
+        length = os.path.getsize(path)
     else:
         return 0
     return int(length) if header == LUKS_MAGIC else 0

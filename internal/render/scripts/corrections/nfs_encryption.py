@@ -18,9 +18,6 @@ from ._nfs import RAW
 from ._patch import Patch, Proceed, load, need
 from ._refusals import GIB, Operation, Request, attached, refusal, refuse
 
-# With the longest key, the header is a little shorter than this.
-HEADER = 2 << 20
-
 
 def temporary_file() -> Any:
     folder = load("cinder.volume.volume_utils").image_conversion_dir()
@@ -29,7 +26,7 @@ def temporary_file() -> Any:
 
 def encrypt(source: str, path: str, gib: int, encryption: Any, context: Any) -> None:
     """Write a LUKS file of this size, whose data begins with that of a raw file."""
-    if os.path.getsize(source) + HEADER > gib * GIB:
+    if os.path.getsize(source) + nfs.LUKS_HEADER > gib * GIB:
         raise refusal("the image leaves no room for the LUKS header; add 1 GiB")
     images = load("cinder.image.image_utils")
     keys = load("castellan.key_manager").API(load("oslo_config.cfg").CONF)

@@ -75,7 +75,7 @@ class Files:
     """The files of the volume that the current operation works on."""
 
     driver: Any
-    name: str
+    volume: Any
     base: str
     base_format: str | None
     # The files whose links were checked in this operation.
@@ -137,7 +137,7 @@ def on_volume(proceed: Proceed, driver: Any, request: Request) -> Any:
     if is_plain_raw and os.path.getsize(base) < volume.size * GIB:
         # A restore without the guard leaves a file that ends after the last data.
         os.truncate(base, volume.size * GIB)
-    with setting(CURRENT, Files(driver, volume.name, base, decided)):
+    with setting(CURRENT, Files(driver, volume, base, decided)):
         return proceed()
 
 
@@ -157,7 +157,7 @@ def _create_cloned_volume(
 
 def copy_image_to_volume(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
     """Cinder writes an image as raw data, also on a backend with qcow2 volumes."""
-    with setting(CURRENT, Files(self, volume.name, self.local_path(volume), RAW)):
+    with setting(CURRENT, Files(self, volume, self.local_path(volume), RAW)):
         result = proceed()
     nfs.record_plain_file(volume, RAW)
     return result
@@ -185,7 +185,11 @@ def describe_raw(check: Proceed, files: Files, path: str) -> Any:
     if not nfs.inherits(files.driver, *INSPECTING):
         # A vendor's code may rely on Cinder's check before it runs a tool of its own.
         check()
-    facts = {"filename": path, "format": RAW, "virtual-size": os.path.getsize(path)}
+    length, size = os.path.getsize(path), files.volume.size * GIB
+    if 0 < length - size <= nfs.LUKS_HEADER and nfs.is_luks(files.driver, files.volume):
+        # A volume that comes from Ceph has its header in addition to its size.
+        length = size
+    facts = {"filename": path, "format": RAW, "virtual-size": length}
     return load("oslo_utils.imageutils").QemuImgInfo(json.dumps(facts), format="json")
 
 
@@ -208,7 +212,7 @@ def convert_image(proceed: Proceed, source: str, dest: str, out_format: str) -> 
     files = files_with(source)
     if not files:
         return proceed()
-    info = files.driver._qemu_img_info(source, files.name)
+    info = files.driver._qemu_img_info(source, files.volume.name)
     files.converting[source] = info
     try:
         result = proceed(src_format=info.file_format, data=info)
@@ -237,7 +241,7 @@ def resize_image(proceed: Proceed, source: str) -> Any:
     files = files_with(source)
     if not files or (source == files.base and not files.base_format):
         return proceed()
-    info = files.driver._qemu_img_info(source, files.name)
+    info = files.driver._qemu_img_info(source, files.volume.name)
     return proceed(file_format=info.file_format)
 
 
@@ -246,7 +250,9 @@ def _is_file_size_equal(proceed: Proceed, self: Any, path: str, size: int) -> bo
     files = files_with(path)
     if not files:
         return bool(proceed())
-    return bool(self._qemu_img_info(path, files.name).virtual_size // GIB == size)
+    return bool(
+        self._qemu_img_info(path, files.volume.name).virtual_size // GIB == size
+    )
 
 
 def looks_like_image(path: str) -> bool:

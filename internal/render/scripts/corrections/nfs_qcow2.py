@@ -73,12 +73,12 @@ def migrates_image(driver: Any, request: Request) -> str | None:
     volume = request.volume
     if is_image(driver, volume):
         return "it is a qcow2 file on NFS; back it up, and restore it into a new volume"
-    # Cinder copies only as many bytes as the volume has.
-    encrypted = bool(volume.encryption_key_id)
-    if encrypted and os.path.getsize(driver.local_path(volume)) > volume.size * GIB:
-        luks = nfs.is_luks(driver, volume)
-        advice = "extend it by 1 GiB first" if luks else "back it up, and restore it"
-        return f"its encrypted file is longer than the volume; {advice}"
+    # Cinder copies only as many bytes as the volume has. luks-length does not cover a qcow2 file.
+    path = driver.local_path(volume)
+    if is_encrypted_image(driver, volume) and os.path.getsize(path) > volume.size * GIB:
+        return (
+            "its encrypted file is longer than the volume; back it up, and restore it"
+        )
     return None
 
 

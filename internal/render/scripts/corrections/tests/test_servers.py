@@ -24,6 +24,8 @@ from corrections._refusals import LUKS_MAGIC, Operation, Request, reason
 
 
 class Encryption(DriverCase):
+    KEY = "--object=secret,id=key,data=ab"
+
     def setUp(self):
         super().setUp()
         keys = self.enterContext(mock.patch("castellan.key_manager.API"))
@@ -61,9 +63,49 @@ class Encryption(DriverCase):
         file_format, path = self.attach(self.extend(clone, 2))
         self.assertEqual((file_format, os.path.getsize(path)), ("raw", 2 * GIB))
         self.assertEqual(os.stat(path).st_mode & 0o777, 0o660)
-        key = "--object=secret,id=key,data=ab"
         disk = f"driver=luks,key-secret=key,file.filename={path}"
-        run("qemu-io", key, "--image-opts", "-c", "read -P 7 0 1M", disk)
+        run("qemu-io", self.KEY, "--image-opts", "-c", "read -P 7 0 1M", disk)
+
+    def from_ceph(self):
+        """Return a volume with the bytes that a migration or a restore brings from Ceph."""
+        volume = self.volume(encryption_key_id="key")
+        options = "key-secret=key,iter-time=1"
+        path = self.driver.local_path(volume)
+        run("qemu-img", "create", self.KEY, "-f", "luks", "-o", options, path, "1G")
+        self.assertGreater(os.path.getsize(path), GIB)
+        self.last_block(path, "write")
+        return volume
+
+    def last_block(self, path, verb):
+        disk = f"driver=luks,key-secret=key,file.filename={path}"
+        command = f"{verb} -P 7 {GIB - 4096} 4096"
+        run("qemu-io", self.KEY, "--image-opts", "-c", command, disk)
+
+    def test_a_volume_from_ceph_is_attached_copied_and_extended(self):
+        volume = self.from_ceph()
+        self.last_block(self.attach(volume)[1], "read")
+        self.last_block(self.backup_source(volume), "read")
+        clone = row(encryption_key_id="copy")
+        clone = change(clone, **self.driver.create_cloned_volume(clone, fresh(volume)))
+        self.last_block(self.attach(clone)[1], "read")
+        self.last_block(self.attach(self.extend(volume, 2))[1], "read")
+
+    def test_a_volume_from_ceph_moves_on_with_its_end(self):
+        volume, target = self.from_ceph(), self.volume(encryption_key_id="key")
+        patch = Patch("luks-length", VOLUME)
+        self.addCleanup(patch.undo)
+        luks_length.apply(patch)
+        self.driver.before_volume_copy(CONTEXT, fresh(volume), target)
+        paths = self.attach(volume)[1], self.attach(target)[1]
+        volume_utils.copy_volume(*paths, 1024, "1M", sparse=True)
+        self.last_block(self.attach(target)[1], "read")
+
+    def test_only_a_header_may_exceed_the_size(self):
+        for key, excess in ("key", 3 * MIB), (None, MIB):
+            volume = self.volume(encryption_key_id=key)
+            os.truncate(self.driver.local_path(volume), GIB + excess)
+            with self.refused("virtual_size does not match"):
+                self.attach(volume)
 
 
 class LiveMerge(DriverCase):
