@@ -48,6 +48,8 @@ class Request:
     volume: Any
     # The GiB of the copy, or of the backup to restore. 0 means unknown.
     size: int = 0
+    # The GiB of the snapshot to copy. Its volume may have grown since.
+    snapshot_size: int = 0
 
 
 # Gets the driver and a request. Returns why the request is refused, or None.
@@ -122,7 +124,8 @@ def request_for(operation: Operation, arguments: dict[str, Any]) -> Request | No
     if not volume:
         return None
     if operation in COPIES:
-        return Request(operation, volume, arguments["volume"]["size"])
+        snapshot_size = getattr(subject, "volume_size", 0)
+        return Request(operation, volume, arguments["volume"]["size"], snapshot_size)
     return Request(operation, volume)
 
 

@@ -28,25 +28,21 @@ TIMEOUT = 10
 
 
 def why_refused(
-    self: Any, context: Any, operation: str, volume_id: str, size: int
+    self: Any, context: Any, operation: str, volume_id: str, **sizes: int
 ) -> str | None:
     """Answer the API. This is a method of the volume manager and of the backup manager."""
-    request = Request(Operation(operation), read_volume(context, volume_id), size)
+    request = Request(Operation(operation), read_volume(context, volume_id), **sizes)
     return reason(getattr(self, "driver", self), request)
 
 
-def ask(topic: str, version: str, context: Any, request: Request) -> None:
-    """Raise the refusal of a service."""
+def ask(
+    topic: str, version: str, context: Any, operation: Operation, **facts: Any
+) -> None:
+    """Raise the refusal of a service. The facts are the arguments of why_refused."""
     target = load("oslo_messaging").Target(topic=topic, version=version)
     try:
         client = load("cinder.rpc").get_client(target).prepare(timeout=TIMEOUT, retry=0)
-        text = client.call(
-            context,
-            why_refused.__name__,
-            operation=request.operation.value,
-            volume_id=request.volume.id,
-            size=request.size,
-        )
+        text = client.call(context, "why_refused", operation=operation.value, **facts)
     except Exception as error:  # noqa: BLE001 - the service may be down, or lack the method
         LOG.warning("%s does not say what it refuses: %s", topic, type(error).__name__)
         return
@@ -54,11 +50,13 @@ def ask(topic: str, version: str, context: Any, request: Request) -> None:
         raise refusal(text)
 
 
-def ask_driver(context: Any, operation: Operation, volume: Any, size: int = 0) -> None:
+def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: int) -> None:
     """Only the corrections for NFS have checks."""
     if on_nfs(volume) and volume.host:
         topic = "cinder-volume." + volume.service_topic_queue.partition("#")[0]
-        ask(topic, "3.0", context, Request(operation, volume, size))
+        # A service of release 0.2.0 requires the size.
+        facts = {"volume_id": volume.id, "size": 0} | sizes
+        ask(topic, "3.0", context, operation, **facts)
 
 
 def before(patch: Patch, api: Any, method: str, operation: Operation) -> None:
@@ -129,9 +127,10 @@ def correct_volume_api(patch: Patch) -> None:
         # Cinder reports an invalid size itself.
         gib = int(size) if str(size).isdecimal() else 0
         if snapshot:
-            ask_driver(context, Operation.FROM_SNAPSHOT, snapshot.volume, gib)
+            sizes = {"size": gib, "snapshot_size": snapshot.volume_size}
+            ask_driver(context, Operation.FROM_SNAPSHOT, snapshot.volume, **sizes)
         elif source_volume:
-            ask_driver(context, Operation.CLONE, source_volume, gib)
+            ask_driver(context, Operation.CLONE, source_volume, size=gib)
         return proceed()
 
     patch.wrap(api, create)
@@ -151,10 +150,10 @@ def correct_backup_api(patch: Patch) -> None:
         if volume_id:
             size = self.get(context, backup_id).size or 0
             volume = self.volume_api.get(context, volume_id)
-            ask_driver(context, Operation.RESTORE, volume, size)
+            ask_driver(context, Operation.RESTORE, volume, size=size)
             if volume.size > size:
-                request = Request(Operation.RESTORE, volume, size)
-                ask("cinder-backup", "2.0", context, request)
+                facts = {"volume_id": volume.id, "size": size}
+                ask("cinder-backup", "2.0", context, Operation.RESTORE, **facts)
         return proceed()
 
     api = extension("backup_api_class")
@@ -170,7 +169,7 @@ def apply(patch: Patch) -> None:
         correct_backup_api(patch)
     else:
         option = "volume_manager" if patch.service == VOLUME else "backup_manager"
-        patch.set(extension(option), why_refused.__name__, why_refused)
+        patch.set(extension(option), "why_refused", why_refused)
 
 
 CORRECTION = Correction(apply, services=(API, VOLUME, BACKUP))

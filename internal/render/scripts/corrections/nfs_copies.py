@@ -17,7 +17,7 @@ from . import _nfs as nfs
 from ._correction import Correction
 from ._nfs import QCOW2, RAW
 from ._patch import Patch, Proceed, load, need, setting
-from ._refusals import COPIES, GIB, Operation, Request, refuse, refusing, volume_of
+from ._refusals import COPIES, GIB, Request, refuse, refusing, volume_of
 
 # The files that qemu-img writes for the current copy, with their formats.
 WRITTEN: ContextVar[dict[str, str] | None] = ContextVar("written", default=None)
@@ -74,14 +74,7 @@ def make_copy(proceed: Proceed, self: Any, volume: Any) -> Any:
 
 
 def grows(driver: Any, request: Request) -> bool:
-    """Tell whether a copy may be larger than its source. A snapshot can be smaller than its volume."""
-    source = request.volume
-    if request.operation == Operation.CLONE:
-        return bool(request.size > source.size)
-    snapshots = load("cinder.objects").SnapshotList.get_all_for_volume(
-        source.obj_context, source.id
-    )
-    return any(request.size > snapshot.volume_size for snapshot in snapshots)
+    return bool(request.size > (request.snapshot_size or request.volume.size))
 
 
 def grows_encrypted(driver: Any, request: Request) -> str | None:

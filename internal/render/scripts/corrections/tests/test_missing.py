@@ -53,6 +53,15 @@ class Missing(DriverCase):
         with refused():
             self.clone(volume, size=2)
 
+    def test_nfs_copies_compares_a_copy_with_its_own_snapshot(self):
+        refused = self.without("nfs-copies", "_set_rw_permissions")
+        volume = self.volume()
+        small = self.snapshot(volume)
+        large = self.snapshot(self.extend(volume, 2))
+        self.expect(self.from_snapshot(large, size=2), 0)
+        with refused():
+            self.from_snapshot(small, size=2)
+
     def test_nfs_revert(self):
         refused = self.without("nfs-revert", "_do_create_snapshot")
         volume = self.volume()

@@ -189,7 +189,7 @@ class EarlyRefusals(DriverCase):
         self.addCleanup(server.wait)
         self.addCleanup(server.stop)
         volume = self.volume()
-        self.snapshot(volume)
+        snapshot = self.snapshot(volume)
         backup = backup_row(volume, status="available")
         with self.refused("restore of volume .* has had a snapshot"):
             cinder.backup.API().restore(CONTEXT, backup.id, volume.id)
@@ -203,6 +203,10 @@ class EarlyRefusals(DriverCase):
         with self.refused("migration of volume .* qcow2 file"):
             cinder.volume.API().retype(CONTEXT, fresh(volume), other["id"], "on-demand")
         self.assertEqual({fresh(volume).status, fresh(backup).status}, {"available"})
+
+        change(volume, size=2, encryption_key_id="key")
+        with self.refused("must have the size of its source"):
+            cinder.volume.API().create(CONTEXT, 2, "", "", snapshot=fresh(snapshot))
 
 
 class Restore(DriverCase):
