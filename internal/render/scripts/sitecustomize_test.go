@@ -41,12 +41,17 @@ print('the service runs with', type(utils.temporary_chown('/')).__name__)
 `)
 		env := []string{"PYTHONPATH=" + filepath.Join(i.root, "python"), "CINDER_CORRECTIONS_SERVICE=cinder-backup", "CINDER_CORRECTIONS_DISABLED=backup-wait"}
 		got, err := i.run("usr/bin", env, "start", "cinder-service")
+		if err == nil || !strings.Contains(got, "the guard restore can neither protect data nor refuse") {
+			t.Errorf("only compiled files: %t: a guard that cannot refuse must stop the service (error %v):\n%s", onlyCompiled, err, got)
+		}
+		env[len(env)-1] += ",restore"
+		got, err = i.run("usr/bin", env, "start", "cinder-service")
 		for _, want := range []string{
 			"the image is customized",
 			"correction file-owners is active",
 			"correction backup-wait is disabled",
 			"correction heartbeat-record is missing, because the image lacks the function Service.report_state",
-			"ERROR:cinder.corrections:correction restore is missing",
+			"ERROR:cinder.corrections:correction luks-length is missing",
 			"the service runs with nullcontext",
 		} {
 			if err != nil || !strings.Contains(got, want) {

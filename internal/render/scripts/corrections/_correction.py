@@ -25,6 +25,7 @@ class Correction:
     # Makes the change. If it raises an error, the change is undone and the correction is missing.
     apply: Callable[[Patch], None]
     # Only a guard has this. It runs if the guard is missing, and refuses what is then at risk.
+    # If it raises an error too, the service does not start.
     refuse: Callable[[Patch], None] | None = None
     # The services that apply the correction at their start.
     services: tuple[str, ...] = ()

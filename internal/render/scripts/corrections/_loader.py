@@ -30,16 +30,19 @@ def corrections() -> list[tuple[str, Correction]]:
 
 
 def refuse_without(correction: Correction, patch: Patch) -> None:
-    """Make a missing guard refuse its operations."""
+    """Make a missing guard refuse its operations. Otherwise the service must not run."""
     try:
         if correction.refuse:
             correction.refuse(patch)
-    except Exception:  # noqa: BLE001 - another Cinder can fail in any way
-        _states.LOG.exception("correction %s cannot refuse its operations", patch.name)
+    except Exception as error:
+        raise RuntimeError(
+            f"the guard {patch.name} can neither protect data nor refuse operations in this Cinder; "
+            "use a tested image, or accept the risk with spec.corrections.disabled"
+        ) from error
 
 
 def apply(correction: Correction, patch: Patch) -> None:
-    """Apply a correction, and note its state. No failure keeps the service from starting."""
+    """Apply a correction, and note its state."""
     if patch.name in os.environ.get(DISABLED, "").split(","):
         _states.disabled(patch.name, "by spec.corrections.disabled")
         return

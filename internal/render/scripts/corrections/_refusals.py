@@ -8,13 +8,12 @@ the API asks in advance (early_refusals.py). So one rule gives both answers.
 
 from __future__ import annotations
 
-import contextlib
 import enum
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from ._patch import Missing, Patch, Proceed, load, need
+from ._patch import Patch, Proceed, load, need
 
 GIB = 1 << 30
 LUKS_MAGIC = b"LUKS\xba\xbe"
@@ -183,9 +182,6 @@ def refusing(
         def check(driver: Any, request: Request) -> str | None:
             return missing_guard(patch) if at_risk(driver, request) else None
 
-        add_check(patch, patch.driver, check, *operations)
-        for operation in operations:
-            with contextlib.suppress(Missing):
-                around(patch, enforce, operation)
+        refuse(patch, check, *operations)
 
     return stand_in

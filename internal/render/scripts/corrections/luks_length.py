@@ -9,6 +9,7 @@ success. The RBD driver also cuts off the end of an image that fills the volume.
 
 from __future__ import annotations
 
+import contextlib
 import math
 import os
 from contextvars import ContextVar
@@ -113,7 +114,9 @@ def refuse_without(patch: Patch) -> None:
 
     if patch.service == VOLUME:
         patch.wrap(extension("volume_manager"), _copy_volume_data)
-    else:
+        return
+    # An image without this driver has no such backups.
+    with contextlib.suppress(ModuleNotFoundError):
         patch.wrap(ceph_backups(), backup)
         patch.wrap(ceph_backups(), backup, name="restore")
 

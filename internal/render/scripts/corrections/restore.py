@@ -9,12 +9,11 @@ if an incremental backup has emptied them, and which misplaces later data of a b
 
 from __future__ import annotations
 
-import contextlib
 import os
 from typing import Any
 
 from ._correction import BACKUP, Correction
-from ._patch import Missing, Patch, Proceed, extension, load, load_class, need
+from ._patch import Patch, Proceed, extension, load, load_class, need
 from ._refusals import (
     GIB,
     Operation,
@@ -174,8 +173,7 @@ def refuse_without(patch: Patch) -> None:
 
     manager = extension("backup_manager")
     add_check(patch, manager, loses_size, Operation.RESTORE)
-    with contextlib.suppress(Missing):
-        patch.wrap(manager, restore_backup)
+    patch.wrap(manager, restore_backup)
 
 
 CORRECTION = Correction(apply, refuse_without, services=(BACKUP,), bugs=(2155612,))

@@ -90,6 +90,21 @@ class Missing(DriverCase):
         with self.assertLogs("cinder.corrections", "ERROR"):
             self.load_driver("nfs-revert", "missing", changed)
 
+    def test_no_driver_starts_if_a_guard_cannot_refuse(self):
+        for correction, methods in (
+            ("nfs-revert", ["_revert_to_snapshot", "revert_to_snapshot"]),
+            ("nfs-migration", ["update_migrated_volume", "initialize_connection"]),
+        ):
+            others = [name for name, _ in _loader.corrections() if name != correction]
+            with (
+                mock.patch.dict(_states.STATES),
+                mock.patch.dict(os.environ, {_loader.DISABLED: ",".join(others)}),
+                mock.patch.multiple(nfs.NfsDriver, **dict.fromkeys(methods)),
+                self.assertLogs("cinder.corrections", "ERROR"),
+                self.assertRaisesRegex(RuntimeError, f"{correction} can neither"),
+            ):
+                new_driver(type("Vendor", (nfs.NfsDriver,), {}))
+
     def test_a_disabled_guard_refuses_nothing(self):
         off = mock.patch.dict(os.environ, {_loader.DISABLED: "restore,nfs-qcow2"})
         with self.assertLogs("cinder.corrections", "WARNING"):
