@@ -17,7 +17,7 @@ import time
 from typing import Any
 
 from ._patch import load, parameters_of
-from ._refusals import GIB, LUKS_MAGIC, read_volume
+from ._refusals import GIB, LUKS_MAGIC, ON_SNAPSHOTS, Request, read_volume
 
 NFS = "NfsDriver"
 RAW, QCOW2 = "raw", "qcow2"
@@ -84,6 +84,13 @@ def active_path(driver: Any, volume: Any) -> str:
 
 def has_overlay(driver: Any, volume: Any) -> bool:
     return bool(read_info(driver, volume).get("active", volume.name) != volume.name)
+
+
+def left_to_array(driver: Any, request: Request) -> bool:
+    """Tell whether a request is about a snapshot that the storage makes, without the volume's file."""
+    own_kind = not has_snapshots(driver) and not inherits(driver, "create_snapshot")
+    about_snapshot = own_kind and request.operation in ON_SNAPSHOTS
+    return about_snapshot and not has_overlay(driver, request.volume)
 
 
 def chain(driver: Any, volume: Any) -> list[str]:

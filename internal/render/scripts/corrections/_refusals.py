@@ -36,6 +36,12 @@ class Operation(enum.Enum):
 
 
 COPIES = (Operation.CLONE, Operation.FROM_SNAPSHOT)
+ON_SNAPSHOTS = (
+    Operation.SNAPSHOT,
+    Operation.DELETE_SNAPSHOT,
+    Operation.REVERT,
+    Operation.FROM_SNAPSHOT,
+)
 
 
 @dataclass(frozen=True)

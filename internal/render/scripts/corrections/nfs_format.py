@@ -23,6 +23,7 @@ from ._nfs import QCOW2, RAW
 from ._patch import Patch, Proceed, load, need, parameters_of, setting
 from ._refusals import (
     GIB,
+    ON_SNAPSHOTS,
     Operation,
     Request,
     around,
@@ -50,15 +51,7 @@ INSPECTING = (
     "_copy_volume_to_image",
 )
 # The operations that read or build on the chain of a volume.
-READING = (
-    Operation.SNAPSHOT,
-    Operation.DELETE_SNAPSHOT,
-    Operation.REVERT,
-    Operation.CLONE,
-    Operation.FROM_SNAPSHOT,
-    Operation.UPLOAD,
-    Operation.BACKUP,
-)
+READING = (*ON_SNAPSHOTS, Operation.CLONE, Operation.UPLOAD, Operation.BACKUP)
 UNKNOWN_FORMAT = (
     "neither the database nor the backend's settings tell whether its file is raw or qcow2; "
     "clone it while it is detached, and use the clone"
@@ -129,7 +122,7 @@ def correct_records(driver: Any, volume: Any, decided: str | None) -> None:
 def on_volume(proceed: Proceed, driver: Any, request: Request) -> Any:
     """Run an operation with the format of its volume."""
     volume = request.volume
-    if not volume.provider_location:
+    if not volume.provider_location or nfs.left_to_array(driver, request):
         return proceed()
     base, decided = driver.local_path(volume), nfs.base_format(driver, volume)
     correct_records(driver, volume, decided)
@@ -322,6 +315,8 @@ def at_risk(driver: Any, request: Request) -> bool:
     """Tell whether a tool could take the base for an image. A running guest can make it so."""
     volume = request.volume
     if volume.encryption_key_id or volume.status == "deleting":
+        return False
+    if nfs.left_to_array(driver, request):
         return False
     if request.operation == Operation.BACKUP and not attached(volume):
         # The backup of a plain file runs no tool. That of a chain makes a clone, which is checked.

@@ -52,6 +52,8 @@ def locked_out(driver: Any, volume: Any) -> str | None:
 
 
 def cannot_read(driver: Any, request: Request) -> str | None:
+    if nfs.left_to_array(driver, request):
+        return None
     return locked_out(driver, request.volume)
 
 

@@ -24,7 +24,10 @@ from cinder import exception, objects
 from cinder.volume import driver
 from cinder.volume.drivers import nfs
 from cinder.volume.drivers.dell_emc.powerstore import nfs as powerstore
+from cinder.volume.drivers.netapp.dataontap import nfs_base as netapp
 from keystoneauth1 import exceptions as keystone
+
+from corrections import _nfs, _states
 
 
 class Qcow2(DriverCase):
@@ -116,6 +119,48 @@ class Qcow2(DriverCase):
         change(volume, attach_status="attached")
         with self.refused("may miss the data"):
             self.backup_source(volume, was="in-use")
+
+
+class ArraySnapshots(DriverCase):
+    """A mock stands in for the calls of NetApp's driver to its array."""
+
+    def expect_no_use_of_the_file(self):
+        volume = self.volume()
+        array = mock.Mock(**{"_is_flexgroup.return_value": False})
+
+        class Array(nfs.NfsDriver):
+            def create_snapshot(self, snapshot):
+                netapp.NetAppNfsDriver.create_snapshot(array, snapshot)
+
+            def delete_snapshot(self, snapshot):
+                netapp.NetAppNfsDriver.delete_snapshot(array, snapshot)
+
+            def revert_to_snapshot(self, *arguments):
+                netapp.NetAppNfsDriver.revert_to_snapshot(array, *arguments)
+
+        self.driver = new_driver(Array)
+        self.driver.configuration.safe_get = lambda _: False
+        with (
+            mock.patch.object(_nfs, "first_bytes", side_effect=PermissionError),
+            mock.patch("os.access", return_value=False),
+        ):
+            snapshot = self.snapshot(volume)
+            self.driver.revert_to_snapshot(CONTEXT, volume, snapshot)
+            self.driver.delete_snapshot(snapshot)
+        array._clone_backing_file_for_volume.assert_called_once()
+        array._revert_to_snapshot.assert_called_once()
+        array._delete_file.assert_called_once()
+
+    def test_they_need_no_access_to_the_file(self):
+        self.expect_no_use_of_the_file()
+
+    def test_they_are_not_at_risk_without_nfs_format(self):
+        with (
+            mock.patch.dict(_states.STATES),
+            mock.patch.object(nfs.NfsDriver, "_create_snapshot", None),
+            self.assertLogs("cinder.corrections", "ERROR"),
+        ):
+            self.expect_no_use_of_the_file()
 
 
 class Copies(DriverCase):
