@@ -95,7 +95,7 @@ def _create_cloned_volume(
     generic = nfs.inherits(self, "_create_cloned_volume")
     if not generic or not nfs.is_luks(self, src_vref):
         return proceed()
-    if attached(src_vref) or src_vref.status != "available":
+    if attached(src_vref) or src_vref.status not in ("available", "backing-up"):
         raise refusal(f"the encrypted volume {src_vref.id} is not available")
     source = self.local_path(src_vref)
     path = os.path.join(os.path.dirname(source), volume.name)

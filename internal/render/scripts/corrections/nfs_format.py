@@ -13,7 +13,6 @@ import contextvars
 import json
 import os
 import re
-from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -125,7 +124,9 @@ def on_volume(proceed: Proceed, driver: Any, request: Request) -> Any:
     if not volume.provider_location or nfs.left_to_array(driver, request):
         return proceed()
     base, decided = driver.local_path(volume), nfs.base_format(driver, volume)
-    correct_records(driver, volume, decided)
+    # Cinder's table has no unique key, so two operations could add the same record twice.
+    with load("oslo_concurrency.lockutils").lock(f"formats-{volume.id}"):
+        correct_records(driver, volume, decided)
     is_plain_raw = decided == RAW and not nfs.has_overlay(driver, volume)
     if is_plain_raw and os.path.getsize(base) < volume.size * GIB:
         # A restore without the guard leaves a file that ends after the last data.
@@ -156,23 +157,6 @@ def copy_image_to_volume(proceed: Proceed, self: Any, context: Any, volume: Any)
     return result
 
 
-def links(inspect_file: Callable[[str], Any], path: str, info: Any) -> Iterator[Any]:
-    """Yield the path and format of each file below an overlay, as QEMU would follow the links.
-
-    inspect_file is Cinder's check for the files of a volume. It refuses a link to any other file.
-    """
-    seen = {path}
-    while info.backing_file:
-        path = os.path.join(os.path.dirname(path), info.backing_file)
-        if path in seen:
-            raise refusal(f"the chain of {os.path.basename(path)} has a loop")
-        seen.add(path)
-        yield path, info.backing_file_format
-        if info.backing_file_format == RAW:
-            return
-        info = inspect_file(path)
-
-
 def describe_raw(check: Proceed, files: Files, path: str) -> Any:
     """Describe a raw file without reading it, as Cinder does since 2026.1 to attach one."""
     if not nfs.inherits(files.driver, *INSPECTING):
@@ -187,16 +171,24 @@ def describe_raw(check: Proceed, files: Files, path: str) -> Any:
 
 
 def _qemu_img_info(proceed: Proceed, self: Any, path: str) -> Any:
-    """Check the whole chain below each file that is not raw."""
+    """Check the whole chain below each file that is not raw, as QEMU would follow the links."""
     files = files_with(path)
     if not files:
         return proceed()
     if files.is_raw(path):
         return describe_raw(proceed, files, path)
-    info = proceed()
-    if path not in files.checked:
-        below = links(lambda lower: proceed(path=lower), path, info)
-        files.checked |= {path, *(lower for lower, _ in below)}
+    info = lower = proceed()
+    chain = [path]
+    while path not in files.checked and lower.backing_file:
+        below = os.path.join(os.path.dirname(path), lower.backing_file)
+        if below in chain:
+            raise refusal(f"the chain of {os.path.basename(below)} has a loop")
+        chain.append(below)
+        if lower.backing_file_format == RAW:
+            break
+        # This is Cinder's check. It refuses a link to a file of another volume.
+        lower = proceed(path=below)
+    files.checked.update(chain)
     return info
 
 
@@ -265,10 +257,11 @@ def unknown_format(driver: Any, request: Request) -> str | None:
 
 
 def _create_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
-    """Also refuse the temporary snapshot for a backup, which would change what a server sees."""
+    """This runs under Cinder's lock. The operation that had the lock may have changed the records."""
+    # This covers the temporary snapshot for a backup, which would change what a server sees.
     if attached(snapshot.volume) and undecided(self, snapshot.volume):
         raise refusal(f"volume {snapshot.volume.id} is attached, and {UNKNOWN_FORMAT}")
-    return proceed()
+    return on_volume(proceed, self, Request(Operation.SNAPSHOT, snapshot.volume))
 
 
 def misread_base(driver: Any, request: Request) -> str | None:
@@ -279,13 +272,16 @@ def misread_base(driver: Any, request: Request) -> str | None:
     base = driver.local_path(volume)
     if not looks_like_image(base) or nfs.base_format(driver, volume) != RAW:
         return None
-
-    def inspect_file(path: str) -> Any:
-        return driver._qemu_img_info(path, volume.name)
-
-    active = nfs.active_path(driver, volume)
-    for path, link_format in links(inspect_file, active, inspect_file(active)):
-        if path == base and link_format != RAW:
+    for name in set(nfs.read_info(driver, volume).values()) - {volume.name}:
+        path = nfs.beside(driver, volume, name)
+        try:
+            info = driver._qemu_img_info(path, volume.name)
+        except Exception:
+            # The checks hold no lock, so a clone may have merged its temporary overlay.
+            if nfs.exists(path):
+                raise
+            continue
+        if info.backing_file == volume.name and info.backing_file_format != RAW:
             return "a snapshot reads its raw file as an image; ask the administrator to repair that link"
     return None
 

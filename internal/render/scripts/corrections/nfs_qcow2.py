@@ -135,17 +135,31 @@ def before_volume_copy(
 
 def initialize_connection(proceed: Proceed, self: Any, volume: Any) -> Any:
     """Check the file that the backup service is about to read."""
-    for_backup = volume.status == "backing-up" and not attached(volume)
-    if for_backup and is_image(self, volume):
-        raise refusal(f"the backup would read the qcow2 file of volume {volume.id}")
-    return proceed()
+    if volume.status != "backing-up" or attached(volume):
+        return proceed()
+    # A clone has a temporary overlay while it holds Cinder's lock of the volume.
+    locks = load("cinder.coordination").COORDINATOR
+    with locks.get_lock(f"{self.driver_prefix}-{volume.id}"):
+        if is_image(self, volume):
+            raise refusal(f"the backup would read the qcow2 file of volume {volume.id}")
+        return proceed()
+
+
+def awaits_overlay(driver: Any, volume: Any) -> bool:
+    """A snapshot that was requested before a backup can start after it."""
+    if volume.encryption_key_id or not nfs.has_snapshots(driver):
+        return False
+    snapshots = load("cinder.objects").SnapshotList
+    rows = snapshots.get_all_for_volume(volume.obj_context, volume.id)
+    return any(snapshot.status == "creating" for snapshot in rows)
 
 
 def get_backup_device(proceed: Proceed, self: Any, context: Any, backup: Any) -> Any:
     """Back up a temporary clone, as Cinder does for an attached volume."""
     with setting(FOR_BACKUP, True):
         device, is_snapshot = proceed()
-        if is_snapshot or device.id != backup.volume_id or not is_image(self, device):
+        is_source = not is_snapshot and device.id == backup.volume_id
+        if not (is_source and (awaits_overlay(self, device) or is_image(self, device))):
             return device, is_snapshot
         clone = self._create_temp_cloned_volume(context, device, status="backing-up")
     # The backup service deletes this volume at the end.
@@ -162,6 +176,7 @@ def convert_image(proceed: Proceed, source: str, dest: str, out_format: str) -> 
 
 
 def apply(patch: Patch) -> None:
+    need(load("cinder.coordination").COORDINATOR, "get_lock")
     need(patch.model, "_create_temp_cloned_volume", "status")
     patch.wrap(load("cinder.image.image_utils"), convert_image)
     patch.wrap_driver(

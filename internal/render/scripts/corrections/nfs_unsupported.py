@@ -42,7 +42,7 @@ def locked_out(driver: Any, volume: Any) -> str | None:
     if not volume.provider_location or volume.status == "deleting":
         return None
     for path in nfs.active_path(driver, volume), driver.local_path(volume):
-        if os.path.exists(path) and not os.access(path, os.R_OK):
+        if not os.access(path, os.R_OK) and os.path.exists(path):
             file = os.stat(path)
             return (
                 f"Cinder cannot read its file, which has the user {file.st_uid} and the group {file.st_gid}; "

@@ -100,6 +100,12 @@ class Encryption(DriverCase):
         volume_utils.copy_volume(*paths, 1024, "1M", sparse=True)
         self.last_block(self.attach(target)[1], "read")
 
+    def test_a_volume_is_cloned_during_its_backup(self):
+        volume = change(self.from_ceph(), status="backing-up")
+        clone = row(encryption_key_id="copy")
+        clone = change(clone, **self.driver.create_cloned_volume(clone, volume))
+        self.last_block(self.attach(clone)[1], "read")
+
     def test_only_a_header_may_exceed_the_size(self):
         for key, excess in ("key", 3 * MIB), (None, MIB):
             volume = self.volume(encryption_key_id=key)
