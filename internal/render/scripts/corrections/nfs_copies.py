@@ -3,7 +3,7 @@
 """Gives a clone on NFS, and a volume from a snapshot, the right size, format and mode.
 
 Cinder leaves such a copy at the size of its source, records the format of the source, and lets
-everybody write to the file. It also leaves the file of a failed copy behind.
+everybody write to the file. It also leaves the file of a failed or killed copy behind.
 """
 
 from __future__ import annotations
@@ -53,9 +53,23 @@ def finish(driver: Any, copy: Any, written: dict[str, str]) -> None:
         resize(path, copy.size, file_format=info.file_format)
 
 
-def make_copy(proceed: Proceed, self: Any, volume: Any) -> Any:
+def locate(copy: Any, export: str) -> None:
+    """Store the export before the file exists. Otherwise the deletion of a killed copy skips the file."""
+    copy.provider_location = export
+    copy.save()
+
+
+def _do_create_volume(proceed: Proceed, self: Any, volume: Any) -> Any:
+    if WRITTEN.get() is not None and volume_of(volume):
+        locate(volume, volume.provider_location)
+    return proceed()
+
+
+def make_copy(proceed: Proceed, self: Any, volume: Any, **arguments: Any) -> Any:
     if not (copy := volume_of(volume)):
         return proceed()
+    if "src_vref" in arguments and nfs.inherits(self, "create_cloned_volume"):
+        locate(copy, arguments["src_vref"].provider_location)
     written: dict[str, str] = {}
     try:
         with setting(WRITTEN, written):
@@ -64,11 +78,10 @@ def make_copy(proceed: Proceed, self: Any, volume: Any) -> Any:
             copy.provider_location = location
             finish(self, copy, written)
     except Exception:
-        # Cinder does not know where the unfinished file is.
-        for path in written:
-            if os.path.basename(path) == copy.name:
-                with contextlib.suppress(OSError):
-                    os.remove(path)
+        # Cinder removes the row of a temporary copy, and not its file.
+        if copy.provider_location:
+            with contextlib.suppress(OSError):
+                os.remove(self.local_path(copy))
         raise
     return update
 
@@ -90,6 +103,7 @@ def apply(patch: Patch) -> None:
     need(images, "resize_image", "file_format")
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
     patch.wrap(images, convert_image)
+    patch.wrap_driver(_do_create_volume)
     for name in "create_cloned_volume", "create_volume_from_snapshot":
         patch.wrap(patch.driver, make_copy, like=patch.model, name=name)
     refuse(patch, grows_encrypted, *COPIES)

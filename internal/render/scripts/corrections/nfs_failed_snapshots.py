@@ -1,21 +1,27 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Cleans up after a snapshot on NFS that fails, for example because Nova cannot be reached.
+"""Cleans up after a snapshot on NFS that fails, because Nova cannot be reached or the service is killed.
 
 Cinder leaves the new overlay behind, and the temporary snapshot of a clone or a backup stays in
 creating. The overlay is kept if a server may use it. Its snapshot then gets the status error.
+The deletion of that snapshot merges or removes the overlay, and that of a volume removes all its files.
 """
 
 from __future__ import annotations
 
 import contextlib
+import glob
 import os
+from contextvars import ContextVar
 from typing import Any
 
 from . import _nfs as nfs
 from ._correction import Correction
-from ._patch import Patch, Proceed, load, need
-from ._refusals import attached
+from ._patch import Patch, Proceed, load, need, setting
+from ._refusals import attached, refusal, volume_of
+
+# The temporary snapshot of the current clone, by its ID.
+TEMPORARY: ContextVar[dict[str, Any] | None] = ContextVar("temporary", default=None)
 
 
 def nova_took_no_request(error: Exception) -> bool:
@@ -69,18 +75,23 @@ def may_exist(path: str) -> bool:
         return True
 
 
-def _create_cloned_volume(
-    proceed: Proceed, self: Any, volume: Any, src_vref: Any
-) -> Any:
+def create(proceed: Proceed, self: Any) -> None:
+    """Cinder reserves no quota for a temporary snapshot, so its deletion must not release any."""
+    temporary = TEMPORARY.get()
+    if temporary is not None:
+        self.use_quota = False
+    proceed()
+    if temporary is not None:
+        temporary[self.id] = self
+
+
+def _create_cloned_volume(proceed: Proceed, self: Any) -> Any:
+    temporary: dict[str, Any] = {}
     try:
-        return proceed()
+        with setting(TEMPORARY, temporary):
+            return proceed()
     except Exception:
-        snapshots = load("cinder.objects").SnapshotList.get_all_for_volume(
-            src_vref.obj_context.elevated(), src_vref.id
-        )
-        for snapshot in snapshots:
-            if snapshot.display_name != f"tmp-snap-{volume.id}":
-                continue
+        for snapshot in (s for s in temporary.values() if not s.deleted):
             if may_exist(self._get_new_snap_path(snapshot)):
                 snapshot.status = "error"
                 snapshot.save()
@@ -89,9 +100,63 @@ def _create_cloned_volume(
         raise
 
 
+def has_newest_data(driver: Any, snapshot: Any, overlay: str) -> bool:
+    """Tell whether a server has switched to an overlay that NAME.info does not list."""
+    volume, in_use = snapshot.volume, is_open(driver, overlay)
+    active = nfs.active_path(driver, volume)
+    backing = driver._qemu_img_info(overlay, volume.name).backing_file
+    if backing != os.path.basename(active):
+        return False
+    # An empty overlay has three clusters of 64 KiB, and 16 bytes for each GiB. A write adds two clusters.
+    written = os.path.getsize(overlay) > (256 << 10) + 16 * volume.size
+    if not attached(volume):
+        return written and os.path.getmtime(overlay) > os.path.getmtime(active)
+    # Nova sets this progress after the switch. An export may lack locks.
+    if not in_use and (written or snapshot.progress == "90%"):
+        raise refusal(f"a server may use {overlay}; detach the volume first")
+    return in_use
+
+
+def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
+    """Cinder skips an overlay that NAME.info does not list."""
+    volume = volume_of(snapshot)
+    if not volume or not volume.provider_location:
+        return proceed()
+    files, overlay = nfs.read_info(self, volume), self._get_new_snap_path(snapshot)
+    name = os.path.basename(overlay)
+    unlisted = snapshot.id not in files and nfs.exists(overlay)
+    if not unlisted or name in nfs.chain(self, volume):
+        return proceed()
+    if has_newest_data(self, snapshot, overlay):
+        for attachment in volume.volume_attachment:
+            info = attachment.connection_info or {}
+            attachment.connection_info = info | {"name": name, "format": nfs.QCOW2}
+            attachment.save()
+        files |= {"active": name, snapshot.id: name}
+        self._write_info_file(self.local_path(volume) + ".info", files)
+    else:
+        self._delete(overlay)
+    return proceed()
+
+
+def delete_volume(proceed: Proceed, self: Any, volume: Any) -> None:
+    """Cinder removes only the active file and NAME.info."""
+    proceed()
+    if nfs.inherits(self, "delete_volume") and volume.provider_location:
+        base = glob.escape(self.local_path(volume))
+        for path in glob.glob(base) + glob.glob(base + ".*"):
+            self._delete(path)
+
+
 def apply(patch: Patch) -> None:
     need(patch.model, "_get_new_snap_path", "snapshot")
+    need(patch.model, "_get_backing_chain_for_path", "volume", "path")
+    need(patch.model, "_qemu_img_info", "path", "volume_name")
+    need(patch.model, "_write_info_file", "info_path", "snap_info")
+    need(patch.model, "_delete", "path")
+    patch.wrap(load("cinder.objects.snapshot").Snapshot, create)
     patch.wrap_driver(_create_snapshot, _create_cloned_volume)
+    patch.wrap_driver(_delete_snapshot, delete_volume)
 
 
 CORRECTION = Correction(apply, driver=nfs.NFS)

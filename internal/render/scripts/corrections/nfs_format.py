@@ -30,6 +30,7 @@ from ._refusals import (
     refusal,
     refuse,
     refusing,
+    volume_of,
 )
 
 # The methods of Cinder's driver that inspect a file before they run a tool on it.
@@ -264,6 +265,13 @@ def _create_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
     return on_volume(proceed, self, Request(Operation.SNAPSHOT, snapshot.volume))
 
 
+def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
+    """The overlay may have become a part of the volume since the entry: see nfs_failed_snapshots.py."""
+    if not (volume := volume_of(snapshot)):
+        return proceed()
+    return on_volume(proceed, self, Request(Operation.DELETE_SNAPSHOT, volume))
+
+
 def misread_base(driver: Any, request: Request) -> str | None:
     """Find a snapshot from before this guard, which took a raw base for an image."""
     volume = request.volume
@@ -296,7 +304,7 @@ def apply(patch: Patch) -> None:
     patch.wrap(images, resize_image)
     patch.wrap(images, qemu_img_info)
     patch.wrap_driver(copy_image_to_volume, _qemu_img_info)
-    patch.wrap_driver(_create_snapshot, _create_cloned_volume)
+    patch.wrap_driver(_create_snapshot, _delete_snapshot, _create_cloned_volume)
     # The entry of a restore is that of every connection. A backup starts one of the other operations.
     for operation in Operation.RESTORE, Operation.EXTEND, *READING:
         if operation != Operation.BACKUP:

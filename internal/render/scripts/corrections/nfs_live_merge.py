@@ -4,7 +4,8 @@
 
 Cinder asks Nova for the merge, and waits until the progress of the snapshot is 90%. The temporary
 snapshot of a backup still has that value from its creation, so Cinder removes the volume's data at once.
-Nova also reports success if QEMU's job has failed, for example on a full export.
+Nova also reports success if QEMU's job has failed, for example on a full export. If Cinder is killed
+during the merge, its next attempt merges or removes another file, which the volume or a snapshot needs.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from typing import Any
 from . import _nfs as nfs
 from ._correction import Correction
 from ._patch import Patch, Proceed, need
-from ._refusals import Operation, Request, attached, refusal, refusing
+from ._refusals import Operation, Request, attached, refusal, refusing, volume_of
 
 
 def _nova_assisted_vol_snap_delete(
@@ -26,15 +27,35 @@ def _nova_assisted_vol_snap_delete(
     else:
         obsolete = nfs.chain(self, snapshot.volume)[1]
     snapshot.update({"status": "deleting", "progress": "0%"})
+    # The driver has no use for this column. It tells the next attempt what this one has begun.
+    snapshot.provider_location = obsolete
     snapshot.save()
     proceed()
     if obsolete in nfs.chain(self, snapshot.volume):
         raise refusal(f"the server has not merged the file {obsolete}, so it stays")
 
 
+def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
+    """Finish a deletion whose merge is complete."""
+    volume = volume_of(snapshot)
+    obsolete = snapshot.provider_location if volume else None
+    if not obsolete or not obsolete.startswith(volume.name):
+        return proceed()
+    path = nfs.beside(self, volume, obsolete)
+    if not nfs.exists(path) or obsolete in nfs.chain(self, volume):
+        return proceed()
+    files = nfs.read_info(self, volume)
+    if merged := files.pop(snapshot.id, None):
+        files = {key: merged if f == obsolete else f for key, f in files.items()}
+        self._write_info_file(self.local_path(volume) + ".info", files)
+    return self._delete(path)
+
+
 def apply(patch: Patch) -> None:
     need(patch.model, "_get_backing_chain_for_path", "volume", "path")
-    patch.wrap_driver(_nova_assisted_vol_snap_delete)
+    need(patch.model, "_write_info_file", "info_path", "snap_info")
+    need(patch.model, "_delete", "path")
+    patch.wrap_driver(_nova_assisted_vol_snap_delete, _delete_snapshot)
 
 
 def at_risk(driver: Any, request: Request) -> bool:
