@@ -29,20 +29,8 @@ def corrections() -> list[tuple[str, Correction]]:
     return sorted(found, key=lambda item: (item[1].refuse is None, item[0]))
 
 
-def refuse_without(correction: Correction, patch: Patch) -> None:
-    """Make a missing guard refuse its operations. Otherwise the service must not run."""
-    try:
-        if correction.refuse:
-            correction.refuse(patch)
-    except Exception as error:
-        raise RuntimeError(
-            f"the guard {patch.name} can neither protect data nor refuse operations in this Cinder; "
-            "use a tested image, or accept the risk with spec.corrections.disabled"
-        ) from error
-
-
 def apply(correction: Correction, patch: Patch) -> None:
-    """Apply a correction, and note its state."""
+    """Apply a correction, and note its state. A missing guard must refuse its operations."""
     if patch.name in os.environ.get(DISABLED, "").split(","):
         _states.disabled(patch.name, "by spec.corrections.disabled")
         return
@@ -55,7 +43,14 @@ def apply(correction: Correction, patch: Patch) -> None:
         patch.undo()
         lacks = str(error) if isinstance(error, Missing) else repr(error)
         _states.missing(patch.name, lacks, guard=correction.refuse is not None)
-        refuse_without(correction, patch)
+        try:
+            if correction.refuse:
+                correction.refuse(patch)
+        except Exception as cause:
+            raise RuntimeError(
+                f"the guard {patch.name} can neither protect data nor refuse operations in this Cinder; "
+                "use a tested image, or accept the risk with spec.corrections.disabled"
+            ) from cause
     else:
         _states.active(patch.name)
 

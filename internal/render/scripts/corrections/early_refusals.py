@@ -78,12 +78,7 @@ def delete_snapshot(proceed: Proceed, self: Any, context: Any, snapshot: Any) ->
 
 
 def retype(
-    proceed: Proceed,
-    self: Any,
-    context: Any,
-    volume: Any,
-    new_type: Any,
-    migration_policy: str | None,
+    proceed: Proceed, *, context: Any, volume: Any, new_type: Any, migration_policy: Any
 ) -> Any:
     """Cinder's NFS driver can change a type only by a migration, unless the types are equal."""
     if migration_policy == "on-demand" and on_nfs(volume) and not attached(volume):
@@ -94,6 +89,19 @@ def retype(
         )
         if not equal:
             ask_driver(context, Operation.MIGRATE, volume)
+    return proceed()
+
+
+def create_volume(
+    proceed: Proceed, *, context: Any, size: Any, snapshot: Any, source_volume: Any
+) -> Any:
+    # Cinder reports an invalid size itself.
+    gib = int(size) if str(size).isdecimal() else 0
+    if snapshot:
+        sizes = {"size": gib, "snapshot_size": snapshot.volume_size}
+        ask_driver(context, Operation.FROM_SNAPSHOT, snapshot.volume, **sizes)
+    elif source_volume:
+        ask_driver(context, Operation.CLONE, source_volume, size=gib)
     return proceed()
 
 
@@ -114,59 +122,38 @@ def correct_volume_api(patch: Patch) -> None:
     need(load("cinder.volume.volume_types"), "volume_types_diff")
     patch.wrap(api, delete_snapshot)
     patch.wrap(api, retype)
-
-    def create(
-        proceed: Proceed,
-        self: Any,
-        context: Any,
-        size: Any,
-        *,
-        snapshot: Any,
-        source_volume: Any,
-    ) -> Any:
-        # Cinder reports an invalid size itself.
-        gib = int(size) if str(size).isdecimal() else 0
-        if snapshot:
-            sizes = {"size": gib, "snapshot_size": snapshot.volume_size}
-            ask_driver(context, Operation.FROM_SNAPSHOT, snapshot.volume, **sizes)
-        elif source_volume:
-            ask_driver(context, Operation.CLONE, source_volume, size=gib)
-        return proceed()
-
-    patch.wrap(api, create)
+    patch.wrap(api, create_volume, name="create")
 
 
-def correct_backup_api(patch: Patch) -> None:
-    def create(
-        proceed: Proceed, self: Any, context: Any, *, volume_id: str, snapshot_id: Any
-    ) -> Any:
-        operation = Operation.FROM_SNAPSHOT if snapshot_id else Operation.BACKUP
-        ask_driver(context, operation, self.volume_api.get(context, volume_id))
-        return proceed()
+def create_backup(
+    proceed: Proceed, self: Any, *, context: Any, volume_id: str, snapshot_id: Any
+) -> Any:
+    operation = Operation.FROM_SNAPSHOT if snapshot_id else Operation.BACKUP
+    ask_driver(context, operation, self.volume_api.get(context, volume_id))
+    return proceed()
 
-    def restore(
-        proceed: Proceed, self: Any, context: Any, *, backup_id: str, volume_id: Any
-    ) -> Any:
-        if volume_id:
-            size = self.get(context, backup_id).size or 0
-            volume = self.volume_api.get(context, volume_id)
-            ask_driver(context, Operation.RESTORE, volume, size=size)
-            if volume.size > size:
-                facts = {"volume_id": volume.id, "size": size}
-                ask("cinder-backup", "2.0", context, Operation.RESTORE, **facts)
-        return proceed()
 
-    api = extension("backup_api_class")
-    need(api, "get", "backup_id")
-    patch.wrap(api, create)
-    patch.wrap(api, restore)
+def restore(
+    proceed: Proceed, self: Any, *, context: Any, backup_id: str, volume_id: Any
+) -> Any:
+    if volume_id:
+        size = self.get(context, backup_id).size or 0
+        volume = self.volume_api.get(context, volume_id)
+        ask_driver(context, Operation.RESTORE, volume, size=size)
+        if volume.size > size:
+            facts = {"volume_id": volume.id, "size": size}
+            ask("cinder-backup", "2.0", context, Operation.RESTORE, **facts)
+    return proceed()
 
 
 def apply(patch: Patch) -> None:
     if patch.service == API:
         need(load("cinder.rpc"), "get_client", "target")
         correct_volume_api(patch)
-        correct_backup_api(patch)
+        backups = extension("backup_api_class")
+        need(backups, "get", "backup_id")
+        patch.wrap(backups, create_backup, name="create")
+        patch.wrap(backups, restore)
     else:
         option = "volume_manager" if patch.service == VOLUME else "backup_manager"
         patch.set(extension(option), "why_refused", why_refused)

@@ -27,22 +27,11 @@ TEMPORARY: ContextVar[dict[str, Any] | None] = ContextVar("temporary", default=N
 def nova_took_no_request(error: Exception) -> bool:
     """After a timeout or a server's error, Nova may still give the overlay to the server."""
     keystone, nova = load("keystoneauth1.exceptions"), load("novaclient.exceptions")
-    return isinstance(
-        error,
-        (
-            ConnectionError,
-            keystone.ConnectFailure,
-            keystone.SSLError,
-            keystone.DiscoveryFailure,
-            keystone.CatalogException,
-            keystone.AuthPluginException,
-            keystone.HTTPClientError,
-            nova.BadRequest,
-            nova.Unauthorized,
-            nova.Forbidden,
-            nova.NotFound,
-        ),
-    )
+    unreachable = ConnectionError, keystone.ConnectFailure, keystone.SSLError
+    no_endpoint = keystone.DiscoveryFailure, keystone.CatalogException
+    no_login = keystone.AuthPluginException, keystone.HTTPClientError
+    refused = nova.BadRequest, nova.Unauthorized, nova.Forbidden, nova.NotFound
+    return isinstance(error, (*unreachable, *no_endpoint, *no_login, *refused))
 
 
 def is_open(driver: Any, overlay: str) -> bool:

@@ -136,9 +136,7 @@ def on_volume(proceed: Proceed, driver: Any, request: Request) -> Any:
         return proceed()
 
 
-def _create_cloned_volume(
-    proceed: Proceed, self: Any, volume: Any, src_vref: Any
-) -> Any:
+def _create_cloned_volume(proceed: Proceed, self: Any, *, src_vref: Any) -> Any:
     """Since 2026.1, a snapshot needs a record. A source without one gets it only for this clone."""
     generic = nfs.inherits(self, "_create_cloned_volume")
     if not generic or attached(src_vref) or "format" in nfs.records(src_vref):

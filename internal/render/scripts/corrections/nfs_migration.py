@@ -23,12 +23,7 @@ def name_is_taken(driver: Any, copy: Any, volume_id: str) -> bool:
 
 
 def update_migrated_volume(
-    proceed: Proceed,
-    self: Any,
-    ctxt: Any,
-    volume: Any,
-    new_volume: Any,
-    original_volume_status: str,
+    proceed: Proceed, self: Any, *, volume: Any, new_volume: Any
 ) -> Any:
     path = self.local_path(new_volume)
     has_raw_length = os.path.isfile(path) and os.path.getsize(path) == volume.size * GIB
@@ -45,6 +40,7 @@ def update_migrated_volume(
 
 def apply(patch: Patch) -> None:
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
+    need(patch.model, "update_migrated_volume", "original_volume_status")
     patch.wrap_driver(update_migrated_volume)
 
 

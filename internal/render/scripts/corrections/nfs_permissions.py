@@ -18,11 +18,7 @@ from ._patch import Patch, Proceed, load
 
 
 def _do_create_snapshot(
-    proceed: Proceed,
-    self: Any,
-    snapshot: Any,
-    backing_filename: str,
-    new_snap_path: str,
+    proceed: Proceed, *, backing_filename: str, new_snap_path: str
 ) -> None:
     """The other users of the volume reach the overlay through its group."""
     try:

@@ -107,9 +107,7 @@ def clones_encrypted(driver: Any, request: Request) -> str | None:
     return None
 
 
-def create_cloned_volume(
-    proceed: Proceed, self: Any, volume: Any, src_vref: Any
-) -> Any:
+def create_cloned_volume(proceed: Proceed, self: Any, *, src_vref: Any) -> Any:
     """A vendor's method may call that of Cinder, or copy the base alone. Only the call shows which."""
     has_overlay = volume_of(src_vref) and nfs.has_overlay(self, src_vref)
     with setting(CLONED_BY_CINDER, False):
@@ -125,7 +123,7 @@ def _create_cloned_volume(proceed: Proceed, self: Any) -> Any:
 
 
 def before_volume_copy(
-    proceed: Proceed, self: Any, context: Any, src_vol: Any, dest_vol: Any
+    proceed: Proceed, self: Any, *, src_vol: Any, dest_vol: Any
 ) -> Any:
     """An encrypted volume is copied as a qcow2 file, which only another NFS backend can use."""
     if is_encrypted_image(self, src_vol) and not on_nfs(dest_vol):
