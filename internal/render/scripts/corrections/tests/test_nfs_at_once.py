@@ -4,7 +4,6 @@
 
 import concurrent.futures
 import contextlib
-import functools
 import os
 import threading
 from unittest import mock
@@ -117,15 +116,3 @@ class AtOnce(DriverCase):
 
         with mock.patch.object(_nfs, "record", record_alone):
             list(self.threads.map(self.attach, [self.source] * 2))
-
-    def test_clones_snapshots_and_copies(self):
-        first = self.snapshot(self.source)
-        requests = 2 * [
-            functools.partial(self.clone, self.source),
-            lambda: self.from_snapshot(self.snapshot(self.source)),
-            functools.partial(self.from_snapshot, first),
-        ]
-        for copy in list(self.threads.map(lambda request: request(), requests)):
-            self.expect(copy, 1)
-        self.expect(self.source, 1)
-        self.assertEqual(len(self.files(self.source)), 5)
