@@ -125,9 +125,14 @@ def _create_cloned_volume(proceed: Proceed, self: Any) -> Any:
 def before_volume_copy(
     proceed: Proceed, self: Any, *, src_vol: Any, dest_vol: Any
 ) -> Any:
-    """An encrypted volume is copied as a qcow2 file, which only another NFS backend can use."""
-    if is_encrypted_image(self, src_vol) and not on_nfs(dest_vol):
-        raise refusal(f"the encrypted volume {src_vol.id} can move only to NFS")
+    """An encrypted volume is copied as a qcow2 file, which only another NFS backend can use.
+
+    To change the encryption, Cinder would take that file for an empty disk, and format it.
+    """
+    if is_encrypted_image(self, src_vol) and not (
+        on_nfs(dest_vol) and dest_vol.encryption_key_id == src_vol.encryption_key_id
+    ):
+        raise refusal(f"volume {src_vol.id} can move only to NFS, with its encryption")
     return proceed()
 
 

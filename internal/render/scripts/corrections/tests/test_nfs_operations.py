@@ -88,9 +88,11 @@ class Qcow2(DriverCase):
         volume = self.volume()
         run("qemu-img", "create", "-f", "qcow2", self.driver.local_path(volume), "1G")
         volume = change(volume, encryption_key_id="key")
-        self.driver.before_volume_copy(CONTEXT, volume, self.volume())
-        with self.refused("only to NFS"):
-            self.driver.before_volume_copy(CONTEXT, volume, row())
+        target = change(self.volume(), encryption_key_id="key")
+        self.driver.before_volume_copy(CONTEXT, volume, target)
+        for target in row(encryption_key_id="key"), self.volume():
+            with self.refused("only to NFS"):
+                self.driver.before_volume_copy(CONTEXT, volume, target)
         os.truncate(self.driver.local_path(volume), GIB + MIB)
         with self.refused("longer than the volume"):
             self.driver.before_volume_copy(CONTEXT, volume, self.volume())
