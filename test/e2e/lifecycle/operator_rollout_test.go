@@ -6,9 +6,11 @@ package lifecycle
 import (
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -24,7 +26,7 @@ import (
 // updatesAtOnce is the default limit of the rollout operator-update.
 const updatesAtOnce = 3
 
-// runningPod is the component of a pod, with the content of the ConfigMaps that it mounts.
+// runningPod is the component of a pod, with the files that it mounts from ConfigMaps, by volume.
 type runningPod struct {
 	Component string
 	Files     map[string]map[string]string
@@ -211,7 +213,13 @@ func (u *operatorUpdate) runningPods(c *v1alpha1.Cinder) map[types.UID]runningPo
 			if volume.ConfigMap != nil {
 				files := &corev1.ConfigMap{}
 				cluster.Get(u, client.ObjectKey{Namespace: pod.Namespace, Name: volume.ConfigMap.Name}, files)
-				out[uid].Files[files.Name] = files.Data
+				if items := volume.ConfigMap.Items; len(items) > 0 {
+					// The ConfigMap with the scripts also has those of other operators, which the pod does not see.
+					maps.DeleteFunc(files.Data, func(key, _ string) bool {
+						return !slices.ContainsFunc(items, func(item corev1.KeyToPath) bool { return item.Key == key })
+					})
+				}
+				out[uid].Files[volume.Name] = files.Data
 			}
 		}
 	}
@@ -245,7 +253,7 @@ func (u *operatorUpdate) plugin(args ...string) {
 	program := filepath.Join(u.TempDir(), "kubectl-cinder")
 	for _, command := range [][]string{{"go", "build", "-ldflags=-w", "-o", program, "./cmd/kubectl-cinder"}, append([]string{program}, args...)} {
 		cmd := exec.CommandContext(u.Context(), command[0], command[1:]...)
-		cmd.Dir, cmd.Env = u.lab.Root(), append(os.Environ(), "KUBECONFIG="+u.lab.Hub.Kubeconfig)
+		cmd.Dir, cmd.Env = u.lab.Root(), append(os.Environ(), "CGO_ENABLED=0", "KUBECONFIG="+u.lab.Hub.Kubeconfig)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			u.Fatalf("%v: %v\n%s", command, err, out)
 		}
