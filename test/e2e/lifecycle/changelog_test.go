@@ -6,9 +6,12 @@ package lifecycle
 import (
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -47,8 +50,14 @@ func released(t *testing.T, name string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// announcesRestarts reports whether a section of the changelog above that of the release announces restarts.
-func announcesRestarts(t *testing.T, release string) bool {
+// The kinds of pods, as their label and the changelog name them.
+var (
+	serviceKinds = []string{"api", "scheduler", "volume", "backup"}
+	podKinds     = append(slices.Clone(serviceKinds), "reporter")
+)
+
+// announcedRestarts returns the kinds of pods that the sections of the changelog above that of the release name.
+func announcedRestarts(t *testing.T, release string) (kinds []string) {
 	t.Helper()
 	changelog, err := os.ReadFile(lab.Root("CHANGELOG.md"))
 	if err != nil {
@@ -59,7 +68,6 @@ func announcesRestarts(t *testing.T, release string) bool {
 	if !found || !strings.Contains(newer, "\n## [Unreleased]\n") {
 		t.Fatalf(`CHANGELOG.md needs the heading "## [Unreleased]", and below it %q`, heading)
 	}
-	restarts := false
 	for _, version := range strings.Split(newer, "\n## [")[1:] {
 		_, section, listed := strings.Cut(version, "\n### Restarts\n")
 		if !listed {
@@ -67,32 +75,64 @@ func announcesRestarts(t *testing.T, release string) bool {
 			t.Fatalf(`CHANGELOG.md has no section "Restarts" under %q`, name)
 		}
 		section, _, _ = strings.Cut(section, "\n### ")
-		restarts = restarts || strings.TrimSpace(section) != "- none"
+		kinds = append(kinds, kindsIn(section)...)
 	}
-	return restarts
+	return kinds
 }
 
-// A pod restarts when its template or a configuration file changes. The golden files contain both.
+func kindsIn(text string) []string {
+	return slices.DeleteFunc(slices.Clone(podKinds), func(kind string) bool {
+		return !regexp.MustCompile(`(?i)\b(every pod|` + kind + `)\b`).MatchString(text)
+	})
+}
+
+func TestChangelog_KindsIn(t *testing.T) {
+	for text, want := range map[string][]string{
+		"- none": nil,
+		"- The API and the backup pods. Volumes stay attached.": {"api", "backup"},
+		"- Every pod of every Cinder restarts once.":            podKinds,
+	} {
+		if got := kindsIn(text); !slices.Equal(got, want) {
+			t.Errorf("%q names %v, want %v", text, got, want)
+		}
+	}
+}
+
+// A pod restarts when its template, a configuration file or one of its scripts changes. The announcement of one
+// kind of pod does not cover another one.
 func TestChangelog_AnnouncesRestarts(t *testing.T) {
 	names := releases(t)
 	newest := names[len(names)-1]
-	if announcesRestarts(t, newest) {
-		return
-	}
+	announced := announcedRestarts(t, newest)
 	before, now := filepath.Join(released(t, newest), "source"), lab.Root()
-	compared := 0
+	for _, changes := range []map[string]string{changedGoldenFiles(t, before, now), changedScripts(scriptsOf(t, before, nil), scriptsOf(t, now, nil))} {
+		for _, kind := range slices.Sorted(maps.Keys(changes)) {
+			if !slices.Contains(announced, kind) {
+				t.Errorf("the %s pods restart in an update from %s. Name them in CHANGELOG.md, under Unreleased, Restarts (-released +now):\n%s",
+					kind, newest, changes[kind])
+			}
+		}
+	}
+}
+
+// changedGoldenFiles returns the differences between two trees, by the kind of pod that they restart.
+func changedGoldenFiles(t *testing.T, before, now string) map[string]string {
+	t.Helper()
+	changes, compared := map[string]string{}, 0
 	err := fs.WalkDir(os.DirFS(before), "internal/render", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !strings.Contains(path, "/testdata/") {
 			return err
 		}
-		old, current := restartingPart(t, filepath.Join(before, path)), restartingPart(t, filepath.Join(now, path))
+		old, _ := restartingPart(t, before, path)
+		current, kinds := restartingPart(t, now, path)
 		if old == nil || current == nil {
 			return nil
 		}
 		compared++
 		if diff := cmp.Diff(old, current); diff != "" {
-			t.Errorf("%s changed since the release, so pods restart when the operator is updated. Name the pods in CHANGELOG.md, "+
-				"under Unreleased, Restarts (-released +now):\n%s", path, diff)
+			for _, kind := range kinds {
+				changes[kind] += path + ":\n" + diff
+			}
 		}
 		return nil
 	})
@@ -102,24 +142,35 @@ func TestChangelog_AnnouncesRestarts(t *testing.T) {
 	if compared < 10 {
 		t.Errorf("only %d golden files were compared", compared)
 	}
+	return changes
 }
 
-// restartingPart returns the part of a golden file whose change restarts pods, or nil.
-func restartingPart(t *testing.T, path string) any {
+// restartingPart returns the part of a golden file whose change restarts pods, or nil, and the kinds of these pods.
+func restartingPart(t *testing.T, tree, path string) (part any, kinds []string) {
 	t.Helper()
-	content, err := os.ReadFile(path)
+	content, err := os.ReadFile(filepath.Join(tree, path))
 	if os.IsNotExist(err) {
-		return nil
+		return nil, nil
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	if filepath.Ext(path) == ".conf" {
-		return string(content)
+	switch file, isConfig := strings.CutPrefix(path, "internal/render/conf/testdata/"); {
+	case !isConfig:
+	case strings.HasPrefix(file, "backend/"):
+		return string(content), []string{"volume"}
+	case strings.HasPrefix(file, "backup/"):
+		return string(content), []string{"backup"}
+	case strings.HasSuffix(file, "/scheduler.conf"):
+		return string(content), []string{"scheduler"}
+	default:
+		return string(content), serviceKinds
 	}
 	deployment := appsv1.Deployment{}
 	if filepath.Ext(path) != ".yaml" || yaml.Unmarshal(content, &deployment) != nil || deployment.Kind != "Deployment" {
-		return nil
+		return nil, nil
 	}
-	return deployment.Spec.Template
+	// The component of a volume service ends with the name of its backend.
+	kind, _, _ := strings.Cut(deployment.Spec.Template.Labels["app.kubernetes.io/component"], "-")
+	return deployment.Spec.Template, []string{kind}
 }

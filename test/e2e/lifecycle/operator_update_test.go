@@ -76,7 +76,7 @@ func knowsRollouts(release string) bool { return release != "v0.1.0" && release 
 // startRelease starts a lab on which the operator of a release runs, with one target.
 func startRelease(t *testing.T, name string) *operatorUpdate {
 	u := &operatorUpdate{
-		T: t, name: name, release: released(t, name), mayRestart: announcesRestarts(t, name),
+		T: t, name: name, release: released(t, name), mayRestart: len(announcedRestarts(t, name)) > 0,
 		lab: harness.Start(t, harness.Options{Targets: 1, Bare: true}),
 	}
 	u.edge = u.lab.Targets[target]
