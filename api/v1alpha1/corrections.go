@@ -149,6 +149,10 @@ func Corrections() []Correction {
 			Risk: "While the bus for notifications is down, each operation waits for it, and its notifications are lost.",
 		},
 		{
+			Name: "quota-usage", Components: []Component{ComponentAPI, ComponentVolume},
+			Risk: "If a project creates its first volumes of a type at once, some of its quota can stay reserved.",
+		},
+		{
 			Name: "replica-calls", Components: []Component{ComponentBackup},
 			Risk: "A backup or a restore waits half an hour for a volume service that has died, and then fails.",
 		},

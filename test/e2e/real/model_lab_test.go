@@ -127,7 +127,7 @@ func (f *fixture) asModelLab(t *testing.T, setup modelSetup) *modelLab {
 	}
 	// This is the route of up.sh, and disappears with the node. The API server's proxy would hide
 	// whether a request has reached Cinder.
-	command(t, "ip", "route", "replace", "198.19.0.0/16", "via", f.nodeAddress(t), "dev", "lab-node1", "src", "198.18.0.2", "onlink")
+	command(t, "ip", "route", "replace", "198.19.0.0/16", "via", f.nodeAddress(t), "dev", "lab-node1", "src", "198.18.0.1", "onlink")
 	return l
 }
 

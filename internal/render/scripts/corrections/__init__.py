@@ -11,6 +11,7 @@ that it runs: api/v1alpha1/corrections.go has the list.
     _loader      applies the corrections when a service starts, and to each volume driver
     _states      writes their states to the log and to the database
     _refusals    the operations that a guard can refuse
+    _database    the context, the transactions and the time of Cinder's database
     _replicas    the heartbeats that decide which replica gets work
     _lost_work   what a scheduler does for lost-requests, with _lost_quota
     _nfs         the files of an NFS volume, and their formats

@@ -8,10 +8,8 @@ in between, the reservation stays for a day, and nobody knows whether the usage 
 
 from __future__ import annotations
 
-from typing import Any
-
+from ._database import admin, database, sql
 from ._patch import load, need
-from ._replicas import admin
 from ._states import LOG
 
 # These operations hold their reservations for as long as they take. A backup waits for its key manager.
@@ -23,23 +21,10 @@ AND NOT (resource LIKE 'backup%' AND EXISTS (SELECT 1 FROM backups
 OPEN = "SELECT uuid, project_id, resource FROM reservations WHERE deleted = 0"
 
 
-def database() -> Any:
-    """Return the module with Cinder's transactions, which has moved in 2026.2."""
-    module = load("cinder.db.api")
-    return load("cinder.db.sqlalchemy.api") if hasattr(module, "IMPL") else module
-
-
 def check_image() -> None:
     need(database().main_context_manager.writer, "using", "context")
     need(database(), "_get_quota_usages", "project_id")
     need(database(), "_get_sync_updates", "project_id", "resources", "resource_name")
-
-
-def sql(statement: str, **parameters: object) -> Any:
-    """Run a statement in a transaction of its own. Return its rows, or how many it has changed."""
-    with database().main_context_manager.writer.using(admin()) as session:
-        result = session.execute(load("sqlalchemy").text(statement), parameters)
-        return result.all() if result.returns_rows else result.rowcount
 
 
 def recount_project(project: str, lost: set[str]) -> None:

@@ -12,13 +12,13 @@ import functools
 import random
 import re
 import time
-from datetime import datetime, timedelta, timezone
+from datetime import timedelta
 from typing import Any, NamedTuple
 
 from ._correction import BACKUP, SCHEDULER, VOLUME
-from ._lost_quota import RESERVATIONS, recount, sql
+from ._database import admin, sql, utc_now
+from ._lost_quota import RESERVATIONS, recount
 from ._patch import load
-from ._replicas import admin
 from ._states import LOG
 
 # Work is lost if it is unchanged, and no service has it, in ROUNDS rounds that are INTERVAL seconds
@@ -65,8 +65,7 @@ class Row(NamedTuple):
 
 
 # No index has the status, so "deleted + 0" makes the server scan a table once. Nova copies an attached
-# volume once it has the target. It can also be using the temporary snapshot of an attached volume on NFS.
-# The target of a migration has no quota either, but the name of its source.
+# volume once it has the target. The target of a migration has no quota either, but the name of its source.
 ROWS = """
 SELECT 'volumes', v.id, v.status, COALESCE(v.updated_at, v.created_at), v.host, v.attach_status = 'attached', g.id,
   CASE WHEN v.migration_status IN ('starting', 'migrating', 'completing') OR v.migration_status LIKE 'target:%'
@@ -83,8 +82,8 @@ WHERE v.deleted + 0 = 0
     WHERE deleted + 0 = 0 AND migration_status LIKE 'target:%' AND status IN ('reserved', 'attaching', 'in-use'))
 UNION ALL
 SELECT 'snapshots', s.id, s.status, COALESCE(s.updated_at, s.created_at), v.host, 0, g.id,
-  CASE WHEN s.use_quota = 0 AND v.status <> 'error' AND (s.display_name LIKE 'backup-snap-%'
-         OR s.display_name LIKE 'tmp-snap-%' AND v.attach_status <> 'attached') THEN 'temporary' ELSE '' END
+  CASE WHEN s.use_quota = 0 AND v.status <> 'error'
+         AND (s.display_name LIKE 'backup-snap-%' OR s.display_name LIKE 'tmp-snap-%') THEN 'temporary' ELSE '' END
 FROM snapshots s JOIN volumes v ON v.id = s.volume_id AND v.status <> 'deleting'
   LEFT JOIN group_snapshots g ON g.id = s.group_snapshot_id AND g.status IN ('creating', 'deleting')
 WHERE s.deleted + 0 = 0 AND (s.status IN ('creating', 'deleting', 'backing-up', 'restoring', 'unmanaging')
@@ -101,10 +100,6 @@ WHERE id = :id AND status = :status AND COALESCE(updated_at, created_at) = :chan
 REPORT = """REPLACE INTO driver_initiator_data (initiator, namespace, `key`, created_at, updated_at)
 VALUES (:id, 'cinder-operator.lost-work', :table, :now, :now)"""
 FORGET = "DELETE FROM driver_initiator_data WHERE namespace = 'cinder-operator.lost-work' AND updated_at < :old"
-
-
-def utc_now() -> datetime:
-    return datetime.now(timezone.utc).replace(tzinfo=None, microsecond=0)
 
 
 def first_replica(host: str) -> str:

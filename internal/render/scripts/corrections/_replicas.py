@@ -12,13 +12,10 @@ from __future__ import annotations
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
+from ._database import admin
 from ._patch import load
 
 MISSED_HEARTBEATS = 3
-
-
-def admin(read_deleted: str = "no") -> Any:
-    return load("cinder.context").get_admin_context(read_deleted)
 
 
 def heartbeat_limit() -> datetime:

@@ -17,8 +17,8 @@ from typing import Any
 
 from . import _lost_quota
 from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
+from ._database import admin
 from ._patch import Patch, Proceed, extension, load, setting
-from ._replicas import admin
 from ._states import LOG
 
 UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -56,16 +56,9 @@ def _process_incoming(proceed: Proceed, self: Any, incoming: Any) -> None:
 
 def create(proceed: Proceed, self: Any) -> None:
     """No message names a temporary volume or snapshot while a driver makes it."""
-    work = CURRENT.get()
-    if work is None:
-        proceed()
-        return
-    # The NFS driver reserves no quota for this snapshot. Unlike a name, no user can set the flag.
-    name = self.display_name if "display_name" in self else None
-    if self.obj_name() == "Snapshot" and str(name).startswith("tmp-snap-"):
-        self.use_quota = False
     proceed()
-    work.append(self.id)
+    if work := CURRENT.get():
+        work.append(self.id)
 
 
 def running_work(self: Any, context: Any) -> dict[str, object]:

@@ -14,8 +14,9 @@ import random
 from typing import Any
 
 from ._correction import API, BACKUP, SCHEDULER, VOLUME, Correction
+from ._database import admin
 from ._patch import Patch, Proceed, load
-from ._replicas import admin, heartbeat_limit
+from ._replicas import heartbeat_limit
 
 
 def _get_any_available_backup_service(

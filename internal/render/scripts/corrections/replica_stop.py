@@ -14,12 +14,12 @@ import functools
 import logging
 import threading
 import time
-from datetime import datetime, timezone
 from typing import Any
 
 from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
+from ._database import admin, utc_now
 from ._patch import Patch, Proceed, load, need, need_attribute
-from ._replicas import admin, set_heartbeat, take_no_work
+from ._replicas import set_heartbeat, take_no_work
 from .lost_requests import UNFINISHED
 
 LOG = logging.getLogger(__name__)
@@ -101,7 +101,7 @@ def stay_up(service: Any) -> None:
             if service.binary == BACKUP:
                 take_no_work(service)
             else:
-                set_heartbeat(service, datetime.now(timezone.utc))
+                set_heartbeat(service, utc_now())
                 service.manager._publish_service_capabilities(admin())
         except Exception as error:  # noqa: BLE001 - a server may be down
             LOG.warning("cannot send a heartbeat: %s", type(error).__name__)

@@ -13,13 +13,13 @@ The first one that ends then releases the source, and the other fails, or reads 
 from __future__ import annotations
 
 from contextvars import ContextVar
-from datetime import datetime, timedelta, timezone
+from datetime import timedelta
 from typing import Any
 
 from ._correction import API, BACKUP, Correction
+from ._database import admin, utc_now
 from ._patch import Patch, Proceed, extension, load, setting
 from ._refusals import refusal
-from ._replicas import admin
 
 VOLUME_ID: ContextVar[str] = ContextVar("volume_id", default="")
 
@@ -32,7 +32,7 @@ def create(
     self.volume_api.get(context, volume_id)
     db = load("cinder.db.api")
     source = {"resource_type": "BackupSource", "resource_id": snapshot_id or volume_id}
-    expired = datetime.now(timezone.utc).replace(tzinfo=None) - timedelta(minutes=1)
+    expired = utc_now() - timedelta(minutes=1)
     db.worker_destroy(admin(), until=expired, **source)
     try:
         db.worker_create(admin(), status="backing-up", **source)

@@ -15,7 +15,7 @@ from oslo_db.exception import DBError
 
 from corrections import database_wait
 from corrections._correction import VOLUME
-from corrections._lost_quota import database
+from corrections._database import database
 from corrections._patch import Patch
 
 

@@ -6,7 +6,6 @@ import queue
 import threading
 import unittest
 import uuid
-from unittest import mock
 
 from .support import CONF, CONTEXT, OWNER, TYPE, backup_row, change, fresh, row
 
@@ -20,7 +19,7 @@ from cinder.volume import rpcapi as volume_rpcapi
 
 from corrections import _lost_work, lost_requests
 from corrections._correction import BACKUP, SCHEDULER, VOLUME
-from corrections._lost_quota import sql
+from corrections._database import sql
 from corrections._patch import Patch
 
 HOST, BACKUPS = "cinder@lost", "cinder-backup"
@@ -247,9 +246,3 @@ class LostRequests(unittest.TestCase):
         quota.QUOTAS.rollback(CONTEXT, running, project_id=project)
         self.sweep(1, counts)
         self.assertEqual(usage(), {"in_use": 1, "reserved": 0})
-
-    def test_the_temporary_snapshot_of_a_clone_has_no_quota(self):
-        with mock.patch.object(lost_requests, "CURRENT", mock.Mock(get=list)):
-            made = snapshot("creating", display_name="tmp-snap-1")
-            target = volume("creating", display_name="tmp-snap-1", use_quota=False)
-        self.assertEqual((fresh(made).use_quota, target.use_quota), (False, False))

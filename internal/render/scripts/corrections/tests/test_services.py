@@ -29,7 +29,7 @@ import cinder.backup
 import cinder.volume
 import cinder_driver
 import oslo_messaging
-from cinder import context, exception, objects, rpc, utils
+from cinder import context, exception, objects, quota, rpc, utils
 from cinder.backup import api as backup_api
 from cinder.db import base
 from cinder.volume import volume_types
@@ -40,6 +40,7 @@ from oslo_utils import timeutils
 
 from corrections import _loader, _states, restore
 from corrections._correction import API, BACKUP, SCHEDULER, VOLUME
+from corrections._database import database, sql
 from corrections._patch import Missing, Patch, load_class
 
 
@@ -103,6 +104,18 @@ class Conveniences(unittest.TestCase):
         }
         self.assertEqual(hosts.get_backup_host(None, "second"), "backups")
 
+    def test_quota_usage(self):
+        """An update in the same transaction stands for another request, which SQLite would lock out."""
+        db, admin = database(), context.get_admin_context()
+        quota.QUOTAS.reserve(admin, project_id="usage", volumes=1)
+        with db.main_context_manager.writer.using(admin) as transaction:
+            before = db._get_quota_usages(admin, "usage")
+            transaction.connection().exec_driver_sql(
+                "UPDATE quota_usages SET reserved = 0"
+            )
+            after = db._get_quota_usages(admin, "usage")
+        self.assertEqual((before.keys(), after["volumes"].reserved), ({"volumes"}, 0))
+
     def test_backup_wait(self):
         manager = load_class(CONF.backup_manager)()
         self.assertEqual(manager.volume_rpcapi.client.timeout, 1800)
@@ -164,6 +177,7 @@ class Conveniences(unittest.TestCase):
 
 class FailedBackups(DriverCase):
     def test_a_snapshot_is_released_if_no_backup_service_runs(self):
+        sql("UPDATE services SET deleted = 1")
         volume = change(self.volume(), previous_status="in-use")
         snapshot = change(self.snapshot(volume), status="backing-up")
         backup = backup_row(volume, snapshot_id=snapshot.id)
