@@ -25,6 +25,10 @@ type Correction struct {
 func Corrections() []Correction {
 	return []Correction{
 		{
+			Name: "ceph-backups", Guard: true, Components: []Component{ComponentBackup},
+			Risk: "The second backup of a volume's snapshots on Ceph fails, and the deletion of a failed backup destroys the first one.",
+		},
+		{
 			Name: "luks-length", Guard: true, Components: []Component{ComponentVolume, ComponentBackup},
 			Risk: "An encrypted volume on Ceph loses its last 2 MiB in a migration, and in a restore from Ceph.",
 		},
@@ -79,6 +83,10 @@ func Corrections() []Correction {
 		{
 			Name: "backup-zones", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
 			Risk: "Volumes in another zone than the backup service cannot be backed up.",
+		},
+		{
+			Name: "ceph-clones", Components: []Component{ComponentVolume},
+			Risk: "A deleted volume on Ceph keeps its space for ever if it has had a clone.",
 		},
 		{
 			Name: "ceph-monitors", Components: []Component{ComponentVolume},

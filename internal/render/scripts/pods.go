@@ -59,6 +59,7 @@ var runBy = []struct {
 	{"probes.json", in(volume, backup)},
 	{"cinder_objects.py", func(p Pod) bool { return p.Storage == storage.ProbeS3 || p.Storage == storage.ProbeSwift }},
 	{"corrections/swift_login.py", func(p Pod) bool { return p.Storage == storage.ProbeSwift }},
+	{"corrections/ceph_backups.py", func(p Pod) bool { return p.Storage == storage.ProbeCephPool }},
 	{"corrections/backup_folders.py", func(p Pod) bool { return p.Storage == storage.ProbeExport }},
 	// The class of a backend of the type Driver may be any subclass of the NFS driver.
 	{"corrections/_nfs.py corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},

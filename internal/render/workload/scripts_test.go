@@ -96,6 +96,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"check-heartbeats":                  "first-sync",
 		"corrections/_nfs.py":               maybeNFS,
 		"corrections/_refusals.py":          api + volume + backup,
+		"corrections/ceph_backups.py":       "backup-ceph backup-company",
 		"corrections/swift_login.py":        "backup-swift",
 		"corrections/backup_folders.py":     "backup-host backup-nfs",
 		"corrections/keystone_url.py":       "api-company api-keystone",

@@ -224,6 +224,20 @@ func (m *model) backUpVolume(v *modelVolume, incremental bool) stored {
 	return b
 }
 
+// backUpSnapshot backs up the newest snapshot of a volume.
+func (m *model) backUpSnapshot(v *modelVolume) stored {
+	m.t.Helper()
+	s := v.snapshots[len(v.snapshots)-1]
+	b := stored{disk: s.disk, name: m.name("b")}
+	m.logf("back up %s as %s", s.name, b.name)
+	id, _ := m.post("backups", object{"backup": object{"volume_id": v.id, "snapshot_id": s.id}}, noRefusal)
+	b.resource = resource{"backups", id}
+	m.waitStatus(m.t, "available", b.resource)
+	m.check(v)
+	m.backups = append(m.backups, b)
+	return b
+}
+
 // restoreAsNew lets Cinder create the volume, and choose its backend.
 func (m *model) restoreAsNew(b stored) {
 	m.t.Helper()

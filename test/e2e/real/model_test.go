@@ -187,7 +187,7 @@ func (f *fixture) runModel(t *testing.T, name string, steps func(*model)) {
 
 func projectOf(t *testing.T) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(t.Name())))[:32] }
 
-// Without the corrections, each of these sequences ends in available with wrong bytes or a wrong size.
+// Without the corrections, each of these sequences fails, leaves data behind, or gives wrong bytes or a wrong size.
 var (
 	faultsWithBackupsOnNFS = map[string]func(*model){
 		"an image as data": func(m *model) {
@@ -213,6 +213,24 @@ var (
 			v := m.create(modelCeph, 1)
 			m.write(v, blocksPerGiB/2, text("after a hole"))
 			m.createFromBackup(m.backUpVolume(v, false), modelNFS, 1)
+		},
+		"backups of two snapshots": func(m *model) {
+			v := m.create(modelCeph, 1)
+			m.write(v, 0, text("first"))
+			m.snapshot(v)
+			first := m.backUpSnapshot(v)
+			m.write(v, 0, text("second"))
+			m.snapshot(v)
+			m.createFromBackup(m.backUpSnapshot(v), modelCeph, 1)
+			m.createFromBackup(first, modelNFS, 1)
+		},
+		"a clone whose source is deleted": func(m *model) {
+			v := m.create(modelCeph, 1)
+			m.write(v, 0, text("shared"))
+			m.clone(v, 1)
+			m.clone(m.volumes[1], 1)
+			m.deleteVolume(v)
+			m.deleteVolume(m.volumes[0])
 		},
 		"an older backup of a volume that has grown": func(m *model) {
 			v := m.create(modelCeph, 1)

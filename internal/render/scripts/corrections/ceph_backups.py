@@ -1,0 +1,68 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Gives each backup of a snapshot its own image on Ceph.
+
+Cinder stores all such backups of a volume under one name, so the second one fails. It also takes that
+name for the image of any backup that has none. The deletion of a failed backup then destroys a good one.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from ._correction import BACKUP, Correction
+from ._database import sql
+from ._patch import Patch, Proceed, load, need
+from ._refusals import missing_guard, refusal
+
+# The backups that can have their data under the shared name.
+OWNERS = """SELECT id FROM backups WHERE volume_id = :volume AND id <> :id AND deleted = 0
+AND snapshot_id IS NOT NULL AND service_metadata IS NULL AND status IN ('available', 'restoring')"""
+
+
+def _full_backup(proceed: Proceed, self: Any, backup: Any) -> None:
+    if not backup.snapshot_id:
+        proceed()
+        return
+    name = f"volume-{backup.volume_id}.backup.{backup.id}"
+    backup.service_metadata = json.dumps({"base": name})
+    backup.save()
+    of_a_volume = backup.obj_clone()
+    of_a_volume.snapshot_id = None
+    proceed(backup=of_a_volume)
+    # A restore tries the shared name first, also without this correction. That image lacks this snapshot.
+    rados = load("cinder.volume.drivers.rbd").RADOSClient(self, backup.container)
+    with rados as client, self.rbd.Image(client.ioctx, name) as image:
+        image.create_snap(self._get_new_snap_name(backup.id))
+
+
+def _try_delete_base_image(proceed: Proceed, self: Any, backup: Any) -> None:
+    """With a name, Cinder tries no other."""
+    name = self._get_backup_base_name(backup.volume_id, backup=backup)
+    owners = sql(OWNERS, volume=backup.volume_id, id=backup.id)
+    if owners and name == self._get_backup_base_name(backup.volume_id):
+        raise self.rbd.ImageNotFound(name)
+    proceed(base_name=name if owners or backup.service_metadata else None)
+
+
+def backup(proceed: Proceed, self: Any, backup: Any) -> Any:
+    if backup.snapshot_id:
+        raise refusal(missing_guard(Patch("ceph-backups", BACKUP)))
+    return proceed()
+
+
+def apply(patch: Patch) -> None:
+    driver = load("cinder.backup.drivers.ceph").CephBackupDriver
+    need(driver, "_get_new_snap_name", "backup_id")
+    need(driver, "_get_backup_base_name", "volume_id", "backup")
+    need(driver, "_try_delete_base_image", "base_name")
+    patch.wrap(driver, _full_backup)
+    patch.wrap(driver, _try_delete_base_image)
+
+
+def refuse_without(patch: Patch) -> None:
+    patch.wrap(load("cinder.backup.drivers.ceph").CephBackupDriver, backup)
+
+
+CORRECTION = Correction(apply, refuse_without, services=(BACKUP,))

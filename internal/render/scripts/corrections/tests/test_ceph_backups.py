@@ -1,0 +1,49 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""A mock stands for Ceph, which the model test has."""
+
+import unittest
+from unittest import mock
+
+from .support import CONTEXT, backup_row, fresh, row
+
+# isort: split
+from cinder.backup.drivers import ceph
+
+from corrections import ceph_backups
+from corrections._correction import BACKUP
+from corrections._patch import Patch
+
+
+class CephBackups(unittest.TestCase):
+    def setUp(self):
+        patch = Patch("test", BACKUP)
+        self.addCleanup(patch.undo)
+        ceph_backups.apply(patch)
+        patch.set(ceph.rbd_driver, "RADOSClient", mock.MagicMock())
+        self.driver = ceph.CephBackupDriver(CONTEXT)
+        self.driver.rbd = mock.MagicMock(ImageNotFound=KeyError)
+        self.driver._transfer_data = mock.Mock()
+        self.pool = self.driver.rbd.RBD.return_value
+        self.volume = row()
+
+    def of_a_snapshot(self, **fields):
+        return fresh(backup_row(self.volume, snapshot_id=self.volume.id, **fields))
+
+    def test_each_backup_of_a_snapshot_has_its_own_image(self):
+        backups = self.of_a_snapshot(), self.of_a_snapshot()
+        for backup in backups:
+            self.driver._full_backup(backup, None, "volume", 1)
+        names = [call.kwargs["name"] for call in self.pool.create.call_args_list]
+        want = [f"volume-{self.volume.id}.backup.{backup.id}" for backup in backups]
+        self.assertEqual(names, want)
+
+    def test_only_its_owner_deletes_the_image_with_the_shared_name(self):
+        good = self.of_a_snapshot(status="available")
+        self.pool.list.return_value = [f"volume-{self.volume.id}.backup.base"]
+        self.driver._delete_backup_snapshot = lambda *_: (None, 0)
+        with self.assertRaises(KeyError):
+            self.driver._try_delete_base_image(self.of_a_snapshot(status="deleting"))
+        self.pool.remove.assert_not_called()
+        self.driver._try_delete_base_image(good)
+        self.pool.remove.assert_called_once()
