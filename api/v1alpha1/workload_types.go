@@ -46,7 +46,8 @@ type DeploymentSpec struct {
 
 	// preStopSleepSeconds is how long a terminating pod continues to serve, so that
 	// Kubernetes can remove it from the endpoints before it stops listening. Defaults
-	// to 5.
+	// to 5. An API pod defaults to up to 20, if the grace period leaves 10 more and the
+	// time of harakiri, so that it can serve until its replacement is ready.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	PreStopSleepSeconds *int64 `json:"preStopSleepSeconds,omitempty"`

@@ -578,7 +578,8 @@ spec:
                         description: |-
                           preStopSleepSeconds is how long a terminating pod continues to serve, so that
                           Kubernetes can remove it from the endpoints before it stops listening. Defaults
-                          to 5.
+                          to 5. An API pod defaults to up to 20, if the grace period leaves 10 more and the
+                          time of harakiri, so that it can serve until its replacement is ready.
                         format: int64
                         minimum: 0
                         type: integer
@@ -1686,7 +1687,8 @@ spec:
                         description: |-
                           preStopSleepSeconds is how long a terminating pod continues to serve, so that
                           Kubernetes can remove it from the endpoints before it stops listening. Defaults
-                          to 5.
+                          to 5. An API pod defaults to up to 20, if the grace period leaves 10 more and the
+                          time of harakiri, so that it can serve until its replacement is ready.
                         format: int64
                         minimum: 0
                         type: integer
@@ -4612,7 +4614,8 @@ spec:
                         description: |-
                           preStopSleepSeconds is how long a terminating pod continues to serve, so that
                           Kubernetes can remove it from the endpoints before it stops listening. Defaults
-                          to 5.
+                          to 5. An API pod defaults to up to 20, if the grace period leaves 10 more and the
+                          time of harakiri, so that it can serve until its replacement is ready.
                         format: int64
                         minimum: 0
                         type: integer
@@ -5572,7 +5575,8 @@ spec:
                         description: |-
                           preStopSleepSeconds is how long a terminating pod continues to serve, so that
                           Kubernetes can remove it from the endpoints before it stops listening. Defaults
-                          to 5.
+                          to 5. An API pod defaults to up to 20, if the grace period leaves 10 more and the
+                          time of harakiri, so that it can serve until its replacement is ready.
                         format: int64
                         minimum: 0
                         type: integer

@@ -25,6 +25,9 @@ const revisionHistory int32 = 3
 // rollout. It is the default of Kubernetes.
 const startDeadline int64 = 600
 
+// The seconds in which a new API pod usually starts, and those that an old one keeps for its last requests.
+const apiStart, apiDrain int64 = 20, 10
+
 // service contains the differences between the Deployments.
 type service struct {
 	name      string
@@ -87,11 +90,23 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 	}
 }
 
+// preStopSleep returns the seconds for which a pod that stops goes on serving. The last pod of the API gets
+// all requests until its replacement is ready, so by default it serves for longer.
+func preStopSleep(c *v1alpha1.Cinder, component v1alpha1.Component) int64 {
+	spec := c.Spec.DeploymentSpecOf(component)
+	sleep := spec.EffectivePreStopSleepSeconds()
+	if component != v1alpha1.ComponentAPI || spec != nil && spec.PreStopSleepSeconds != nil {
+		return sleep
+	}
+	drain := max(apiDrain, int64(ptr.Deref(c.Spec.EffectiveUWSGI().Harakiri, 0))+1)
+	return max(sleep, min(apiStart, spec.EffectiveTerminationGracePeriodSeconds(component)-drain))
+}
+
 func servicePod(c *v1alpha1.Cinder, f render.Facts, s service, spec *v1alpha1.DeploymentSpec) corev1.PodSpec {
 	container := s.container
 	finishContainer(c, f, &container)
 	container.Resources = c.Spec.EffectiveResources(s.component)
-	if sleep := spec.EffectivePreStopSleepSeconds(); sleep > 0 {
+	if sleep := preStopSleep(c, s.component); sleep > 0 {
 		container.Lifecycle = &corev1.Lifecycle{
 			PreStop: &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: sleep}},
 		}

@@ -268,6 +268,23 @@ func TestImagePullPolicy_DependsOnTagOrDigest(t *testing.T) {
 	}
 }
 
+func TestPreStop_TheAPIServesUntilItsReplacementStarts(t *testing.T) {
+	for name, test := range map[string]struct {
+		api  v1alpha1.APISpec
+		want int64
+	}{
+		"by default":           {want: 20},
+		"a short grace period": {v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{TerminationGracePeriodSeconds: new(int64(10))}}, 5},
+		"harakiri":             {v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Harakiri: new(int32(19))}}, 10},
+	} {
+		c, f := plain()
+		c.Spec.API = &test.api
+		if got := workload.API(c, f).Spec.Template.Spec.Containers[0].Lifecycle.PreStop.Sleep.Seconds; got != test.want {
+			t.Errorf("%s: the pod sleeps for %d seconds, want %d", name, got, test.want)
+		}
+	}
+}
+
 func TestPreStop_SleepCanBeDisabled(t *testing.T) {
 	c, f := plain()
 	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](0)}}

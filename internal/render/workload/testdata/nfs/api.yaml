@@ -114,7 +114,7 @@ spec:
         lifecycle:
           preStop:
             sleep:
-              seconds: 5
+              seconds: 20
         livenessProbe:
           exec:
             command:

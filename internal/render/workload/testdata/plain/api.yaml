@@ -98,7 +98,7 @@ spec:
         lifecycle:
           preStop:
             sleep:
-              seconds: 5
+              seconds: 20
         livenessProbe:
           failureThreshold: 4
           httpGet:
