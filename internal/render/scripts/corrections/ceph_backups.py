@@ -8,6 +8,7 @@ name for the image of any backup that has none. The deletion of a failed backup 
 
 from __future__ import annotations
 
+import contextlib
 import json
 from typing import Any
 
@@ -37,6 +38,14 @@ def _full_backup(proceed: Proceed, self: Any, backup: Any) -> None:
         image.create_snap(self._get_new_snap_name(backup.id))
 
 
+def _backup_rbd(proceed: Proceed, self: Any, backup: Any) -> Any:
+    """The volume lacks the RBD snapshot of such a parent, so the backup must be a full one."""
+    if backup.parent_id and backup.parent.snapshot_id:
+        backup.parent = backup.parent_id = None
+        backup.save()
+    return proceed()
+
+
 def _try_delete_base_image(proceed: Proceed, self: Any, backup: Any) -> None:
     """With a name, Cinder tries no other."""
     name = self._get_backup_base_name(backup.volume_id, backup=backup)
@@ -58,11 +67,14 @@ def apply(patch: Patch) -> None:
     need(driver, "_get_backup_base_name", "volume_id", "backup")
     need(driver, "_try_delete_base_image", "base_name")
     patch.wrap(driver, _full_backup)
+    patch.wrap(driver, _backup_rbd)
     patch.wrap(driver, _try_delete_base_image)
 
 
 def refuse_without(patch: Patch) -> None:
-    patch.wrap(load("cinder.backup.drivers.ceph").CephBackupDriver, backup)
+    # An image without the driver makes no backups on Ceph.
+    with contextlib.suppress(ModuleNotFoundError):
+        patch.wrap(load("cinder.backup.drivers.ceph").CephBackupDriver, backup)
 
 
 CORRECTION = Correction(apply, refuse_without, services=(BACKUP,))

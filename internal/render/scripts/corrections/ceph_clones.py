@@ -28,12 +28,15 @@ def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> Non
         if not self._find_clone_snap(image):
             _, parent, snapshot = self._get_clone_info(image, volume.name)
     proceed()
-    try:
-        if parent:
-            self._delete_clone_parent_refs(client, parent, snapshot)
-    except self.rbd.Error as error:
-        # Cinder or the deletion of another clone can have been quicker. The volume is gone anyway.
-        LOG.info("the snapshot %s of %s is not removed: %s", snapshot, parent, error)
+    # The parent gets the second name if it is deleted meanwhile.
+    for name in (parent, f"{parent}.deleted") if parent else ():
+        try:
+            self._delete_clone_parent_refs(client, name, snapshot)
+        except self.rbd.Error as error:
+            # Cinder or the deletion of another clone can have been quicker. The volume is gone anyway.
+            LOG.info("the snapshot %s of %s is not removed: %s", snapshot, name, error)
+        else:
+            return
 
 
 def apply(patch: Patch) -> None:

@@ -19,6 +19,7 @@ from . import _nfs as nfs
 from ._correction import Correction
 from ._patch import Patch, Proceed, load, need, setting
 from ._refusals import attached, refusal, volume_of
+from ._states import LOG
 
 # The temporary snapshot of the current clone, by its ID.
 TEMPORARY: ContextVar[dict[str, Any] | None] = ContextVar("temporary", default=None)
@@ -89,6 +90,11 @@ def _create_cloned_volume(proceed: Proceed, self: Any) -> Any:
         raise
 
 
+def is_written(overlay: str, volume: Any) -> bool:
+    """An empty overlay has three clusters of 64 KiB, and 16 bytes for each GiB. A write adds two clusters."""
+    return bool(os.path.getsize(overlay) > (256 << 10) + 16 * volume.size)
+
+
 def has_newest_data(driver: Any, snapshot: Any, overlay: str) -> bool:
     """Tell whether a server has switched to an overlay that NAME.info does not list."""
     volume, in_use = snapshot.volume, is_open(driver, overlay)
@@ -96,14 +102,20 @@ def has_newest_data(driver: Any, snapshot: Any, overlay: str) -> bool:
     backing = driver._qemu_img_info(overlay, volume.name).backing_file
     if backing != os.path.basename(active):
         return False
-    # An empty overlay has three clusters of 64 KiB, and 16 bytes for each GiB. A write adds two clusters.
-    written = os.path.getsize(overlay) > (256 << 10) + 16 * volume.size
+    written = is_written(overlay, volume)
     if not attached(volume):
         return written and os.path.getmtime(overlay) > os.path.getmtime(active)
     # Nova sets this progress after the switch. An export may lack locks.
     if not in_use and (written or snapshot.progress == "90%"):
         raise refusal(f"a server may use {overlay}; detach the volume first")
     return in_use
+
+
+def may_have_writes(driver: Any, snapshot: Any, overlay: str) -> bool:
+    """The unlisted overlay of a complete snapshot has been merged by an interrupted deletion."""
+    if attached(snapshot.volume) and is_open(driver, overlay):
+        return True
+    return snapshot.progress in ("0%", "90%") and is_written(overlay, snapshot.volume)
 
 
 def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
@@ -123,6 +135,8 @@ def _delete_snapshot(proceed: Proceed, self: Any, snapshot: Any) -> Any:
             attachment.save()
         files |= {"active": name, snapshot.id: name}
         self._write_info_file(self.local_path(volume) + ".info", files)
+    elif may_have_writes(self, snapshot, overlay):
+        LOG.warning("%s stays, because it can have data of a server", overlay)
     else:
         self._delete(overlay)
     return proceed()

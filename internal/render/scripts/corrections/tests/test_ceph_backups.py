@@ -38,6 +38,11 @@ class CephBackups(unittest.TestCase):
         want = [f"volume-{self.volume.id}.backup.{backup.id}" for backup in backups]
         self.assertEqual(names, want)
 
+    def test_a_backup_after_that_of_a_snapshot_is_a_full_one(self):
+        backup = fresh(backup_row(self.volume, parent_id=self.of_a_snapshot().id))
+        ceph_backups._backup_rbd(lambda: None, self.driver, backup)
+        self.assertIsNone(fresh(backup).parent_id)
+
     def test_only_its_owner_deletes_the_image_with_the_shared_name(self):
         good = self.of_a_snapshot(status="available")
         self.pool.list.return_value = [f"volume-{self.volume.id}.backup.base"]

@@ -193,6 +193,14 @@ class Attached(KillCase):
         self.assertEqual(self.clean_up(temporary), {self.source.name})
         self.expect(self.source, 2, offset=0)
 
+    def test_a_written_overlay_stays_after_a_later_change_of_the_volume(self):
+        temporary = self.kill_a_backup("_create_snapshot_online")
+        self.start_server()
+        self.stop_server()
+        change(self.source, attach_status="detached", status="available")
+        os.utime(self.active, (0, 0))
+        self.assertIn(os.path.basename(self.active), self.clean_up(temporary))
+
     def test_nova_has_got_no_request(self):
         temporary = self.kill_a_backup("_do_create_snapshot")
         self.assertEqual(self.clean_up(temporary), {self.source.name})
