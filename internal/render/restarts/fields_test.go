@@ -98,7 +98,7 @@ var otherValues = map[string]string{
 	".userAndGroupIDs":                   `"FromCluster"`,
 	".logging.format":                    `"json"`,
 	".protocols.0":                       `"NVMeTCP"`,
-	".corrections.disabled.0":            `"` + v1alpha1.Corrections()[0].Name + `"`,
+	".corrections.disabled.0":            `"database-pool"`,
 }
 
 // looksLikeReference matches the path of a field that may name a Secret or a ConfigMap.

@@ -43,7 +43,7 @@ const fileProbes = "probes.json"
 
 // maxSize is the number of bytes up to which the ConfigMap takes files of earlier operators. The API
 // server refuses more than 1 MiB.
-const maxSize = 900 << 10
+const maxSize = 1000 << 10
 
 // Key returns the key of the ConfigMap for one version of a file.
 func Key(path, content string) string {

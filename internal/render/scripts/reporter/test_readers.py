@@ -66,7 +66,11 @@ class Readers(unittest.TestCase):
         self.assertEqual({name: self.part(name) for name in before}, before)
 
     def test_unreadable_corrections_hide_no_other_part(self):
-        self.db.query("DROP TABLE driver_initiator_data", {})
+        def fail_corrections(sql):
+            if "cinder-operator.corrections" in sql:
+                raise OSError
+
+        self.db.before = fail_corrections
         with self.assertLogs("reporter"):
             self.reader.step()
         self.assertEqual(self.part("corrections")["error"], "database")
