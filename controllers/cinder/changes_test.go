@@ -298,6 +298,7 @@ func (f *fixture) editRecord() {
 func TestChange_AnEditedRecordIsNotServed(t *testing.T) {
 	f := withClosedWindow(t)
 	before := f.generations()
+	f.passes() // a pass that still writes the record would undo the edit unseen
 	f.editRecord()
 	f.awaitEvent(v1alpha1.EventAppliedSpecsLost)
 	f.expectUntouched(before)
