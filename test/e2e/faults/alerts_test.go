@@ -74,7 +74,7 @@ func TestEachAlertFires(t *testing.T) {
 
 	op.Stop(t)
 	corrections := v1alpha1.Corrections()
-	guard := corrections[slices.IndexFunc(corrections, func(c v1alpha1.Correction) bool { return c.Guard })].Name
+	guard := corrections[slices.IndexFunc(corrections, func(c v1alpha1.Correction) bool { return c.Guard && c.RunsIn(v1alpha1.ComponentVolume) })].Name
 	edge.Report(t, ns, "down=backup", "full", "stuck", "stranded", "missing="+guard)
 	t.Cleanup(func() { edge.Report(t, ns) })
 	prometheus.WaitAlert(t, time.Minute, "CinderOperatorDown")
