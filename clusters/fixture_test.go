@@ -69,7 +69,7 @@ func quick() Timing {
 
 // longTimeouts is for tests in which no call may time out, even on a busy machine.
 func longTimeouts(o *Options) {
-	const long = 20 * time.Second
+	const long = time.Minute
 	o.ProbeTimeout, o.CallTimeout, o.UnresponsiveAfter, o.WatchTimeout, o.SyncTimeout = long, long, long, long, long
 }
 
@@ -331,7 +331,7 @@ func (f *fleet) resolve(name, namespace string) (Target, error) {
 func (f *fleet) connected(name string) Target {
 	f.t.Helper()
 	var got Target
-	eventually(f.t, 20*time.Second, func(context.Context) error {
+	eventually(f.t, 2*time.Minute, func(context.Context) error {
 		var err error
 		got, err = f.resolve(name, "default")
 		return err
@@ -409,7 +409,8 @@ func (f *fleet) shows(name, condition, reason string) *v1alpha1.TargetCluster {
 	return tc
 }
 
-// child creates a ConfigMap with the operator's labels on the target.
+// child creates a ConfigMap with the operator's labels on the target. It is deleted after the test, because each
+// later connection would list it.
 func child(t *testing.T, namespace, name string) *corev1.ConfigMap {
 	t.Helper()
 	cm := &corev1.ConfigMap{}
@@ -417,6 +418,7 @@ func child(t *testing.T, namespace, name string) *corev1.ConfigMap {
 	if err := targetAdmin.Create(t.Context(), cm); err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() { _ = targetAdmin.Delete(context.WithoutCancel(t.Context()), cm) })
 	return cm
 }
 

@@ -157,7 +157,6 @@ func TestLists_UseSmallerPagesForLargeObjects(t *testing.T) {
 		if err := targetAdmin.Update(t.Context(), cm); err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = targetAdmin.Delete(context.WithoutCancel(t.Context()), cm) })
 	}
 	f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Responses = 1536 << 10 })
 	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{v1alpha1.RegistrationKeyNamespaces: ns})

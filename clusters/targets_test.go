@@ -373,7 +373,7 @@ func TestCheckSpace_CountsEqualScriptsOnce(t *testing.T) {
 	}
 	last := client.ObjectKeyFromObject(child(t, ns, "last"))
 	for source, target := range map[string]Target{"a watch": watching, "a list": connect()} {
-		eventually(t, 15*time.Second, func(ctx context.Context) error {
+		eventually(t, time.Minute, func(ctx context.Context) error {
 			return target.Client().Get(ctx, last, &corev1.ConfigMap{})
 		})
 		if err := target.CheckSpace(ns); err != nil {

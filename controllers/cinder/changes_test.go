@@ -59,6 +59,7 @@ func withClosedWindow(t *testing.T) *fixture {
 	f.endJob("cinder-db-sync", true)
 	f.awaitReady()
 	f.awaitUpToDate()
+	f.passes() // the record can end the installation one pass after the status
 	return f
 }
 
@@ -268,7 +269,9 @@ func TestChange_StillWaitsWithoutTheRecord(t *testing.T) {
 	f := withClosedWindow(t)
 	before := f.generations()
 	f.pause()
-	f.deleteChild(&corev1.Secret{}, appliedRecord)
+	record := &corev1.Secret{}
+	f.deleteChild(record, appliedRecord)
+	f.awaitCached(record)
 	f.update(func(cr *v1alpha1.Cinder) { labelled("a")(cr); toRelease("2026.2")(cr) })
 	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonPaused)
 	f.resume()
@@ -298,7 +301,6 @@ func (f *fixture) editRecord() {
 func TestChange_AnEditedRecordIsNotServed(t *testing.T) {
 	f := withClosedWindow(t)
 	before := f.generations()
-	f.passes() // a pass that still writes the record would undo the edit unseen
 	f.editRecord()
 	f.awaitEvent(v1alpha1.EventAppliedSpecsLost)
 	f.expectUntouched(before)
@@ -360,7 +362,7 @@ func (f *fixture) updateAsAnEarlierOperator(child client.Object) {
 	f.awaitCached(child)
 }
 
-// awaitCached waits until the cache of the operator has this version of a child.
+// awaitCached waits until the operator's cache has this version of a child. Without a version, the child must be absent.
 func (f *fixture) awaitCached(child client.Object) {
 	f.Helper()
 	f.eventually("the cache to have "+child.GetName(), func(ctx context.Context) error {
@@ -373,7 +375,8 @@ func (f *fixture) awaitCached(child client.Object) {
 			return err
 		}
 		cached := child.DeepCopyObject().(client.Object)
-		if err := scope.Get(ctx, child.GetName(), cached); err != nil {
+		cached.SetResourceVersion("")
+		if err := scope.Get(ctx, child.GetName(), cached); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 		if cached.GetResourceVersion() != child.GetResourceVersion() {

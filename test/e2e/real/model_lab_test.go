@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/backups"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 	corev1 "k8s.io/api/core/v1"
 	quantity "k8s.io/apimachinery/pkg/api/resource"
@@ -173,10 +174,21 @@ func (l *modelLab) use(t *testing.T, next modelSetup) {
 	}
 	l.waitServices(t)
 	if next.uncorrected && !last.uncorrected {
-		// Cinder itself fails backups until the second report of a new backup service.
-		time.Sleep(time.Minute)
+		l.waitForBackups(t)
 	}
 	l.broken = false
+}
+
+// waitForBackups is for a Cinder without corrections, which fails backups until the second report of a new backup service.
+func (l *modelLab) waitForBackups(t *testing.T) {
+	t.Helper()
+	source := l.createVolume(t, modelCeph)
+	harness.Eventually(t, timeout, "a backup succeeds", harness.Seldom(func(context.Context) error {
+		if end := l.waitBackupEnd(t, l.backUp(t, source, backups.CreateOpts{}).resource); end.Status != "available" {
+			return fmt.Errorf("%+v", end)
+		}
+		return nil
+	}))
 }
 
 // waitServices looks at the pods, because the status on the hub can be older than a fault.
