@@ -401,7 +401,7 @@ tests:
         description: "The pool of CinderBackend n/reserved of Cinder a is 100% full. A full pool takes no new volumes. Next: kubectl get cinderbackends -n n"
         runbook_url: docs/runbooks/CinderPoolNearlyFull.md
 
-- name: CinderWorkStuck fires after 15 minutes, and a restart of the reporter does not end it
+- name: CinderWorkStuck fires after 5 minutes, and a restart of the reporter does not end it
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
   - {series: 'cinder_operator_work_stuck{cinder="a", namespace="n", target_cluster="", kind="volume"}', values: '5x20 stale _x4 5x34'}
@@ -410,8 +410,8 @@ tests:
   - {series: 'cinder_operator_work_stuck{cinder="b", namespace="n", target_cluster="", kind="volume"}', values: '0x60'}
   - {series: 'cinder_operator_volumes_in_error{cinder="b", namespace="n", target_cluster=""}', values: '9x60'}
   promql_expr_test:
-  - {eval_time: 14m, expr: *firing}
-  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderWorkStuck"}', value: 1}]}
+  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderWorkStuck"}', value: 1}]}
   - {eval_time: 24m, expr: *firing, exp_samples: [{labels: '{alertname="CinderWorkStuck"}', value: 1}]}
 
 - name: CinderVolumesStranded fires after 30 minutes

@@ -397,7 +397,7 @@ spec:
         sum by (namespace, cinder, target_cluster) (max by (namespace, cinder, target_cluster, kind) (cinder_operator_work_stuck)) > 0
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
-      for: 15m
+      for: 5m
       keep_firing_for: 15m
       labels:
         severity: warning

@@ -32,7 +32,7 @@ var (
 	limitMetric       = describe("backend_provision_limit_bytes", "Provisioned space at which the scheduler refuses new volumes.", "backend")
 	volumesMetric     = describe("backend_volumes", "Volumes of a backend.", "backend")
 	inFlightMetric    = describe("work_in_flight", "Objects on which a service works, without stuck ones. The kind is volume, snapshot or backup.", "kind")
-	stuckMetric       = describe("work_stuck", "Objects that have been in a short state for an hour, or in a state that copies data for a day.", "kind")
+	stuckMetric       = describe("work_stuck", "Objects whose operation no service has any more, or that have been in a passing state for too long.", "kind")
 	errorsMetric      = describe("volumes_in_error", "Volumes in a state of error. Users leave them there, so they are no fault.")
 	strandedMetric    = describe("volumes_stranded", "Volumes whose host is no backend of the Cinder, and has no service that is up.")
 	staleMetric       = describe("stale_services", "Services in the database that are down, and that the Cinder does not run.")
