@@ -67,9 +67,9 @@ func (n *nodeLoss) runEvents(t *testing.T) {
 	t.Run("backups", n.backsUpAtOnce)
 	n.event(t, "node cut off", false, n.cutOff)
 	n.event(t, "node switched off", false, n.switchOff)
-	n.event(t, "rollout", n.replicas > 1, func(t *testing.T, _ *traffic) { n.rollOut(t) })
-	n.event(t, "drain", n.replicas > 1, n.drain)
-	n.event(t, "upgrade", n.replicas > 1, n.upgrade)
+	n.event(t, "rollout", true, func(t *testing.T, _ *traffic) { n.rollOut(t) })
+	n.event(t, "drain", true, n.drain)
+	n.event(t, "upgrade", true, n.upgrade)
 }
 
 func (n *nodeLoss) note(t *testing.T, format string, args ...any) {
