@@ -179,6 +179,27 @@ tests:
         description: "Cinder n/b on the hub has not been Ready for 15 minutes. Next: kubectl describe cinder b -n n"
         runbook_url: docs/runbooks/CinderNotReady.md
 
+- name: CinderSetupIncomplete fires after 20 minutes for a Cinder that is Ready, and wakes nobody
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumeTypesReady", reason="SetupRefused"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="Registered", reason="SetupJobFailed"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="c", namespace="n", target_cluster="", type="InternalTenantReady", reason="SetupRefused"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="d", namespace="n", target_cluster="", type="NotificationsReady", reason="BusUnavailable"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 19m, expr: *firing}
+  - {eval_time: 20m, expr: *firing, exp_samples: [{labels: '{alertname="CinderSetupIncomplete"}', value: 4}]}
+  - {eval_time: 50m, expr: 'ALERTS{severity="critical"}'}
+
+- name: CinderSetupIncomplete leaves a Cinder that is not Ready, and a missing report, to their alerts
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="DatabaseReady", reason="DBSyncFailed"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumeTypesReady", reason="SetupInProgress"}', values: '0x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="NotificationsReady", reason="ReportUnavailable"}', values: '0x60'}
+  promql_expr_test:
+  - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderNotReady"}', value: 1}, {labels: '{alertname="CinderReportStale"}', value: 1}]}
+
 - name: CinderUpgradeStuck fires 15 minutes after a phase failed
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x120'}

@@ -167,12 +167,12 @@ spec:
       expr: |-
         label_replace(max by (cluster) (cinder_operator_target_cluster_up) == 1, "target_cluster", "$1", "cluster", "(.+)")
         or vector(1)
-    # The conditions left out are no parts of Ready. The reasons left out have alerts of their own below.
+    # The types are the parts of Ready, which a test compares with the API. The reasons left out have alerts of their own below.
     - alert: CinderNotReady
       expr: |-
         count by (namespace, cinder, target_cluster) (
           cinder_operator_cinder_unmet_condition_timestamp_seconds{
-            type!~"Ready|ExtraConfigHealthy|DeletionProtected|ServicesUp|VolumesHealthy|Upgradeable|UpToDate",
+            type=~"SecretsReady|BackendsReady|BackupBackendReady|DatabaseReady|SchedulerReady|VolumeServicesReady|BackupServiceReady|DeploymentReady|DBPurgeReady|HTTPRouteReady|CinderAPIReady|HPAReady|VPAReady|NetworkPolicyReady",
             reason!~"(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices|DBPurgeJobFailed|ServiceRemoveJobFailed"
           }
         )
@@ -190,6 +190,28 @@ spec:
           {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='Ready', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
           Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
         runbook_url: docs/runbooks/CinderNotReady.md
+    # The types are the optional conditions of the API. They can follow from the fault of a Cinder that is not Ready.
+    - alert: CinderSetupIncomplete
+      expr: |-
+        count by (namespace, cinder, target_cluster) (
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{
+            type=~"Registered|VolumeTypesReady|InternalTenantReady|NotificationsReady", reason!="ReportUnavailable"
+          }
+        )
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) ALERTS{alertname="CinderNotReady", alertstate="firing"}
+      for: 20m
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The setup of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is incomplete
+        description: >-
+          For 20 minutes, the volume types, the registration in Keystone, the internal tenant or the notifications of
+          Cinder {{ $labels.namespace }}/{{ $labels.cinder }} have not matched its spec. Existing volumes keep working.
+          Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderSetupIncomplete.md
     # A rollout that hangs is a workload that is not ready: CinderNotReady.
     - alert: CinderUpgradeStuck
       expr: |-

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 const root = "../.."
@@ -88,6 +90,24 @@ func TestAlerts_FireOnTimeAndNotBefore(t *testing.T) {
 			if rule.Alert != "" && !strings.Contains(string(tests), "- name: "+rule.Alert+" fires ") {
 				t.Errorf("rules.test.yaml has no test that says when %s fires", rule.Alert)
 			}
+		}
+	}
+}
+
+func TestAlerts_SelectTheConditionsOfTheAPI(t *testing.T) {
+	parsed, _ := plain(t, t.TempDir())
+	expressions := map[string]string{}
+	for _, group := range parsed.Spec.Groups {
+		for _, rule := range group.Rules {
+			expressions[rule.Alert] = rule.Expr
+		}
+	}
+	for alert, types := range map[string][]string{
+		"CinderNotReady":        v1alpha1.CinderSubConditions(),
+		"CinderSetupIncomplete": v1alpha1.CinderOptionalConditions(),
+	} {
+		if want := `type=~"` + strings.Join(types, "|") + `"`; !strings.Contains(expressions[alert], want) {
+			t.Errorf("%s must select %s", alert, want)
 		}
 	}
 }
