@@ -218,6 +218,8 @@ func PDB(c *v1alpha1.Cinder) *policyv1.PodDisruptionBudget {
 			Selector:       &metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, render.ComponentAPI)},
 			MinAvailable:   budget.MinAvailable,
 			MaxUnavailable: budget.MaxUnavailable,
+			// All pods are unready while Keystone or the database is down. They must not block a drain.
+			UnhealthyPodEvictionPolicy: new(policyv1.AlwaysAllow),
 		},
 	}
 }

@@ -15,6 +15,7 @@ spec:
       app.kubernetes.io/component: api
       app.kubernetes.io/instance: cinder
       app.kubernetes.io/name: cinder
+  unhealthyPodEvictionPolicy: AlwaysAllow
 status:
   currentHealthy: 0
   desiredHealthy: 0
