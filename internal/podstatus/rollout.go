@@ -36,6 +36,8 @@ func RolloutOf(d *appsv1.Deployment, now time.Time) Rollout {
 	earlier := s.Replicas - s.UpdatedReplicas
 	out := Rollout{Available: s.UpdatedReplicas >= want && s.AvailableReplicas-earlier >= want}
 	switch {
+	case d.Spec.Paused && (earlier > 0 || s.UpdatedReplicas < want):
+		out.Message = fmt.Sprintf("Deployment %[1]s is paused, so its rollout does not go on; on its cluster, run: kubectl rollout resume deployment/%[1]s -n %[2]s", d.Name, d.Namespace)
 	case !out.Available:
 		out.Message = fmt.Sprintf("Deployment %s does not have its pods available yet", d.Name)
 	case s.Replicas != s.UpdatedReplicas || ptr.Deref(s.TerminatingReplicas, 0) > 0:

@@ -52,6 +52,21 @@ func TestRolloutOf(t *testing.T) {
 	}
 }
 
+func TestRolloutOf_NamesAPauseThatHoldsTheRollout(t *testing.T) {
+	t.Parallel()
+	d := &appsv1.Deployment{
+		ObjectMeta: metav1.ObjectMeta{Name: "d", Namespace: "n"}, Spec: appsv1.DeploymentSpec{Paused: true},
+		Status: appsv1.DeploymentStatus{Replicas: 1, AvailableReplicas: 1},
+	}
+	if got := RolloutOf(d, time.Now()); got.Complete || !strings.Contains(got.Message, "kubectl rollout resume deployment/d -n n") {
+		t.Errorf("with an old pod, the rollout is %+v", got)
+	}
+	d.Status.UpdatedReplicas = 1
+	if got := RolloutOf(d, time.Now()); !got.Complete {
+		t.Errorf("with the current pod, the rollout is %+v", got)
+	}
+}
+
 // Kubernetes before 1.35 does not report the number of terminating pods.
 func TestRollout_WaitsForTerminatingPodsForALimitedTime(t *testing.T) {
 	t.Parallel()
