@@ -34,6 +34,7 @@ var (
 	errLocalAddress = errors.New("the host resolves to a loopback or link-local address, which is refused")
 	errOtherServer  = errors.New("the request is for another server than the one that the credential was issued for")
 	errNoJSON       = errors.New("the response is not a JSON object")
+	errNoProxy      = errors.New("the proxy cannot be reached")
 )
 
 // LimitError says which of the Limits a cluster exceeds. Conditions show its text.
@@ -73,6 +74,16 @@ type StatusError struct {
 
 func (e *StatusError) Error() string { return fmt.Sprintf("answered %d to %s", e.Code, e.Path) }
 
+// proxyError is the HTTP status with which a proxy has refused a tunnel to the API server.
+type proxyError int
+
+func (e proxyError) Error() string {
+	if e == http.StatusProxyAuthRequired {
+		return "the proxy refuses the login (407)"
+	}
+	return fmt.Sprintf("the proxy answered %d", int(e))
+}
+
 // serverClosed describes a server that refuses or closes connections. Chance decides which of the
 // two errors a call gets, and all messages about one outage must have the same text.
 const serverClosed = "the server refuses connections or closes them"
@@ -86,6 +97,12 @@ func Describe(err error) string {
 	}
 	if sync, ok := errors.AsType[*SyncError](err); ok {
 		return sync.Kind + " cannot be listed and watched: " + Describe(sync.Err)
+	}
+	if proxy, ok := errors.AsType[proxyError](err); ok {
+		return proxy.Error()
+	}
+	if errors.Is(err, errNoProxy) {
+		return errNoProxy.Error()
 	}
 	if errors.Is(err, ErrRefused) || errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE) {
 		return serverClosed
@@ -120,8 +137,8 @@ func Describe(err error) string {
 		return "the server does not speak TLS"
 	case is[*net.DNSError](err):
 		return "the server's host name does not resolve"
-	case errors.As(err, &op) && op.Op == "proxyconnect":
-		return "the proxy cannot be reached"
+	case isProxyDial(err):
+		return errNoProxy.Error()
 	case errors.As(err, &errno):
 		return errno.Error()
 	case errors.As(err, &timeout) && timeout.Timeout():
@@ -143,6 +160,8 @@ func RemedyOf(err error) string {
 	switch {
 	case IsLimit(err):
 		return LimitRemedy
+	case errors.Is(err, proxyError(http.StatusProxyAuthRequired)):
+		return "correct the user and the password of proxy-url in the kubeconfig of its registration, or of the operator's HTTPS_PROXY"
 	case is[x509.UnknownAuthorityError](err):
 		return "correct certificate-authority-data in the kubeconfig of its registration"
 	case is[x509.HostnameError](err):
@@ -157,6 +176,12 @@ func IsUnauthorized(err error) bool {
 		return status.Code == http.StatusUnauthorized
 	}
 	return apierrors.IsUnauthorized(err)
+}
+
+// isProxyDial reports whether the connection to the proxy itself has failed.
+func isProxyDial(err error) bool {
+	op, ok := errors.AsType[*net.OpError](err)
+	return ok && op.Op == "proxyconnect"
 }
 
 func is[T error](err error) bool {

@@ -81,7 +81,8 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	base := &http.Transport{
 		TLSClientConfig: tlsConfig, TLSHandshakeTimeout: timeout, MaxIdleConnsPerHost: 8, DialContext: dialer(ctx, at, timeout, opts.AllowLocal),
 		// A socket keeps a buffer of the size of its largest frame.
-		HTTP2: &http.HTTP2Config{MaxReadFrameSize: 16 << 10},
+		HTTP2:                  &http.HTTP2Config{MaxReadFrameSize: 16 << 10},
+		OnProxyConnectResponse: checkTunnel,
 	}
 	if at.Proxy != nil {
 		base.Proxy = http.ProxyURL(at.Proxy)
@@ -89,6 +90,14 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	t := &Transport{opts: opts, ctx: ctx, next: &guard{utilnet.SetTransportDefaults(base), at.Server, opts.Timing}, limits: newResponseLimits(opts.Limits)}
 	t.token.Store(&at.Token)
 	return t, nil
+}
+
+// checkTunnel gives the refusal of a proxy a type. Go returns only the text of the status, which the proxy chooses.
+func checkTunnel(_ context.Context, _ *url.URL, _ *http.Request, resp *http.Response) error {
+	if resp.StatusCode != http.StatusOK {
+		return proxyError(resp.StatusCode)
+	}
+	return nil
 }
 
 // SetToken makes all further requests use the token, also those of running informers. It reports
@@ -170,7 +179,11 @@ func (t *Transport) connectionError(caller context.Context, err error) error {
 	// A reflector that recognises a refused connection sleeps for up to a minute and ignores its
 	// context. It would delay the end of the connection and of the process.
 	if utilnet.IsConnectionRefused(err) {
-		err = fmt.Errorf("%w: %s", ErrRefused, err.Error())
+		refused := ErrRefused
+		if isProxyDial(err) {
+			refused = fmt.Errorf("%w: %w", errNoProxy, ErrRefused)
+		}
+		err = fmt.Errorf("%w: %s", refused, err.Error())
 	}
 	return &Error{err}
 }
