@@ -28,10 +28,11 @@ import (
 // because Kubernetes allows all sources if the list of a rule is empty.
 var ErrNoIngress = errors.New("spec.networkPolicy.ingress is empty: at least one ingress source must be specified")
 
-const (
-	dnsPort  int32 = 53
-	memcache int32 = 11211
-)
+const memcache int32 = 11211
+
+// dnsPorts are those of the DNS pods, because network plugins do not check the port of the Service. OpenShift uses
+// 5353, and Gardener 8053.
+var dnsPorts = []int32{53, 5353, 8053}
 
 // Peers are sources that the NetworkPolicy allows in addition to the sources of the spec.
 type Peers struct {
@@ -116,7 +117,7 @@ func namespaceNamed(name string) *metav1.LabelSelector {
 
 func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPolicyEgressRule, error) {
 	rules := []networkingv1.NetworkPolicyEgressRule{
-		{Ports: append(ports(corev1.ProtocolUDP, dnsPort), tcp(dnsPort)...)},
+		{Ports: append(ports(corev1.ProtocolUDP, dnsPorts...), tcp(dnsPorts...)...)},
 		{Ports: tcp(f.EffectiveDatabasePort(c))},
 	}
 	cache, err := cachePorts(f.EffectiveCacheServers(c))

@@ -86,6 +86,8 @@ func TestPolicies(t *testing.T) {
 	}
 }
 
+const dnsRule = "UDP 53, UDP 5353, UDP 8053, TCP 53, TCP 5353, TCP 8053"
+
 // short writes egress rules as "TCP 53" lists.
 func short(rules []networkingv1.NetworkPolicyEgressRule) []string {
 	var out []string
@@ -109,7 +111,7 @@ func short(rules []networkingv1.NetworkPolicyEgressRule) []string {
 func TestPolicy_EgressRulesHaveAFixedOrder(t *testing.T) {
 	c, f, peers := full()
 	want := []string{
-		"UDP 53, TCP 53", "TCP 3307", "TCP 11211, TCP 11212", "TCP 5672, TCP 5673",
+		dnsRule, "TCP 3307", "TCP 11211, TCP 11212", "TCP 5672, TCP 5673",
 		"TCP 5000", "TCP 9292", "TCP 9311", "TCP 8774", "TCP 2049",
 		"10.244.0.0/16, 10.96.0.0/12, TCP 3300, TCP 6789, TCP 6800-7568, TCP 3301, TCP 7569", "TCP 8778",
 	}
@@ -117,7 +119,7 @@ func TestPolicy_EgressRulesHaveAFixedOrder(t *testing.T) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
 	plain := guarded(rendertest.Cinder())
-	want = []string{"UDP 53, TCP 53", "TCP 3306", "TCP 11211", "TCP 5672"}
+	want = []string{dnsRule, "TCP 3306", "TCP 11211", "TCP 5672"}
 	if got := short(policy(t, plain, rendertest.Facts(), peers).Spec.Egress); !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}

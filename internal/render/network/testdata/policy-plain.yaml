@@ -12,7 +12,15 @@ spec:
   - ports:
     - port: 53
       protocol: UDP
+    - port: 5353
+      protocol: UDP
+    - port: 8053
+      protocol: UDP
     - port: 53
+      protocol: TCP
+    - port: 5353
+      protocol: TCP
+    - port: 8053
       protocol: TCP
   - ports:
     - port: 3306
