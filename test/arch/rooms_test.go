@@ -121,6 +121,8 @@ var rooms = []room{
 
 	// Embeds the generated manifests for whoever installs them.
 	{folder: "config"},
+	// The tests of the alerts compare them with the conditions of the API.
+	{folder: "config/prometheus", may: []string{"api/v1alpha1"}},
 
 	{folder: "hack/verify"},
 	{folder: "hack/compat"},
