@@ -59,7 +59,6 @@ func withClosedWindow(t *testing.T) *fixture {
 	f.endJob("cinder-db-sync", true)
 	f.awaitReady()
 	f.awaitUpToDate()
-	f.passes() // the record can end the installation one pass after the status
 	return f
 }
 

@@ -72,6 +72,8 @@ func Decide(in *Input) Plan {
 	in.noteRollout(next)
 	held := in.heldBy(next, next.Change, shown)
 	plan.CanWait = in.Cinder.Spec.Maintenance != nil || held != nil
+	// The status can show the services before the record has noted them.
+	next.Installing = next.Installing && !meta.IsStatusConditionTrue(in.Cinder.Status.Conditions, v1alpha1.ConditionReady)
 	// Children that are lost together with their record do not end the wait for a rollout.
 	next.Installing = next.Installing || !in.HasRecord && len(in.Services) == 0 && (!shown.Waits() || shown.Rollout == nil)
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -41,6 +43,13 @@ func TestDecide_WithoutARollout(t *testing.T) {
 			s.wantWhy("22:00 Asia/Tokyo")
 			s.label("")
 			s.want("", "2026.1/")
+		},
+		"the installation ends as soon as the status is Ready": func(s *site) {
+			s.closeWindow()
+			s.Record.Installing = true
+			s.Cinder.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
+			s.label("a")
+			s.want(forWindow, "2026.1/")
 		},
 		"an invalid window holds it": func(s *site) {
 			s.closeWindow()
