@@ -158,7 +158,8 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "quota-usage", Components: []Component{ComponentAPI, ComponentVolume},
-			Risk: "If a project creates its first volumes of a type at once, some of its quota can stay reserved.",
+			Risk: "If a project creates its first volumes of a type at once, some of its quota can stay reserved. " +
+				"A volume that the message bus has refused uses no quota.",
 		},
 		{
 			Name: "replica-calls", Components: []Component{ComponentBackup},

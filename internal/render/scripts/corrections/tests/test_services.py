@@ -116,6 +116,22 @@ class Conveniences(unittest.TestCase):
             after = db._get_quota_usages(admin, "usage")
         self.assertEqual((before.keys(), after["volumes"].reserved), ({"volumes"}, 0))
 
+    def test_quota_usage_of_a_request_that_cannot_be_sent(self):
+        owner = context.RequestContext("user", "unsent", is_admin=True)
+        api = cinder.volume.API()
+        api.scheduler_rpcapi = mock.Mock(
+            **{"create_volume.side_effect": oslo_messaging.MessageDeliveryFailure}
+        )
+        with (
+            mock.patch.object(api, "list_availability_zones", return_value=[]),
+            self.assertRaises(oslo_messaging.MessageDeliveryFailure),
+        ):
+            api.create(owner, 2, "unsent", "")
+        volumes = objects.VolumeList.get_all_by_project(owner, "unsent")
+        usage = database().quota_usage_get_all_by_project(owner, "unsent")
+        self.assertEqual([volume.size for volume in volumes], [2])
+        self.assertEqual([usage[n]["in_use"] for n in ("volumes", "gigabytes")], [1, 2])
+
     def test_backup_wait(self):
         manager = load_class(CONF.backup_manager)()
         self.assertEqual(manager.volume_rpcapi.client.timeout, 1800)
