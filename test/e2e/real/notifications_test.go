@@ -4,6 +4,8 @@
 package real
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -61,6 +63,15 @@ func (s *site) sendsItsUsage(t *testing.T) {
 	s.kubectl(t, "create", "job", v.id, "--from=cronjob/cinder-usage-audit")
 	s.waitOutput(t, `volume.exists.*`+v.id+`.*audit_period_ending': '\d+-\d+-01 00:00`, "logs", "billing")
 	s.waitOutput(t, "Complete", "get", "job/"+v.id)
+
+	// These are the commands of docs/openstack/send-notifications.md for a missed period.
+	manifest := filepath.Join(t.TempDir(), "job.yaml")
+	must(t, os.WriteFile(manifest, []byte(s.kubectl(t, "create", "job", "again", "--from=cronjob/cinder-usage-audit", "--dry-run=client", "--output=yaml")), 0o600))
+	period := s.kubectl(t, "set", "env", "--local", "--filename", manifest, "--output=yaml",
+		"OS_DEFAULT__START_TIME=2020-03-01 14:00:00", "OS_DEFAULT__END_TIME=2020-03-01 15:00:00")
+	must(t, os.WriteFile(manifest, []byte(period), 0o600))
+	s.kubectl(t, "create", "--filename", manifest)
+	s.waitOutput(t, `volume.exists.*`+v.id+`.*audit_period_ending': '2020-03-01 15:00`, "logs", "billing")
 	s.member.delete(t, v.resource)
 }
 

@@ -6,6 +6,7 @@ package state
 import (
 	"context"
 	"fmt"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -48,7 +49,8 @@ func usageAuditProblem(ctx context.Context, p *pass.Pass) (string, error) {
 	if succeeded || len(s.Active) > 0 && !p.HadReason(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonUsageAuditFailed) {
 		return p.Facts.UsageAuditError, nil
 	}
-	return fmt.Sprintf("the last run of CronJob %s/%s on %s has failed, so the usage of one period is missing; look at its Job", cron.Namespace, cron.Name, p.Target), nil
+	return fmt.Sprintf("the last run of CronJob %s/%s on %s has failed, so the usage of the period that ended before %s is missing; "+
+		"look at its Job, and send that period again as the guide to notifications says", cron.Namespace, cron.Name, p.Target, s.LastScheduleTime.UTC().Format(time.RFC3339)), nil
 }
 
 var busFailures = map[report.Failure]string{
