@@ -104,6 +104,18 @@ class Part:
         self._logged = text
 
 
+class SlowPart(Part):
+    """A part whose first read also loads libraries, which can take longer than its deadline on a busy node."""
+
+    _has_failed = False
+
+    def fail(self, error: ReadError, interval: int) -> None:
+        """Leave the part unknown after a failure of the very first read."""
+        if self._has_failed or self.state.read_at is not None:
+            super().fail(error, interval)
+        self._has_failed = True
+
+
 class Report:
     """All parts. Ages come from a monotonic clock, so the hub's clock may differ."""
 
@@ -123,7 +135,7 @@ class Report:
 
     def add(self, name: str) -> Part:
         """Add a part that only some Cinders have. Call it before the threads start."""
-        self._optional[name] = Part(name, {}, self.INTERVAL, self._clock)
+        self._optional[name] = SlowPart(name, {}, self.INTERVAL, self._clock)
         return self._optional[name]
 
     def render(self) -> bytes:

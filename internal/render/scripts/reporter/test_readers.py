@@ -95,6 +95,14 @@ class Readers(unittest.TestCase):
         self.assertFalse(self.part("services")["readOnly"])
         self.assertEqual(self.part("services")["items"][0]["cluster"], "x@b")
 
+    def test_the_first_failure_of_an_optional_part_raises_no_alarm(self):
+        locks = self.report.add("locks")
+        errors = []
+        for _ in range(2):
+            locks.fail(ReadError("locks", "no connection"), 10)
+            errors.append(self.part("locks")["error"])
+        self.assertEqual(errors, [None, "locks"])
+
     def test_a_call_that_hangs_blames_the_broker_and_is_not_repeated(self):
         connected, calls = threading.Event(), []
         self.addCleanup(connected.set)
