@@ -37,9 +37,8 @@ function bytes(n, decimals) {
 function show(value, o) {
   for (const { type, options: map } of o.mappings ?? []) {
     if (type === 'value' && map[value]) return map[value];
-    if (type === 'special' && map.match === 'empty' && (value ?? '') === '') return map.result;
   }
-  if (value === undefined || value === null) return { text: o.noValue ?? '' };
+  if ((value ?? '') === '') return { text: o.noValue ?? '' };
   if (typeof value === 'string') return { text: value };
   const units = { s: duration, bytes, percentunit: (n, d) => `${trim(n * 100, d)}%`, reqps: (n, d) => `${trim(n, d)} req/s` };
   const step = (o.thresholds?.steps ?? []).filter((s) => s.value === null || value >= s.value).at(-1);

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 	"github.com/prometheus/prometheus/promql/parser"
 )
 
@@ -178,6 +179,40 @@ func TestDashboardsAskForMetricsAndLabelsThatTheOperatorExports(t *testing.T) {
 			}
 			if err := check(metrics, parts[1], "{{"+parts[2]+"}}"); err != nil {
 				t.Errorf("%s, variable %s: %v", filepath.Base(file), v.Name, err)
+			}
+		}
+	}
+}
+
+// Grafana also shows the noValue of a panel in each empty cell whose column has none.
+func TestNoCellShowsTheTextOfAnEmptyTable(t *testing.T) {
+	for _, name := range []string{"cinder-fleet.json", "cinder-operator.json"} {
+		var d struct {
+			Panels []struct {
+				Title           string
+				Transformations []struct {
+					Options struct{ RenameByName map[string]string }
+				}
+				FieldConfig dashboard.FieldConfigSource
+			}
+		}
+		content, err := os.ReadFile(filepath.Join(root, "config", "grafana", name))
+		if err := errors.Join(err, json.Unmarshal(content, &d)); err != nil {
+			t.Fatal(err)
+		}
+		for _, p := range d.Panels {
+			own := map[any]bool{}
+			for _, override := range p.FieldConfig.Overrides {
+				for _, v := range override.Properties {
+					own[override.Matcher.Options] = own[override.Matcher.Options] || v.Id == "noValue" && v.Value != ""
+				}
+			}
+			for _, transformation := range p.Transformations {
+				for _, column := range transformation.Options.RenameByName {
+					if !own[column] {
+						t.Errorf("%s, panel %q: the column %s has no text for an empty cell", name, p.Title, column)
+					}
+				}
 			}
 		}
 	}

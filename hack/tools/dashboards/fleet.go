@@ -146,7 +146,7 @@ func growth(by, counter, window string) string {
 var (
 	// regionColumn names the cluster of a Cinder's children.
 	regionColumn = column{"target_cluster", "Region", []dashboard.DynamicConfigValue{
-		property("mappings", []dashboard.ValueMapping{isEmpty("hub")}),
+		property("noValue", "hub"),
 		link("Cinders of this region", "/d/cinder-operator?var-datasource=${datasource}&var-cluster=${__value.raw}"),
 	}}
 	namespaceColumn = column{"namespace", "Namespace", nil}

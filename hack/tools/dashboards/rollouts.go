@@ -36,7 +36,7 @@ func rollouts() *table.PanelBuilder {
 		})}},
 		column{"wave", "Wave", nil},
 		runbookColumn,
-	).MinWidth(100).NoValue("-").SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Rollout", false)})
+	).MinWidth(100).NoValue("No rollout exists").SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Rollout", false)})
 }
 
 func waves() *table.PanelBuilder {

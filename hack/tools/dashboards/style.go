@@ -4,6 +4,8 @@
 package main
 
 import (
+	"slices"
+
 	"github.com/grafana/grafana-foundation-sdk/go/cog"
 	"github.com/grafana/grafana-foundation-sdk/go/common"
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
@@ -57,14 +59,6 @@ func means(value, text, colour string) dashboard.ValueMapping {
 	return dashboard.ValueMapping{ValueMap: &dashboard.ValueMap{
 		Type:    dashboard.MappingTypeValueToText,
 		Options: map[string]dashboard.ValueMappingResult{value: {Text: &text, Color: &colour}},
-	}}
-}
-
-// isEmpty gives a label that has no value a text.
-func isEmpty(text string) dashboard.ValueMapping {
-	return dashboard.ValueMapping{SpecialValueMap: &dashboard.SpecialValueMap{
-		Type:    dashboard.MappingTypeSpecialValue,
-		Options: dashboard.DashboardSpecialValueMapOptions{Match: dashboard.SpecialValueMatchEmpty, Result: dashboard.ValueMappingResult{Text: &text}},
 	}}
 }
 
@@ -149,9 +143,12 @@ func list(title, description string, queries []*prometheus.DataqueryBuilder, col
 	order, names, fields := map[string]int{}, map[string]string{}, []string{}
 	for i, c := range columns {
 		order[c.field], names[c.field], fields = i, c.name, append(fields, c.field)
-		if len(c.show) > 0 {
-			p.OverrideByName(c.name, c.show)
+		show := c.show
+		if !slices.ContainsFunc(show, func(v dashboard.DynamicConfigValue) bool { return v.Id == "noValue" }) {
+			// Grafana would fill each empty cell with the text for an empty table, also if this text were empty.
+			show = append(slices.Clone(show), property("noValue", " "))
 		}
+		p.OverrideByName(c.name, show)
 	}
 	for _, q := range queries {
 		p.WithTarget(q)
