@@ -9,3 +9,9 @@ createNamespaces: true
 # -- Leave out the Secret `cinder-operator-token`. Set this after you have replaced that token: on most clusters, a new Secret
 # of the same name makes the old token valid again
 externalToken: false
+inlineNFSPolicy:
+  # -- Refuse pods with an inline volume of csi-driver-nfs, except in `namespaces`. Otherwise every pod of this cluster can
+  # mount the exports of your Cinders
+  enabled: false
+  # -- More namespaces that may use such volumes, such as those of a second hub. With `namespaces: ["*"]`, list all of them here
+  extraNamespaces: []
