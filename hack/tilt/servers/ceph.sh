@@ -14,11 +14,17 @@ set -euo pipefail
 mkdir -p /data/{mon,osd} /run/ceph
 cd /data
 POD_ADDRESS=${POD_ADDRESS:-${ADDRESS}}
+ipv4=true ipv6=false
+if [[ ${ADDRESS} == *:* ]]; then
+  ipv4=false ipv6=true ADDRESS="[${ADDRESS}]" POD_ADDRESS="[${POD_ADDRESS}]"
+fi
 cat >/etc/ceph/ceph.conf <<END
 [global]
 fsid = 0c1de200-0000-4000-8000-000000000001
 mon_host = ${ADDRESS}
 public_addr = ${POD_ADDRESS}
+ms_bind_ipv4 = ${ipv4}
+ms_bind_ipv6 = ${ipv6}
 keyring = /data/keyring
 mon_data = /data/mon
 osd_data = /data/osd

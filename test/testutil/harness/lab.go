@@ -48,6 +48,8 @@ type Options struct {
 	Images []string
 	// StorageNode is the folder of the image for a second real node of the hub, which has NFS and iSCSI.
 	StorageNode string
+	// IPv6 makes a hub with one real node IPv6-only.
+	IPv6 bool
 }
 
 // Lab is one hub with its target clusters.
@@ -130,6 +132,7 @@ func newLab(opts Options) (*Lab, error) {
 	nodes := []string{"--nodes", "fake"}
 	if len(opts.Images) > 0 {
 		nodes = []string{"--nodes", "real", "--nodes-per-cluster", "1", "--images", strings.Join(opts.Images, ","), "--storage-node", opts.StorageNode}
+		nodes = append(nodes, "--ipv6="+strconv.FormatBool(opts.IPv6))
 	}
 	// The lab's supervisor watches this process. A killed suite therefore leaves no processes behind.
 	up := append([]string{"up", "--targets", strconv.Itoa(opts.Targets), "--owner-pid", strconv.Itoa(os.Getpid())}, nodes...)

@@ -40,7 +40,7 @@ const reportFD = 3
 type upOptions struct {
 	targets, nodesPerCluster, ownerPID int
 	nodes, storageNode                 string
-	temporary                          bool
+	temporary, ipv6                    bool
 	images, extraNodes                 []string
 }
 
@@ -51,6 +51,7 @@ func (u *upOptions) addFlags(cmd *cobra.Command) {
 	cmd.Flags().StringSliceVar(&u.images, "images", nil, "folders of container images for real nodes, made by image.sh; the nodes run in the first one")
 	cmd.Flags().StringSliceVar(&u.extraNodes, "extra-node", nil, "clusters that get one more real node")
 	cmd.Flags().StringVar(&u.storageNode, "storage-node", "", "folder of an image with User Mode Linux; the hub gets one more real node, with that kernel")
+	cmd.Flags().BoolVar(&u.ipv6, "ipv6", false, "give the real node of the hub, its pods and its Services IPv6 addresses instead of IPv4")
 	cmd.Flags().IntVar(&u.ownerPID, "owner-pid", 0, "end the lab when this process ends")
 	cmd.Flags().BoolVar(&u.temporary, "temporary", false, "remove the whole folder, logs included, when the lab ends")
 }
@@ -68,6 +69,9 @@ func (u *upOptions) validate() error {
 		}
 	} else if len(u.extraNodes) > 0 || u.storageNode != "" {
 		return errors.New("--extra-node and --storage-node need --nodes real")
+	}
+	if u.ipv6 && (u.nodes != supervisor.NodesReal || u.targets > 0 || u.nodesPerCluster > 1 || len(u.extraNodes) > 0 || u.storageNode != "") {
+		return errors.New("--ipv6 supports one real node: add --nodes real --targets 0 --nodes-per-cluster 1")
 	}
 	if u.nodesPerCluster < 1 || u.nodesPerCluster > 100 {
 		return fmt.Errorf("--nodes-per-cluster %d is not between 1 and 100", u.nodesPerCluster)
@@ -216,6 +220,7 @@ func (u *upOptions) spawn(ctx context.Context, dir layout.Dir, binaries build.Bi
 		"--images", strings.Join(u.images, ","),
 		"--extra-node", strings.Join(u.extraNodes, ","),
 		"--storage-node", u.storageNode,
+		"--ipv6="+strconv.FormatBool(u.ipv6),
 		"--owner-pid", strconv.Itoa(u.ownerPID),
 		"--temporary="+strconv.FormatBool(u.temporary))
 	cmd.Env = withoutProxy() // every process of the lab inherits this environment
@@ -281,6 +286,7 @@ func newSupervise(o *options) *cobra.Command {
 				Images:          u.images,
 				ExtraNodes:      u.extraNodes,
 				StorageNode:     u.storageNode,
+				IPv6:            u.ipv6,
 				OwnerPID:        u.ownerPID,
 				Temporary:       u.temporary,
 			}, os.NewFile(reportFD, "report"))

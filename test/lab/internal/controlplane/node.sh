@@ -22,6 +22,7 @@
 #   MACHINE     address at which nodes and pods reach this machine
 #   ADDRESS     address of the node
 #   PODS        addresses of its pods
+#   IPV6        "true" if Kubernetes gets the IPv6 addresses below instead
 #   IMAGES      folders of container images, made by image.sh. The first one is the
 #               image of the node itself, and of the empty container that keeps the
 #               network of each pod
@@ -31,6 +32,8 @@
 #   LOGS        folder for the logs
 
 set -euo pipefail
+
+MACHINE6=fd00:c5c3::1 ADDRESS6=fd00:c5c3::101 PODS6=fd00:c5c3:1::/64
 
 # create_link creates a connection whose other end is for another network
 # namespace. It disappears with that namespace. If the other end of an earlier one
@@ -82,6 +85,10 @@ plug() {
   ip route replace "${PODS}" via "${ADDRESS}" dev "${LINK}" src "${MACHINE}" onlink
   # The machine passes on what nodes send to each other.
   echo 1 >"/proc/sys/net/ipv4/conf/${LINK}/forwarding"
+  if [[ ${IPV6} == true ]]; then
+    ip address replace "${MACHINE6}/64" dev "${LINK}" nodad
+    ip route replace "${PODS6}" via "${ADDRESS6}" dev "${LINK}"
+  fi
 }
 
 # Labs in different network namespaces can run at the same time. A node inherits the name.
@@ -142,6 +149,12 @@ enter_network() {
   echo 1 >/proc/sys/net/ipv4/ip_forward
   # A closed port answers at once. Otherwise pods would wait if no DNS server runs.
   echo 0 >/proc/sys/net/ipv4/icmp_ratelimit
+  if [[ ${IPV6} == true ]]; then
+    ip address add "${ADDRESS6}/64" dev eth0 nodad
+    echo 1 >/proc/sys/net/ipv6/conf/all/forwarding
+    echo 0 >/proc/sys/net/ipv6/icmp/ratelimit
+    ADDRESS=${ADDRESS6} PODS=${PODS6} ANYWHERE=::/0
+  fi
 }
 
 enter_image() {
@@ -201,7 +214,7 @@ EOF
   "name": "pods",
   "plugins": [{
     "type": "bridge", "bridge": "pods", "isGateway": true, "hairpinMode": true,
-    "ipam": {"type": "host-local", "ranges": [[{"subnet": "${PODS}"}]], "routes": [{"dst": "0.0.0.0/0"}]}
+    "ipam": {"type": "host-local", "ranges": [[{"subnet": "${PODS}"}]], "routes": [{"dst": "${ANYWHERE:-0.0.0.0/0}"}]}
   }]
 }
 EOF

@@ -89,7 +89,6 @@ func (c *Cluster) apiServerArgs() []string {
 		"--etcd-servers=" + c.opts.EtcdURL,
 		"--etcd-prefix=/" + c.opts.Name,
 		fmt.Sprintf("--secure-port=%d", c.opts.Port),
-		"--service-cluster-ip-range=" + serviceCIDR,
 		"--tls-cert-file=" + c.creds.path("apiserver.crt"),
 		"--tls-private-key-file=" + c.creds.path("apiserver.key"),
 		"--client-ca-file=" + c.creds.path("ca.crt"),
@@ -108,6 +107,12 @@ func (c *Cluster) apiServerArgs() []string {
 		"--audit-log-maxsize=2048",
 		"--profiling=false",
 		"--event-ttl=2h",
+	}
+	if c.opts.RealNodes.IPv6 {
+		// The Service "kubernetes" cannot have an endpoint of another family.
+		args = append(args, "--service-cluster-ip-range=fd00:c5c3:19::/108", "--endpoint-reconciler-type=none")
+	} else {
+		args = append(args, "--service-cluster-ip-range="+serviceCIDR)
 	}
 	if c.opts.RealNodes.Count > 0 {
 		return append(args,

@@ -40,6 +40,8 @@ type RealNodes struct {
 	Images []string
 	// StorageNode is the folder of an image with User Mode Linux, or empty. The last node runs in it, with that kernel.
 	StorageNode string
+	// IPv6 gives the only node, its pods and the Services no other addresses. Only the API server stays on IPv4.
+	IPv6 bool
 }
 
 // apiServerIP is the address of the cluster's API server. Every node and pod of the lab can reach it.
@@ -85,6 +87,7 @@ func (c *Cluster) nodeEnv(n realNode) []string {
 	return []string{
 		"NAME=" + n.name,
 		"KERNEL=" + kernel,
+		fmt.Sprint("IPV6=", nodes.IPv6),
 		fmt.Sprintf("LINK=lab-node%d", n.number),
 		"MACHINE=" + c.opts.RealNodes.apiServerIP(),
 		fmt.Sprintf("ADDRESS=198.18.0.%d", 100+n.number),

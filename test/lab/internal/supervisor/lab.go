@@ -55,6 +55,8 @@ type Options struct {
 	ExtraNodes []string
 	// StorageNode is the folder of the image for one more real node of the hub, which has a kernel of its own.
 	StorageNode string
+	// IPv6 is as in controlplane.RealNodes.
+	IPv6 bool
 	// OwnerPID is a process with which the lab ends; zero means none.
 	OwnerPID int
 	// Temporary has the whole folder removed at the end.
@@ -161,7 +163,7 @@ func (l *lab) newLabCluster(name string, port int) (*labCluster, error) {
 	case NodesFake:
 		fakeNodes = l.opts.NodesPerCluster
 	case NodesReal:
-		realNodes = controlplane.RealNodes{Count: l.opts.NodesPerCluster, First: 1 + l.realNodes, Images: l.opts.Images}
+		realNodes = controlplane.RealNodes{Count: l.opts.NodesPerCluster, First: 1 + l.realNodes, Images: l.opts.Images, IPv6: l.opts.IPv6}
 		if slices.Contains(l.opts.ExtraNodes, name) {
 			realNodes.Count++
 		}
