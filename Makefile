@@ -270,6 +270,10 @@ e2e-real: ## The next four targets, which run a real Cinder (as root on Debian).
 e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, also at once and during faults, on all releases.
 	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
 	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run 'TestCorrections|TestModel' $(TESTFLAGS)
+.PHONY: e2e-ipv6
+e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
+	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestIPv6Only $(TESTFLAGS)
 e2e-life: real-assets e2e-operator ## The life of a Cinder with Ceph, Keystone and managed servers: backups, rotations and an upgrade.
 	@$(ALL_RELEASES_TEST) -run TestFleet $(TESTFLAGS)
 e2e-drivers: real-assets e2e-operator ## Backends of type Driver, host access, and backups on S3 and Swift.

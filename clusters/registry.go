@@ -35,6 +35,7 @@ const (
 	eventConnected    = "ClusterConnected"
 	eventUnreachable  = "ClusterUnreachable"
 	eventRefused      = "ClusterRefused"
+	eventUnknownKeys  = "ClusterHasUnknownKeys"
 	eventDisconnected = "ClusterDisconnected"
 )
 
@@ -360,6 +361,9 @@ func (r *Registry) publish(name string, old, now *remote.Status, shown []metav1.
 	log, before, parsed := r.opts.Logger.WithValues("cluster", name), old.Registration, now.Registration
 	if parsed.Ignored.Name != "" && before.Ignored.UID != parsed.Ignored.UID && shown == nil {
 		r.record(parsed.Ignored, corev1.EventTypeWarning, eventRefused, "NameTaken", "The "+parsed.ObjectName()+" registers a cluster with the same name and takes precedence")
+	}
+	if warning := parsed.UnknownKeysWarning(); warning != "" && warning != before.UnknownKeysWarning() && shown == nil {
+		r.record(parsed.Ref, corev1.EventTypeWarning, eventUnknownKeys, "UnknownKeys", warning)
 	}
 	switch refusal := parsed.Refusal; {
 	case refusal != nil && (before.Refusal == nil || *before.Refusal != *refusal || before.Ref.UID != parsed.Ref.UID):

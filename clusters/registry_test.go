@@ -289,7 +289,7 @@ func TestRegistration_NamesTheKeysThatItIgnores(t *testing.T) {
 	f := newFleet(t)
 	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{"allowedNamespace": "openstack"})
 	tc := f.shows("edge", v1alpha1.ConditionAccepted, v1alpha1.ReasonAccepted)
-	if c := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionAccepted); !strings.HasSuffix(c.Message, "ignores them: allowedNamespace") {
+	if c := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionAccepted); !strings.Contains(c.Message, "ignores them: allowedNamespace; correct or remove them, because") {
 		t.Errorf("the condition says %q", c.Message)
 	}
 }

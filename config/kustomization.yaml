@@ -14,6 +14,7 @@ resources:
 - rbac/hub-workloads.yaml
 - rbac/leader-election.yaml
 - rbac/role.yaml
+- registration-warnings/policy.yaml
 - target-access/20-roles.yaml
 - webhook/manifests.yaml
 - webhook/role.yaml

@@ -5,6 +5,7 @@ package admission
 
 import (
 	"maps"
+	"net/netip"
 	"net/url"
 	"path"
 	"reflect"
@@ -95,7 +96,12 @@ func sameServer(a, b v1alpha1.ServerURL) bool {
 
 // exportOf returns one spelling of an export. It ends with a slash.
 func exportOf(n v1alpha1.NFSExportSpec) string {
-	return strings.ToLower(strings.TrimSuffix(n.Server, ".")) + ":" + strings.TrimSuffix(path.Clean(n.Path), "/") + "/"
+	n.Server = strings.ToLower(strings.TrimSuffix(n.Server, "."))
+	if address, err := netip.ParseAddr(n.Server); err == nil {
+		n.Server = address.String()
+	}
+	n.Path = strings.TrimSuffix(path.Clean(n.Path), "/") + "/"
+	return n.Export()
 }
 
 func exportsOf(spec *v1alpha1.CinderBackendSpec) (exports []string) {
@@ -107,7 +113,7 @@ func exportsOf(spec *v1alpha1.CinderBackendSpec) (exports []string) {
 
 func shareAMonitor(a, b v1alpha1.RBDPoolSpec) bool {
 	host := func(monitor v1alpha1.CephHost) string {
-		name, _, _ := strings.Cut(monitor.Addresses()[0], ":")
+		name, _ := v1alpha1.SplitCephAddress(monitor.Addresses()[0])
 		return strings.ToLower(name)
 	}
 	return slices.ContainsFunc(a.Monitors, func(first v1alpha1.CephHost) bool {

@@ -126,6 +126,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.volumeTypes(path.Child("volumeTypes"), spec)
 	c.purge(path.Child("dbPurge"), spec.DBPurge)
 	c.gateway(path.Child("gateway"), spec)
+	c.apiService(path.Child("api", "service"), spec)
 	c.disruptions(path.Child("podDisruptionBudget"), spec)
 	c.networkPolicy(path.Child("networkPolicy"), spec.NetworkPolicy)
 	c.autoscaling(path.Child("autoscaling"), spec)

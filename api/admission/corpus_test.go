@@ -122,7 +122,7 @@ func onlyInSchema(expected string) bool {
 	if regexp.MustCompile(`^spec\.(coordination|replicas|names|nameTemplates|availabilityZone|nfs\.snapshots|nfs\.additionalExports)\b`).MatchString(expected) {
 		return true
 	}
-	if regexp.MustCompile(`^spec\.(volumeTypes|defaultVolumeType|registration|notifications|api\.tls|api\.auditLog|internalTenant(:|\.projectName))`).MatchString(expected) {
+	if regexp.MustCompile(`^spec\.(volumeTypes|defaultVolumeType|registration|notifications|api\.tls|api\.service|api\.auditLog|internalTenant(:|\.projectName))`).MatchString(expected) {
 		return true
 	}
 	blocks := slices.Concat(new(v1alpha1.CinderBackendSpec).StorageBlocks(), new(v1alpha1.CinderBackupBackendSpec).StorageBlocks())

@@ -34,6 +34,7 @@ func (c *check) storageType(path *field.Path, typ, before string, blocks v1alpha
 
 func (c *check) nfs(path *field.Path, n v1alpha1.NFSExportSpec) {
 	c.required(path.Child("server"), n.Server, 0, patternNFSServer)
+	c.ipv6(path.Child("server"), n.Server)
 	if n.Path == "" {
 		c.errs = append(c.errs, field.Required(path.Child("path"), ""))
 	}
@@ -75,13 +76,21 @@ func (c *check) monitors(path *field.Path, monitors []v1alpha1.CephHost) {
 		at := path.Index(i)
 		c.required(at, string(monitor), maxNameLength, patternMonitor)
 		c.noControl(at, string(monitor), string(monitor))
-		if slices.ContainsFunc(monitor.Addresses(), func(address string) bool {
-			_, text, named := strings.Cut(address, ":")
-			port, err := strconv.ParseUint(text, 10, 16)
-			return named && (err != nil || port == 0)
-		}) {
-			c.invalid(at, monitor, "the port must be between 1 and 65535")
+		for _, address := range monitor.Addresses() {
+			host, port := v1alpha1.SplitCephAddress(address)
+			if number, err := strconv.ParseUint(port, 10, 16); port != "" && (err != nil || number == 0) {
+				c.invalid(at, monitor, "the port must be between 1 and 65535")
+				break
+			}
+			c.ipv6(at, host)
 		}
+	}
+}
+
+// ipv6 refuses a host that only looks like an IPv6 address. The schema cannot parse one.
+func (c *check) ipv6(path *field.Path, host string) {
+	if _, err := netip.ParseAddr(host); err != nil && strings.Contains(host, ":") && patternNFSServer.MatchString(host) {
+		c.invalid(path, host, "must be a valid IPv6 address, such as 2001:db8::1")
 	}
 }
 
@@ -97,10 +106,10 @@ func (c *check) networks(path *field.Path, networks []v1alpha1.IPv4CIDR) {
 
 func (c *check) network(path *field.Path, network v1alpha1.IPv4CIDR) {
 	text := string(network)
-	c.required(path, text, maxNameLength, patternIPv4CIDR)
+	c.required(path, text, maxNameLength, patternCIDR)
 	prefix, err := netip.ParsePrefix(text)
-	if err != nil || !prefix.Addr().Is4() || prefix.Masked().String() != text {
-		c.invalid(path, text, "must be an IPv4 CIDR in its canonical form, with the host bits zero")
+	if err != nil || prefix.Addr().Is4In6() || prefix.Masked().String() != text {
+		c.invalid(path, text, "must be a CIDR in its canonical form, with the host bits zero")
 	}
 }
 

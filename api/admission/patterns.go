@@ -46,8 +46,8 @@ var (
 		"must be one server on one line, such as memcached.example.org:11211")
 	patternEndpoint = newPattern(`^\s*https?://`,
 		"must be a URL that starts with http:// or https://")
-	patternNFSServer = newPattern(`^[A-Za-z0-9.-]+$`,
-		"must be a host name or an IPv4 address, without port, path and white space; IPv6 is not supported")
+	patternNFSServer = newPattern(`^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$`,
+		"must be a host name or an IP address, without brackets, port, path and white space")
 	patternNFSPath = newPattern(`^/[!-~]*$`,
 		"must be an absolute path in printable ASCII without white space, such as /exports/cinder")
 	patternMountOptions = newPattern(`^[^\n\r]*$`,
@@ -56,12 +56,12 @@ var (
 		"must consist of letters, digits, dots, underscores and hyphens, without white space")
 	patternCephCluster = newPattern(`^[A-Za-z0-9_-]+$`,
 		"must consist of letters, digits, underscores and hyphens, such as ceph")
-	patternMonitor = newPattern(`^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$`,
-		"must be one monitor: a host name or an IPv4 address with an optional port, or an address as Ceph prints it, in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]; IPv6 is not supported")
-	patternIPv4CIDR = newPattern(`^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$`,
-		"must be one IPv4 network with its prefix length, such as 192.0.2.0/24; IPv6 is not supported")
-	patternServerURL = newPattern(`^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$`,
-		"must be http:// or https://, a host name or an IPv4 address, and an optional port and path, such as https://storage.example.org:8443")
+	patternMonitor = newPattern(`^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$`,
+		"must be one monitor: a host name or an IP address with an optional port, such as [2001:db8::1]:3300, or an address as Ceph prints it, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]; brackets need quotes")
+	patternCIDR = newPattern(`^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$`,
+		"must be one network with its prefix length, such as 192.0.2.0/24 or 2001:db8::/64")
+	patternServerURL = newPattern(`^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$`,
+		"must be http:// or https://, a host name or an IP address, and an optional port and path, such as https://storage.example.org:8443")
 	patternUUID = newPattern(`^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$`,
 		"must be a UUID with its four hyphens, such as 457eb676-33da-42ec-9a8c-9293d545c337")
 	patternCorrection = newPattern(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`,

@@ -74,7 +74,7 @@ func TestPatterns_AreSaidInTheSameWordsBySchemasAndWebhooks(t *testing.T) {
 	for _, p := range []*pattern{
 		patternRelease, patternRepository, patternTag, patternDigest, patternSubdomain, patternOptionalName, patternDataKey,
 		patternHost, patternDatabase, patternStorageSize, patternOneLine, patternEndpoint, patternNFSServer, patternNFSPath,
-		patternMountOptions, patternCephName, patternCephCluster, patternMonitor, patternIPv4CIDR, patternUUID, patternServerURL,
+		patternMountOptions, patternCephName, patternCephCluster, patternMonitor, patternCIDR, patternUUID, patternServerURL,
 		patternCorrection,
 	} {
 		words[p.String()], unused[p.String()] = p.words, true

@@ -26,6 +26,8 @@ const (
 	CauseDatabaseUnreachable Cause = "DatabaseUnreachable"
 	// CauseDatabaseTerminating means that a deleted Cinder waits for the deletion of its MariaDB objects.
 	CauseDatabaseTerminating Cause = "DatabaseTerminating"
+	// CauseWorkFinishing means that a volume service restarts, and that its old pod still finishes its work.
+	CauseWorkFinishing Cause = "WorkFinishing"
 )
 
 // ConditionCause is the cause of a condition that is not True.
@@ -35,7 +37,8 @@ type ConditionCause struct {
 	Condition string `json:"condition"`
 
 	// cause is NamespaceMissing, NamespaceTerminating, AnotherCluster,
-	// SecretMissing, ChildMissing, DatabaseUnreachable or DatabaseTerminating.
+	// SecretMissing, ChildMissing, DatabaseUnreachable, DatabaseTerminating or
+	// WorkFinishing.
 	// +required
 	Cause Cause `json:"cause"`
 }

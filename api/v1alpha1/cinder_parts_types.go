@@ -21,6 +21,10 @@ type APISpec struct {
 	// +optional
 	ServiceTokenRolesRequired bool `json:"serviceTokenRolesRequired,omitempty"`
 
+	// service configures the Service.
+	// +optional
+	Service *APIServiceSpec `json:"service,omitempty"`
+
 	// tls makes the API pods serve HTTPS instead of HTTP, on the same port.
 	// +optional
 	TLS *APITLSSpec `json:"tls,omitempty"`

@@ -153,6 +153,10 @@ func Corrections() []Correction {
 			Risk: "A request that the NFS driver cannot serve ends in a status of error, also for an attached volume.",
 		},
 		{
+			Name: "memcached-ipv6", Components: []Component{ComponentAPI},
+			Risk: "The API cannot reach a memcached on IPv6, and asks Keystone about each request or fails.",
+		},
+		{
 			Name: "notification-queue", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume, ComponentBackup},
 			Risk: "While the bus for notifications is down, each operation waits for it, and its notifications are lost.",
 		},

@@ -141,10 +141,10 @@ type DriverExport struct {
 	// The fields are those of NFSExportSpec. In a list, the API server needs their maximum lengths to
 	// accept the cost of their rules.
 
-	// server is the NFS server's name or IPv4 address.
+	// server is the NFS server's name or IP address, without brackets.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[A-Za-z0-9.-]+$')`,message="must be a host name or an IPv4 address, without port, path and white space; IPv6 is not supported"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')`,message="must be a host name or an IP address, without brackets, port, path and white space"
 	Server string `json:"server"`
 
 	// path is the exported path: absolute, in printable ASCII without spaces, and at
@@ -163,7 +163,7 @@ type DriverExport struct {
 
 // DriverEgress allows TCP connections to a network.
 type DriverEgress struct {
-	// cidr is an IPv4 network with the host bits zero, such as 192.0.2.10/32.
+	// cidr is a network with the host bits zero, such as 192.0.2.10/32.
 	// +required
 	CIDR IPv4CIDR `json:"cidr"`
 
@@ -183,10 +183,10 @@ type DriverEgress struct {
 
 // DriverProbe is a TCP address.
 type DriverProbe struct {
-	// host is a host name or an IPv4 address.
+	// host is a host name or an IP address.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[A-Za-z0-9.-]+$')`,message="must be a host name or an IPv4 address, without port, path and white space; IPv6 is not supported"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')`,message="must be a host name or an IP address, without brackets, port, path and white space"
 	Host string `json:"host"`
 
 	// port is the TCP port.

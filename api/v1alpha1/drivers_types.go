@@ -4,17 +4,19 @@
 package v1alpha1
 
 import (
+	"net"
+	"regexp"
 	"slices"
 	"strings"
 )
 
 // NFSExportSpec names an NFS export and how it is mounted.
 type NFSExportSpec struct {
-	// server is the NFS server's name or IPv4 address.
+	// server is the NFS server's name or IP address, without brackets.
 	// +required
 	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9.-]+$`
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[A-Za-z0-9.-]+$')`,message="must be a host name or an IPv4 address, without port, path and white space; IPv6 is not supported"
+	// +kubebuilder:validation:Pattern=`^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$`
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')`,message="must be a host name or an IP address, without brackets, port, path and white space"
 	Server string `json:"server"`
 
 	// path is the exported path: absolute, in printable ASCII without spaces. If
@@ -35,40 +37,58 @@ type NFSExportSpec struct {
 	MountOptions string `json:"mountOptions,omitempty"`
 }
 
-// CephHost is a monitor's address: a host name or an IPv4 address with an
+// CephHost is a monitor's address: a host name or an IP address with an
 // optional :port, or an address as "ceph mon dump" prints it.
 //
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=253
-// +kubebuilder:validation:Pattern=`^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$`
-// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$')`,message="must be one monitor: a host name or an IPv4 address with an optional port, or an address as Ceph prints it, in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]; IPv6 is not supported"
+// +kubebuilder:validation:Pattern=`^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$`
+// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$')`,message="must be one monitor: a host name or an IP address with an optional port, such as [2001:db8::1]:3300, or an address as Ceph prints it, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]; brackets need quotes"
 type CephHost string
+
+// printedAddress matches an address with the protocol or the nonce that Ceph prints around it.
+var printedAddress = regexp.MustCompile(`^(?:v[12]:)?(.*:[0-9]+)(?:/[0-9]+)?$`)
 
 // Addresses returns the addresses of the monitor, each as a host with an optional :port.
 func (h CephHost) Addresses() []string {
-	addresses := strings.Split(strings.Trim(string(h), "[]"), ",")
+	list := string(h)
+	if strings.HasPrefix(list, "[v") {
+		list = strings.TrimSuffix(list[1:], "]")
+	}
+	addresses := strings.Split(list, ",")
 	for i, address := range addresses {
-		if strings.Count(address, ":") == 2 && (strings.HasPrefix(address, "v1:") || strings.HasPrefix(address, "v2:")) {
-			address = address[len("v1:"):]
+		if parts := printedAddress.FindStringSubmatch(address); parts != nil {
+			addresses[i] = parts[1]
 		}
-		addresses[i], _, _ = strings.Cut(address, "/")
 	}
 	return addresses
+}
+
+// SplitCephAddress splits a result of CephHost.Addresses. The host has no brackets, and the port may be empty.
+func SplitCephAddress(address string) (host, port string) {
+	if host, port, err := net.SplitHostPort(address); err == nil {
+		return host, port
+	}
+	return strings.Trim(address, "[]"), ""
 }
 
 // MixesMonitorForms reports whether the pool has a monitor with a host name, and one in the form that
 // Ceph prints. Ceph cannot read such a list.
 func (r RBDPoolSpec) MixesMonitorForms() bool {
 	printed := func(h CephHost) bool { return h.Addresses()[0] != string(h) }
-	named := func(h CephHost) bool { return strings.Trim(h.Addresses()[0], "0123456789.:") != "" }
+	named := func(h CephHost) bool {
+		host, _ := SplitCephAddress(h.Addresses()[0])
+		return !strings.Contains(host, ":") && strings.Trim(host, "0123456789.") != ""
+	}
 	return slices.ContainsFunc(r.Monitors, printed) && slices.ContainsFunc(r.Monitors, named)
 }
 
-// IPv4CIDR is a network in its canonical form, such as 10.244.0.0/16.
+// IPv4CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
+// 2001:db8::/64.
 //
 // +kubebuilder:validation:MaxLength=253
-// +kubebuilder:validation:Pattern=`^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$`
-// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$')`,message="must be one IPv4 network with its prefix length, such as 192.0.2.0/24; IPv6 is not supported"
+// +kubebuilder:validation:Pattern=`^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$`
+// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$')`,message="must be one network with its prefix length, such as 192.0.2.0/24 or 2001:db8::/64"
 type IPv4CIDR string
 
 // RBDPoolSpec names a Ceph pool, the user that reads and writes it, and where
@@ -93,7 +113,7 @@ type RBDPoolSpec struct {
 	User string `json:"user"`
 
 	// monitors are the addresses of the cluster's monitors, each a host name or an
-	// IPv4 address with an optional :port. A bare address is tried on port 3300
+	// IP address with an optional :port, such as "[2001:db8::1]:3300". A bare address is tried on port 3300
 	// and then on port 6789. If none has a host name, you can also write them as Ceph
 	// prints them, such as "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]". At most 16.
 	// +required
@@ -102,7 +122,7 @@ type RBDPoolSpec struct {
 	// +kubebuilder:validation:MaxItems=16
 	Monitors []CephHost `json:"monitors"`
 
-	// networks are the IPv4 CIDRs of the monitors and the OSDs, with the host bits
+	// networks are the CIDRs of the monitors and the OSDs, with the host bits
 	// zero. The NetworkPolicy allows egress to them. They are required even
 	// without a NetworkPolicy, so that you can add one later. At most 16.
 	// +required

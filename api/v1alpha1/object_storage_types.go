@@ -12,8 +12,8 @@ import (
 // ServerURL is the URL of a server, without user name, password and query.
 //
 // +kubebuilder:validation:MaxLength=253
-// +kubebuilder:validation:Pattern=`^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$`
-// +kubebuilder:validation:XValidation:rule=`self.matches(r'^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')`,message="must be http:// or https://, a host name or an IPv4 address, and an optional port and path, such as https://storage.example.org:8443"
+// +kubebuilder:validation:Pattern=`^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$`
+// +kubebuilder:validation:XValidation:rule=`self.matches(r'^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')`,message="must be http:// or https://, a host name or an IP address, and an optional port and path, such as https://storage.example.org:8443"
 type ServerURL string
 
 // Port returns the TCP port of the server, or zero if the URL is invalid.

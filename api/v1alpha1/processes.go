@@ -4,6 +4,7 @@
 package v1alpha1
 
 import (
+	"net"
 	"slices"
 	"strings"
 	"unicode"
@@ -162,7 +163,7 @@ func deniedMountOption(option string) bool {
 
 // Export returns the export as server:path, which names it towards Cinder and decides its mount point.
 func (n NFSExportSpec) Export() string {
-	return n.Server + ":" + n.Path
+	return net.JoinHostPort(n.Server, n.Path) // an IPv6 address needs brackets
 }
 
 // EffectiveClusterName returns the Ceph cluster's name: ceph when unset.

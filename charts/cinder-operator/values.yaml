@@ -63,7 +63,7 @@ policies:
   enabled: false
   # -- Limits for all namespaces, as lists: `images`, `priorityClasses`, `nfsExports`, `cephMonitors`, `cephNetworks`, `egress`, `hostnames`.
   # An omitted list allows all values, and an empty list allows none. The lists `serviceAccounts`, `userAndGroupIDs`, `supplementalGroups`,
-  # `podLabels`, `podAnnotations`, `storageClasses`, `driverClasses` and `hostAccess` allow no value if they are omitted
+  # `podLabels`, `podAnnotations`, `serviceTypes`, `serviceAnnotations`, `storageClasses`, `driverClasses` and `hostAccess` allow no value if they are omitted
   limits: {}
   # -- Limits for individual namespaces, as `NAMESPACE: {images: [...]}`. Each list replaces the list with the same name in `limits`
   namespaceLimits: {}

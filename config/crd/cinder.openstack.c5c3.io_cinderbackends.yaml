@@ -710,15 +710,15 @@ spec:
                       description: DriverEgress allows TCP connections to a network.
                       properties:
                         cidr:
-                          description: cidr is an IPv4 network with the host bits
-                            zero, such as 192.0.2.10/32.
+                          description: cidr is a network with the host bits zero,
+                            such as 192.0.2.10/32.
                           maxLength: 253
-                          pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$
+                          pattern: ^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$
                           type: string
                           x-kubernetes-validations:
-                          - message: must be one IPv4 network with its prefix length,
-                              such as 192.0.2.0/24; IPv6 is not supported
-                            rule: self.matches(r'^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$')
+                          - message: must be one network with its prefix length, such
+                              as 192.0.2.0/24 or 2001:db8::/64
+                            rule: self.matches(r'^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$')
                         ports:
                           description: ports are TCP ports. Defaults to all of them.
                             At most 16.
@@ -766,13 +766,14 @@ spec:
                               white space, such as /exports/cinder
                             rule: self.matches(r'^/[!-~]*$')
                         server:
-                          description: server is the NFS server's name or IPv4 address.
+                          description: server is the NFS server's name or IP address,
+                            without brackets.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
-                          - message: must be a host name or an IPv4 address, without
-                              port, path and white space; IPv6 is not supported
-                            rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                          - message: must be a host name or an IP address, without
+                              brackets, port, path and white space
+                            rule: self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')
                       required:
                       - path
                       - server
@@ -1032,13 +1033,13 @@ spec:
                       stays ready if the array fails after the start of the driver.
                     properties:
                       host:
-                        description: host is a host name or an IPv4 address.
+                        description: host is a host name or an IP address.
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
-                        - message: must be a host name or an IPv4 address, without
-                            port, path and white space; IPv6 is not supported
-                          rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                        - message: must be a host name or an IP address, without brackets,
+                            port, path and white space
+                          rule: self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')
                       port:
                         description: port is the TCP port.
                         format: int32
@@ -1299,13 +1300,14 @@ spec:
                               white space, such as /exports/cinder
                             rule: self.matches(r'^/[!-~]*$')
                         server:
-                          description: server is the NFS server's name or IPv4 address.
+                          description: server is the NFS server's name or IP address,
+                            without brackets.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
-                          - message: must be a host name or an IPv4 address, without
-                              port, path and white space; IPv6 is not supported
-                            rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                          - message: must be a host name or an IP address, without
+                              brackets, port, path and white space
+                            rule: self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')
                       required:
                       - path
                       - server
@@ -1337,14 +1339,15 @@ spec:
                         white space, such as /exports/cinder
                       rule: self.matches(r'^/[!-~]*$')
                   server:
-                    description: server is the NFS server's name or IPv4 address.
+                    description: server is the NFS server's name or IP address, without
+                      brackets.
                     minLength: 1
-                    pattern: ^[A-Za-z0-9.-]+$
+                    pattern: ^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be a host name or an IPv4 address, without port,
-                        path and white space; IPv6 is not supported
-                      rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                    - message: must be a host name or an IP address, without brackets,
+                        port, path and white space
+                      rule: self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')
                   snapshots:
                     description: |-
                       snapshots allows snapshots of the volumes. While a volume has a snapshot, a backup
@@ -1394,42 +1397,43 @@ spec:
                   monitors:
                     description: |-
                       monitors are the addresses of the cluster's monitors, each a host name or an
-                      IPv4 address with an optional :port. A bare address is tried on port 3300
+                      IP address with an optional :port, such as "[2001:db8::1]:3300". A bare address is tried on port 3300
                       and then on port 6789. If none has a host name, you can also write them as Ceph
                       prints them, such as "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]". At most 16.
                     items:
                       description: |-
-                        CephHost is a monitor's address: a host name or an IPv4 address with an
+                        CephHost is a monitor's address: a host name or an IP address with an
                         optional :port, or an address as "ceph mon dump" prints it.
                       maxLength: 253
                       minLength: 1
-                      pattern: ^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$
+                      pattern: ^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be one monitor: a host name or an IPv4 address
-                          with an optional port, or an address as Ceph prints it,
-                          in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0];
-                          IPv6 is not supported'
-                        rule: self.matches(r'^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$')
+                      - message: 'must be one monitor: a host name or an IP address
+                          with an optional port, such as [2001:db8::1]:3300, or an
+                          address as Ceph prints it, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0];
+                          brackets need quotes'
+                        rule: self.matches(r'^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$')
                     maxItems: 16
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: atomic
                   networks:
                     description: |-
-                      networks are the IPv4 CIDRs of the monitors and the OSDs, with the host bits
+                      networks are the CIDRs of the monitors and the OSDs, with the host bits
                       zero. The NetworkPolicy allows egress to them. They are required even
                       without a NetworkPolicy, so that you can add one later. At most 16.
                     items:
-                      description: IPv4CIDR is a network in its canonical form, such
-                        as 10.244.0.0/16.
+                      description: |-
+                        IPv4CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
+                        2001:db8::/64.
                       maxLength: 253
-                      pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$
+                      pattern: ^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$
                       type: string
                       x-kubernetes-validations:
-                      - message: must be one IPv4 network with its prefix length,
-                          such as 192.0.2.0/24; IPv6 is not supported
-                        rule: self.matches(r'^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$')
+                      - message: must be one network with its prefix length, such
+                          as 192.0.2.0/24 or 2001:db8::/64
+                        rule: self.matches(r'^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$')
                     maxItems: 16
                     minItems: 1
                     type: array

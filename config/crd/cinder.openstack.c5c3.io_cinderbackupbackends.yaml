@@ -149,14 +149,15 @@ spec:
                         white space, such as /exports/cinder
                       rule: self.matches(r'^/[!-~]*$')
                   server:
-                    description: server is the NFS server's name or IPv4 address.
+                    description: server is the NFS server's name or IP address, without
+                      brackets.
                     minLength: 1
-                    pattern: ^[A-Za-z0-9.-]+$
+                    pattern: ^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be a host name or an IPv4 address, without port,
-                        path and white space; IPv6 is not supported
-                      rule: self.matches(r'^[A-Za-z0-9.-]+$')
+                    - message: must be a host name or an IP address, without brackets,
+                        port, path and white space
+                      rule: self.matches(r'^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$')
                 required:
                 - path
                 - server
@@ -200,42 +201,43 @@ spec:
                   monitors:
                     description: |-
                       monitors are the addresses of the cluster's monitors, each a host name or an
-                      IPv4 address with an optional :port. A bare address is tried on port 3300
+                      IP address with an optional :port, such as "[2001:db8::1]:3300". A bare address is tried on port 3300
                       and then on port 6789. If none has a host name, you can also write them as Ceph
                       prints them, such as "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0]". At most 16.
                     items:
                       description: |-
-                        CephHost is a monitor's address: a host name or an IPv4 address with an
+                        CephHost is a monitor's address: a host name or an IP address with an
                         optional :port, or an address as "ceph mon dump" prints it.
                       maxLength: 253
                       minLength: 1
-                      pattern: ^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$
+                      pattern: ^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be one monitor: a host name or an IPv4 address
-                          with an optional port, or an address as Ceph prints it,
-                          in quotes, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0];
-                          IPv6 is not supported'
-                        rule: self.matches(r'^([A-Za-z0-9.-]+(:[0-9]{1,5})?|(v[12]:)?[0-9.]+:[0-9]{1,5}(/[0-9]+)?|\[v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?(,v[12]:[0-9.]+:[0-9]{1,5}(/[0-9]+)?)?\])$')
+                      - message: 'must be one monitor: a host name or an IP address
+                          with an optional port, such as [2001:db8::1]:3300, or an
+                          address as Ceph prints it, such as [v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0];
+                          brackets need quotes'
+                        rule: self.matches(r'^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$')
                     maxItems: 16
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: atomic
                   networks:
                     description: |-
-                      networks are the IPv4 CIDRs of the monitors and the OSDs, with the host bits
+                      networks are the CIDRs of the monitors and the OSDs, with the host bits
                       zero. The NetworkPolicy allows egress to them. They are required even
                       without a NetworkPolicy, so that you can add one later. At most 16.
                     items:
-                      description: IPv4CIDR is a network in its canonical form, such
-                        as 10.244.0.0/16.
+                      description: |-
+                        IPv4CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
+                        2001:db8::/64.
                       maxLength: 253
-                      pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$
+                      pattern: ^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$
                       type: string
                       x-kubernetes-validations:
-                      - message: must be one IPv4 network with its prefix length,
-                          such as 192.0.2.0/24; IPv6 is not supported
-                        rule: self.matches(r'^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$')
+                      - message: must be one network with its prefix length, such
+                          as 192.0.2.0/24 or 2001:db8::/64
+                        rule: self.matches(r'^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$')
                     maxItems: 16
                     minItems: 1
                     type: array
@@ -341,12 +343,12 @@ spec:
                       https://s3.example.org. If you change it to another server, Cinder cannot
                       find the existing backups.
                     maxLength: 253
-                    pattern: ^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$
+                    pattern: ^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be http:// or https://, a host name or an IPv4
-                        address, and an optional port and path, such as https://storage.example.org:8443
-                      rule: self.matches(r'^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')
+                    - message: must be http:// or https://, a host name or an IP address,
+                        and an optional port and path, such as https://storage.example.org:8443
+                      rule: self.matches(r'^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')
                   region:
                     description: region is the region for which requests are signed.
                       Defaults to us-east-1.
@@ -369,12 +371,12 @@ spec:
                   authURL:
                     description: authURL is the URL of Keystone, such as https://keystone.example.org/v3.
                     maxLength: 253
-                    pattern: ^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$
+                    pattern: ^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$
                     type: string
                     x-kubernetes-validations:
-                    - message: must be http:// or https://, a host name or an IPv4
-                        address, and an optional port and path, such as https://storage.example.org:8443
-                      rule: self.matches(r'^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')
+                    - message: must be http:// or https://, a host name or an IP address,
+                        and an optional port and path, such as https://storage.example.org:8443
+                      rule: self.matches(r'^https?://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$')
                   caBundleSecretRef:
                     description: |-
                       caBundleSecretRef names a Secret with the certificate authorities of both

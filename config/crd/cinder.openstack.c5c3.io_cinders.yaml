@@ -869,6 +869,55 @@ spec:
                         - updateMode
                         type: object
                     type: object
+                  service:
+                    description: service configures the Service.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          annotations are added to the Service, for example for a load balancer or for
+                          an issuer of certificates. Keys of c5c3.io are ignored.
+                        type: object
+                      ipFamilyPolicy:
+                        description: ipFamilyPolicy is SingleStack or PreferDualStack.
+                          Defaults to PreferDualStack.
+                        enum:
+                        - SingleStack
+                        - PreferDualStack
+                        type: string
+                      loadBalancerSourceRanges:
+                        description: |-
+                          loadBalancerSourceRanges are the networks of the clients that the load balancer
+                          admits. Defaults to all clients. At most 64.
+                        items:
+                          description: |-
+                            IPv4CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
+                            2001:db8::/64.
+                          maxLength: 253
+                          pattern: ^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be one network with its prefix length, such
+                              as 192.0.2.0/24 or 2001:db8::/64
+                            rule: self.matches(r'^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$')
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      type:
+                        description: |-
+                          type is ClusterIP or LoadBalancer. LoadBalancer requires keystoneEndpoint, and
+                          opens the port of the API in the NetworkPolicy to all sources. Defaults to ClusterIP.
+                        enum:
+                        - ClusterIP
+                        - LoadBalancer
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .loadBalancerSourceRanges
+                      message: requires type LoadBalancer
+                      rule: '!has(self.loadBalancerSourceRanges) || self.?type.orValue(''ClusterIP'')
+                        == ''LoadBalancer'''
                   serviceTokenRolesRequired:
                     description: |-
                       serviceTokenRolesRequired makes the API refuse a request whose service token
@@ -6156,6 +6205,11 @@ spec:
               message: requires keystoneEndpoint; without Keystone, set projectID
                 and userID
               rule: '!self.?internalTenant.?projectName.hasValue() || has(self.keystoneEndpoint)'
+            - fieldPath: .api.service.type
+              message: 'LoadBalancer requires keystoneEndpoint: without it the API
+                would be published without authentication'
+              rule: self.?api.?service.?type.orValue('ClusterIP') != 'LoadBalancer'
+                || has(self.keystoneEndpoint)
             - fieldPath: .api.auditLog
               message: requires keystoneEndpoint, because the log names the user
               rule: '!self.?api.?auditLog.hasValue() || has(self.keystoneEndpoint)'
@@ -6198,7 +6252,8 @@ spec:
                     cause:
                       description: |-
                         cause is NamespaceMissing, NamespaceTerminating, AnotherCluster,
-                        SecretMissing, ChildMissing, DatabaseUnreachable or DatabaseTerminating.
+                        SecretMissing, ChildMissing, DatabaseUnreachable, DatabaseTerminating or
+                        WorkFinishing.
                       type: string
                     condition:
                       description: condition is the type of the condition.

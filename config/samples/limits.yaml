@@ -22,13 +22,16 @@ data:
   egress: 10.0.0.0/8 fd00::/8 monitoring
   # Host names of gateways, with or without a path.
   hostnames: "*.storage.example.org api.example.org/volume"
-  # Each of these seven lists permits nothing if it is left out.
+  # Each of the following lists permits nothing if it is left out.
   serviceAccounts: cinder
   userAndGroupIDs: Fixed
   supplementalGroups: "165"
   # Keys with any value, keys with one value, and all keys with a prefix.
   podLabels: team sidecar.istio.io/inject=false
   podAnnotations: monitoring.example.org/*
+  serviceAnnotations: service.beta.openshift.io/serving-cert-secret-name=cinder-api-tls
+  # ClusterIP is always permitted. The other type is LoadBalancer.
+  serviceTypes: ClusterIP
   storageClasses: scratch
   driverClasses: cinder.volume.drivers.netapp.common.NetAppDriver
   # Only "*" permits spec.driver.hostAccess.

@@ -5,8 +5,9 @@ package cinder
 
 import (
 	"context"
-	"crypto/tls"
 	"fmt"
+	"net/url"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -17,7 +18,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render/network"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -38,53 +39,76 @@ func reconcileAPICertificate(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	if message != "" {
 		return keepAPICertificate(ctx, p, message)
 	}
-	data, err := readAPICertificate(p, secret.Data)
+	mounted, err := mountedAPICertificate(ctx, p)
 	if err != nil {
-		return keepAPICertificate(ctx, p,
-			fmt.Sprintf("Secret %s/%s of spec.api.tls on %s is unusable: %s; correct or renew it", secret.Namespace, secret.Name, p.Target, err))
+		return ctrl.Result{}, err
 	}
+	next, err := parseAPICertificate(secret.Data)
+	if err == nil && p.Now().After(next.leaf.NotAfter) {
+		err = fmt.Errorf("the certificate has expired at %s", next.leaf.NotAfter.Format(time.RFC3339))
+	}
+	unusable := fmt.Sprintf("Secret %s/%s of spec.api.tls on %s is unusable", secret.Namespace, secret.Name, p.Target)
+	if err != nil {
+		return keepAPICertificate(ctx, p, fmt.Sprintf("%s: %s; correct or renew it", unusable, err))
+	}
+	if err := next.checkAsSuccessor(mounted.Data, apiNames(p.Cinder), p.Now()); err != nil {
+		return keepAPICertificate(ctx, p, fmt.Sprintf("%s: %s; correct it, or delete Secret %s to use it anyway", unusable, err, mounted.Name))
+	}
+	p.Facts.APICertificate, p.Facts.APIAuthority = next.leaf, next.authority
 	if p.Cinder.Paused() {
 		return ctrl.Result{}, nil
 	}
-	if p.Facts.APICertificateName, err = p.ApplyRevision(ctx, base, pass.DerivedSecret(p.Cinder, base, data)); err != nil {
+	if p.Facts.APICertificateName, err = p.ApplyRevision(ctx, base, pass.DerivedSecret(p.Cinder, base, next.data)); err != nil {
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{}, p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, p.Facts.APICertificateName)
 }
 
+// mountedAPICertificate returns the copy that the API pods have. Its name is empty if they have none, and it has no data
+// if somebody has deleted it.
+func mountedAPICertificate(ctx context.Context, p *pass.Pass) (*corev1.Secret, error) {
+	live := &appsv1.Deployment{}
+	if err := p.Scope.GetShared(ctx, p.Cinder.Name, live); err != nil {
+		return &corev1.Secret{}, client.IgnoreNotFound(err)
+	}
+	secret := &corev1.Secret{}
+	if secret.Name = workload.MountedAPICertificate(live.Spec.Template); secret.Name == "" {
+		return secret, nil
+	}
+	return secret, client.IgnoreNotFound(p.Scope.GetShared(ctx, secret.Name, secret))
+}
+
 // keepAPICertificate lets the pass go on with the certificate that the pods have, so that they still get other credentials.
 func keepAPICertificate(ctx context.Context, p *pass.Pass, problem string) (ctrl.Result, error) {
-	live := &appsv1.Deployment{}
-	if err := p.Scope.GetShared(ctx, p.Cinder.Name, live); client.IgnoreNotFound(err) != nil {
+	mounted, err := mountedAPICertificate(ctx, p)
+	switch {
+	case err != nil:
 		return ctrl.Result{}, err
-	}
-	p.Facts.APICertificateName = workload.MountedAPICertificate(live.Spec.Template)
-	if p.Facts.APICertificateName == "" || p.Cinder.Paused() {
+	case p.Cinder.Paused():
+		return p.WaitForSecrets(v1alpha1.ReasonWaitingForCertificate, problem)
+	case mounted.Name == "":
+		// Some issuers act on an annotation of the Service.
+		if _, err := applyAPIService(ctx, p); err != nil {
+			return ctrl.Result{}, err
+		}
 		return p.WaitForSecrets(v1alpha1.ReasonWaitingForCertificate, problem)
 	}
+	p.Facts.APICertificateName = mounted.Name
 	p.Facts.CertificateProblem = problem + "; the API keeps its last certificate"
+	p.PollAfter(p.Intervals.SecretPolling) // time alone can make a certificate valid
 	return ctrl.Result{}, nil
 }
 
-// readAPICertificate notes the certificate and its authority in the facts, and returns the data of the copy.
-func readAPICertificate(p *pass.Pass, data map[string][]byte) (map[string][]byte, error) {
-	certificate, key := data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey]
-	pair, err := tls.X509KeyPair(certificate, key)
-	if err != nil {
-		return nil, err
-	}
-	// No probe verifies the certificate, so only this check tells that clients fail.
-	if p.Now().After(pair.Leaf.NotAfter) {
-		return nil, fmt.Errorf("the certificate has expired at %s", pair.Leaf.NotAfter.Format(time.RFC3339))
-	}
-	p.Facts.APICertificate = pair.Leaf
-	if authority := data[v1alpha1.DefaultCABundleKey]; len(authority) > 0 {
-		if p.Facts.APIAuthority, err = conf.CABundle(string(authority)); err != nil {
-			return nil, fmt.Errorf("the key %q: %w", v1alpha1.DefaultCABundleKey, err)
+// apiNames returns the host names under which the operator knows the API.
+func apiNames(cr *v1alpha1.Cinder) []string {
+	service := network.ServiceHost(cr)
+	names := []string{service, strings.TrimSuffix(service, ".cluster.local")}
+	if catalog := cr.Spec.Registration; catalog != nil {
+		for _, address := range []v1alpha1.CatalogURL{catalog.PublicURL, catalog.InternalURL} {
+			if parsed, err := url.Parse(string(address)); err == nil && parsed.Host != "" {
+				names = append(names, parsed.Hostname())
+			}
 		}
 	}
-	chain, err := conf.CABundle(string(certificate))
-	return map[string][]byte{
-		corev1.TLSCertKey: certificate, corev1.TLSPrivateKeyKey: key, render.KeyTrustedCertificates: []byte(chain + p.Facts.APIAuthority),
-	}, err
+	return names
 }

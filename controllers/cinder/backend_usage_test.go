@@ -39,6 +39,7 @@ func (f *fixture) failJob(name, reason, message string, at time.Time) *batchv1.J
 			Type: typ, Status: corev1.ConditionTrue, LastTransitionTime: now, Reason: reason, Message: "by the test",
 		})
 	}
+	job.ResourceVersion = "" // the operator may write the spec meanwhile
 	if err := f.children.Status().Update(f.Context(), &job); err != nil {
 		f.Fatalf("end Job %s: %v", name, err)
 	}

@@ -157,7 +157,11 @@ func TestScripts_AStaleCacheDropsNoKey(t *testing.T) {
 
 func TestScripts_OldKeysThatNoTemplateNamesMakeRoom(t *testing.T) {
 	f := newScriptsFixture(t)
-	large := strings.Repeat("#", 380<<10)
+	room := 1000 << 10
+	for _, content := range scripts.ConfigMap(f.get()).Data {
+		room -= len(content)
+	}
+	large := strings.Repeat("#", room/2)
 	earlier := f.earlierFacts(map[string]string{"backend-usage": large, "health": large})
 	// The rollout does not end, so both files may be in use.
 	f.apply(workload.Scheduler(f.get(), earlier))

@@ -46,7 +46,9 @@ func (f *fixture) awaitNetworks(name, want string) {
 		var networks []string
 		for _, rule := range policy.Spec.Egress {
 			for _, to := range rule.To {
-				networks = append(networks, to.IPBlock.CIDR)
+				if to.IPBlock != nil {
+					networks = append(networks, to.IPBlock.CIDR)
+				}
 			}
 		}
 		if got := fmt.Sprint(networks); got != want {

@@ -342,6 +342,7 @@ func (f *fixture) endJobAt(name string, ok bool, now metav1.Time) *batchv1.Job {
 			{Type: batchv1.JobFailed, Status: corev1.ConditionTrue, LastTransitionTime: now, Reason: batchv1.JobReasonBackoffLimitExceeded, Message: "too many pods failed"},
 		}
 	}
+	job.ResourceVersion = "" // the operator may write the spec meanwhile
 	if err := f.children.Status().Update(f.Context(), &job); err != nil {
 		f.Fatalf("end Job %s: %v", name, err)
 	}

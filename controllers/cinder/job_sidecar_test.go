@@ -113,3 +113,39 @@ func TestSidecar_OfAPurgeIsNamed(t *testing.T) {
 	f.endJob("purge-2", false)
 	f.awaitSays(typ, metav1.ConditionFalse, failed, "Job purge-2 failed", "mesh-proxy")
 }
+
+func TestJobs_WaitForAnEvictedPodThatStillRuns(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.cinder()
+	typ, reason := v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncInProgress
+	var job batchv1.Job
+	f.awaitChild(&job, "cinder-db-sync")
+	pod := f.runWithSidecar(&job, containerRuns)
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue}}
+	f.setStatus(pod)
+	if err := f.children.Delete(t.Context(), pod); err != nil {
+		t.Fatal(err)
+	}
+	job.Status.Active, job.Status.Terminating = 0, ptr.To[int32](1)
+	f.setStatus(&job)
+	f.awaitSays(typ, metav1.ConditionFalse, reason, "an old pod is terminating")
+	f.labelJobs("no")
+	f.awaitSays(typ, metav1.ConditionFalse, reason, "still runs")
+}
+
+func TestJobs_AreCreatedAnewAfterAnEviction(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.cinder()
+	var job batchv1.Job
+	f.awaitChild(&job, "cinder-db-sync")
+	job.Status.StartTime, job.Status.Active = ptr.To(metav1.NewTime(time.Now().Add(-time.Hour))), 1
+	f.setStatus(&job)
+	f.event(&job, "Job", "SuccessfulCreate", "Created pod")
+	job.Status.Active = 0
+	f.setStatus(&job)
+	f.awaitNewJob(job.Name, job.UID)
+}

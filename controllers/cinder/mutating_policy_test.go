@@ -36,14 +36,24 @@ func (f *fixture) mutateWorkloads() {
 			Operations: operations, Rule: admissionv1.Rule{APIGroups: []string{group}, APIVersions: []string{"v1"}, Resources: []string{resource}},
 		}}
 	}
+	rules := []admissionv1.NamedRuleWithOperations{rule("apps", "deployments", admissionv1.Create, admissionv1.Update), rule("batch", "jobs", admissionv1.Create)}
+	f.mutate(rules, func(job *batchv1.Job) bool {
+		containers := job.Spec.Template.Spec.Containers
+		return len(containers) == 2 && containers[1].Image == mirroredOld
+	}, mirrorImage, injectProxy)
+}
+
+// mutate gives the namespace a mutating policy, and waits until a new Job shows it.
+func (f *fixture) mutate(rules []admissionv1.NamedRuleWithOperations, isMutated func(*batchv1.Job) bool, patches ...string) {
+	f.Helper()
 	policy := &admissionv1.MutatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: f.ns}, Spec: admissionv1.MutatingAdmissionPolicySpec{
 		MatchConstraints: &admissionv1.MatchResources{
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.ns}},
-			ResourceRules:     []admissionv1.NamedRuleWithOperations{rule("apps", "deployments", admissionv1.Create, admissionv1.Update), rule("batch", "jobs", admissionv1.Create)},
+			ResourceRules:     rules,
 		},
 		ReinvocationPolicy: admissionv1.NeverReinvocationPolicy,
 	}}
-	for _, expression := range []string{mirrorImage, injectProxy} {
+	for _, expression := range patches {
 		policy.Spec.Mutations = append(policy.Spec.Mutations, admissionv1.Mutation{PatchType: admissionv1.PatchTypeJSONPatch, JSONPatch: &admissionv1.JSONPatch{Expression: expression}})
 	}
 	f.create(f.children, policy)
@@ -56,8 +66,8 @@ func (f *fixture) mutateWorkloads() {
 		if err := f.children.Create(ctx, job, client.DryRunAll); err != nil {
 			return err
 		}
-		if containers := job.Spec.Template.Spec.Containers; len(containers) != 2 || containers[1].Image != mirroredOld {
-			return fmt.Errorf("the containers are %v", containers)
+		if !isMutated(job) {
+			return fmt.Errorf("the Job is %v", job.Spec)
 		}
 		return nil
 	})

@@ -56,8 +56,7 @@ func applyRouteTLS(ctx context.Context, p *pass.Pass) (message string, _ error) 
 	if served, err := p.Target.Serves(backendTLSPolicyKind); err != nil || !served {
 		return fmt.Sprintf("spec.api.tls needs a BackendTLSPolicy, which %s does not serve; update its Gateway API to 1.4 or later", p.Target), err
 	}
-	service := network.ServiceHost(p.Cinder)
-	names := []string{service, strings.TrimSuffix(service, ".cluster.local"), p.Cinder.Spec.Gateway.EffectiveHostname()}
+	names := apiNames(p.Cinder)
 	i := slices.IndexFunc(names, func(name string) bool { return p.Facts.APICertificate.VerifyHostname(name) == nil })
 	if i < 0 {
 		return "the Gateway cannot verify the certificate of spec.api.tls; add one of these DNS names to it: " + strings.Join(names, ", "), nil

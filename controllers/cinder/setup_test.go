@@ -173,3 +173,37 @@ func TestVolumeTypes_ARefusalLetsTheServicesStart(t *testing.T) {
 	f.awaitReady()
 	f.awaitSays(v1alpha1.ConditionVolumeTypesReady, metav1.ConditionFalse, v1alpha1.ReasonSetupRefused, "volume type wrong: no")
 }
+
+func TestRegistration_RepeatsARefusedLoginOnlyForAnotherSecret(t *testing.T) {
+	t.Parallel()
+	const name = "cinder-registration"
+	f := onTarget(t)
+	f.register("edge")
+	f.secret("user", map[string]string{"pw": "secret"})
+	f.secret("admin", map[string]string{"password": "wrong"})
+	f.secrets()
+	f.backend("nfs-a")
+	f.cinder(withKeystone, func(cr *v1alpha1.Cinder) {
+		cr.Spec.Region = "north"
+		cr.Spec.Registration = &v1alpha1.RegistrationSpec{AdminSecretRef: v1alpha1.SecretNameRefSpec{Name: "admin"}}
+	})
+	f.endJob(syncJob, true)
+	job := f.failJob(name, batchv1.JobReasonPodFailurePolicy, `[{"refusal":"no","loginRefused":true}]`, time.Now().Add(-2*time.Hour))
+	f.awaitSays(v1alpha1.ConditionRegistered, metav1.ConditionFalse, v1alpha1.ReasonSetupRefused, "only if you change Secret admin or delete Job "+name)
+	f.awaitReady()
+	if f.passes(); f.jobUID(name) != job.UID {
+		t.Fatal("the Job has tried the same password again")
+	}
+	f.setSecret("admin", "password", "right")
+	f.another(job)
+}
+
+func TestVolumeTypes_NameExtraSpecsThatDoNotWork(t *testing.T) {
+	f, job := withVolumeType(t)
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.VolumeTypes[0].ExtraSpecs = map[string]string{"provisioning:max_vol_size": "1e+06"}
+	})
+	f.another(job)
+	f.endTypesJob("first")
+	f.awaitSays(v1alpha1.ConditionVolumeTypesReady, metav1.ConditionTrue, v1alpha1.ReasonSetupComplete, "max_vol_size]: each new volume fails")
+}

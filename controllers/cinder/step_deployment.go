@@ -36,7 +36,7 @@ func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctr
 	live, err := applyAPIDeployment(ctx, p)
 	rollout, err := p.AppliedRollout(ctx, live, err)
 	missing := rollout.Message
-	_, serviceErr := pass.Apply(ctx, p, workload.Service(p.Cinder))
+	note, serviceErr := applyAPIService(ctx, p)
 	if err := errors.Join(err, serviceErr, applyBudgets(ctx, p)); err != nil {
 		return ctrl.Result{}, err
 	}
@@ -52,9 +52,8 @@ func (r *Reconciler) reconcileDeployment(ctx context.Context, p *pass.Pass) (ctr
 			return ctrl.Result{}, err
 		}
 	}
-	note := ""
 	if _, unused := p.Cinder.Spec.EffectivePodDisruptionBudget(); unused != "" && missing == "" {
-		note = "spec.podDisruptionBudget is not used: " + unused
+		note = pass.WithNote("spec.podDisruptionBudget is not used: "+unused, note)
 	}
 	if res := p.Report(apiService, missing, note); missing != "" || !p.Rolling() {
 		return res, nil

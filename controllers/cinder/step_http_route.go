@@ -101,7 +101,7 @@ func mayRunUnauthenticated(ctx context.Context, p *pass.Pass) (bool, error) {
 	return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
 }
 
-// unpublishBeforeAuthIsOff deletes the route before the API gets pods that run without
+// unpublishBeforeAuthIsOff removes the route and the load balancer before the API gets pods that run without
 // authentication. The step of the HTTPRoute runs only after the rollout.
 func unpublishBeforeAuthIsOff(ctx context.Context, p *pass.Pass) error {
 	if p.Cinder.Spec.KeystoneEnabled() {
@@ -113,6 +113,9 @@ func unpublishBeforeAuthIsOff(ctx context.Context, p *pass.Pass) error {
 	}
 	if !workload.AsksKeystone(live.Spec.Template) {
 		return nil
+	}
+	if _, err := applyAPIService(ctx, p); err != nil {
+		return err
 	}
 	served, err := p.Target.Serves(httpRouteKind)
 	if err != nil || !served {

@@ -12,6 +12,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -191,10 +192,15 @@ func mayHaveOldPods(ctx context.Context, p *pass.Pass) (bool, error) {
 		slices.ContainsFunc(jobList.Items, func(j batchv1.Job) bool { return !jobs.Ended(&j) }), nil
 }
 
-// networkPeers returns where the health probes come from: the operator if it connects directly,
-// else the API servers of the cluster.
+// networkPeers returns the load balancer, and where the health probes come from: the operator if it
+// connects directly, else the API servers of the cluster.
 func (r *Reconciler) networkPeers(ctx context.Context, p *pass.Pass) (network.Peers, error) {
-	var peers network.Peers
+	service := &corev1.Service{}
+	if err := p.Scope.GetShared(ctx, p.Cinder.Name, service); client.IgnoreNotFound(err) != nil {
+		return network.Peers{}, err
+	}
+	// The Service gets this type only when all pods ask for a login.
+	peers := network.Peers{LoadBalancer: p.Cinder.Spec.HasLoadBalancer() && service.Spec.Type == corev1.ServiceTypeLoadBalancer}
 	if p.Target.IsHub() {
 		peers.OperatorNamespace = r.OperatorNamespace
 	}

@@ -11,6 +11,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/controllers/pipeline"
@@ -112,6 +113,9 @@ func (r *Reconciler) newEngine(metrics *pipeline.Metrics) *pipeline.Engine[*pass
 func (r *Reconciler) reconcileDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if res, err := r.allowNewConnections(ctx, p); err != nil || !res.IsZero() {
 		return res, err
+	}
+	if err := jobs.CopyExpiring(ctx, p); err != nil {
+		return ctrl.Result{}, err
 	}
 	return r.database.Migrate(ctx, p)
 }

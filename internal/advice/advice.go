@@ -29,7 +29,7 @@ func For(obj runtime.Object, related admission.Specs) []string {
 		for _, option := range conf.UsersWithoutPassword(&obj.Spec) {
 			notes = append(notes, "another user is named in "+option)
 		}
-		return notes
+		return append(notes, ofVolumeTypes(obj.Spec.VolumeTypes)...)
 	case *v1alpha1.CinderBackend:
 		return ofBackend(obj, &parent.Spec)
 	case *v1alpha1.CinderBackupBackend:
@@ -78,17 +78,24 @@ func ofBackend(b *v1alpha1.CinderBackend, parent *v1alpha1.CinderSpec) []string 
 	for i, section := range sections {
 		notes = append(notes, files.check(fmt.Sprintf("spec.driver.extraSections[%d].options", i), section.Options, oneOf(nil))...)
 	}
+	if b.Spec.RBD != nil {
+		notes = append(notes, monitorsOutsideNetworks(b.Spec.RBD.RBDPoolSpec)...)
+	}
 	return append(notes, unmountedExport(&b.Spec, parent)...)
 }
 
 func ofBackupBackend(b *v1alpha1.CinderBackupBackend, parent *v1alpha1.CinderSpec) []string {
 	files := podFilesOf(parent, storage.ForBackup(b).Plan(nil))
-	return slices.Concat(
+	notes := slices.Concat(
 		files.check("spec.extraOptions", b.Spec.ExtraOptions, oneOf(b.Spec.Type.DeniedExtraOptions())),
 		bucketInEndpoint(b.Spec.S3),
 		swiftNames(b.Spec.Swift),
 		largeChunks(&b.Spec, parent),
 	)
+	if b.Spec.RBD != nil {
+		notes = append(notes, monitorsOutsideNetworks(b.Spec.RBD.RBDPoolSpec)...)
+	}
+	return notes
 }
 
 func oneOf(names []string) func(string) bool {

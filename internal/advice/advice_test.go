@@ -67,6 +67,24 @@ func TestFor_Cinder(t *testing.T) {
 	}
 }
 
+func TestFor_VolumeTypes(t *testing.T) {
+	for _, c := range [][2]string{
+		{`encryption-provider: luks`, "spec.volumeTypes[0].extraSpecs[encryption-provider]: an extra spec encrypts nothing"},
+		{`"encryption:key_size": "256"`, "encrypts nothing"},
+		{`total_iops_sec: "500"`, "use the field qos"},
+		{`"provisioning:max_vol_size": "1e+06"`, "each new volume fails"},
+		{`"provisioning:min_vol_size": 10Gi`, "each new volume fails"},
+		{`"vendor:iops": "1e+06"`, "Helm"},
+		{`multiattach: "true"`, `write "<is> True"`},
+		{`volumeBackendName: a`, "reads only the key volume_backend_name"},
+		{`availability_zone: a`, "reads only the key RESKEY:availability_zones"},
+		{`multiattach: "<is> True", "provisioning:max_vol_size": "100", "qos:maxIOPS": "5", netapp_disk_encryption: "true"`, ""},
+	} {
+		expect(t, c[0], For(withSpec[v1alpha1.Cinder](t, "volumeTypes: [{name: a, extraSpecs: {"+c[0]+"}}]"), admission.Specs{}), c[1])
+	}
+	expect(t, "names", For(withSpec[v1alpha1.Cinder](t, "volumeTypes: [{name: ssd}, {name: SSD}]"), admission.Specs{}), "only in letter case")
+}
+
 func TestFor_Backend(t *testing.T) {
 	const nas = `extraOptions: {nas_host: filer, nas_share_path: /volumes}, `
 	const ca = `extraOptions: {driver_ssl_cert_path: /etc/cinder/driver-a/ca.crt}, `
@@ -80,6 +98,9 @@ func TestFor_Backend(t *testing.T) {
 		{ca + `type: Driver`, "do not have this path"},
 		{`type: Driver, driver: {extraSections: [{name: f, options: {fc_fabric_ssh_cert_path: /k}}]}`, "extraSections[0]"},
 		{`type: Driver, driver: {hostAccess: {hostPaths: [{path: /srv}]}}, extraOptions: {volumes_dir: /srv/targets}`, ""},
+		{`type: RBD, rbd: {monitors: [mon, "198.51.100.21:6789"], networks: [192.0.2.0/24]}`, "monitors[1] is outside spec.rbd.networks"},
+		{`type: RBD, rbd: {monitors: ["[v2:[2001:db8::1]:3300/0,v1:[2001:db9::1]:6789/0]"], networks: ["2001:db8::/64"]}`, "monitors[0] is outside"},
+		{`type: RBD, rbd: {monitors: ["2001:db8::1", "[2001:db8::2]:3300", 192.0.2.1], networks: ["2001:db8::/64", 192.0.2.0/24]}`, ""},
 		{`type: RBD, rbd: {}, extraOptions: {replication_device: "backend_id:b, conf:/etc/ceph/b.conf"}`, "do not have this path"},
 	} {
 		expect(t, c[0], For(withSpec[v1alpha1.CinderBackend](t, c[0]), admission.Specs{}), c[1])
@@ -93,6 +114,7 @@ func TestFor_BackupBackend(t *testing.T) {
 		{`type: S3, s3: {bucket: old, endpoint: "https://older.example.org/gold"}`, ""},
 		{`type: Swift, swift: {projectName: " service"}`, "spec.swift.projectName starts with white space"},
 		{`type: NFS, nfs: {}, fileSize: 1999994880`, "6Gi"},
+		{`type: RBD, rbd: {monitors: [198.51.100.21], networks: [192.0.2.0/24]}`, "monitors[0] is outside spec.rbd.networks"},
 		{`type: RBD, rbd: {}, fileSize: 1999994880`, ""},
 	} {
 		expect(t, c[0], For(withSpec[v1alpha1.CinderBackupBackend](t, c[0]), admission.Specs{}), c[1])

@@ -29,6 +29,7 @@ const (
 	ProbeFailed         Kind = "ProbeFailed"
 	NodeNotReady        Kind = "NodeNotReady"
 	Terminating         Kind = "Terminating"
+	Finishing           Kind = "Finishing"   // a terminating pod within its grace period
 	SidecarRuns         Kind = "SidecarRuns" // after the container of a Job has ended
 )
 

@@ -63,6 +63,13 @@ func JobContainerRuns(pod corev1.Pod) bool {
 	return c != nil && c.State.Running != nil
 }
 
+// Evicted reports whether Kubernetes has ended a pod for a reason outside it, such as a drain or a preemption.
+func Evicted(pod corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodFailed && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.DisruptionTarget && c.Status == corev1.ConditionTrue
+	})
+}
+
 // TerminationMessage returns the message of the Job's own container in the pod that succeeded, or
 // else in the newest pod. A Job keeps one pod for each failed attempt.
 func TerminationMessage(pods []corev1.Pod) string {

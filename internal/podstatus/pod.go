@@ -52,7 +52,7 @@ func TerminatingPod(pods []corev1.Pod, now time.Time) Cause {
 		return Cause{Terminating, fmt.Sprintf("a pod on node %s should have terminated by %s but still exists; %s",
 			first.Spec.NodeName, formatTime(until), FenceHint)}
 	}
-	return Cause{Terminating, fmt.Sprintf("an old pod is terminating since %s and may finish its work until %s", formatTime(since), formatTime(until))}
+	return Cause{Finishing, fmt.Sprintf("an old pod is terminating since %s and may finish its work until %s", formatTime(since), formatTime(until))}
 }
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }

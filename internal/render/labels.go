@@ -55,6 +55,8 @@ const (
 	AnnotationRerunKey = "cinder.c5c3.io/rerun-key"
 	// AnnotationLastCheck is the time at which the predecessor of a db-sync Job found heartbeats.
 	AnnotationLastCheck = "cinder.c5c3.io/last-heartbeat-check"
+	// AnnotationAdminSecretVersion is the resourceVersion that the administrator's Secret had at the start of a Job.
+	AnnotationAdminSecretVersion = "cinder.c5c3.io/admin-secret-version"
 	// AnnotationBackendUID is the UID of the CinderBackend that a service-remove Job removes from
 	// the service registry.
 	AnnotationBackendUID = "cinder.c5c3.io/backend-uid"

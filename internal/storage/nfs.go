@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"net/netip"
 	"regexp"
 	"strconv"
 	"strings"
@@ -38,13 +39,15 @@ func (n nfs) Validate(Values) error {
 }
 
 func validateExport(field string, export v1alpha1.NFSExportSpec) error {
+	address, err := netip.ParseAddr(export.Server)
+	isAddress := err == nil && address.Zone() == ""
 	switch line := export.Export(); {
 	case strings.ContainsFunc(line, unicode.IsControl):
 		return errors.New(field + ": server or path contains a control character")
 	case strings.ContainsFunc(line, unicode.IsSpace), strings.HasPrefix(line, "#"):
 		return errors.New(field + `: server or path contains white space or starts with "#"`)
-	case !hostName.MatchString(export.Server):
-		return errors.New(field + ".server is neither a host name nor an IPv4 address")
+	case !isAddress && !hostName.MatchString(export.Server):
+		return errors.New(field + ".server is neither a host name nor an IP address")
 	case !strings.HasPrefix(export.Path, "/"):
 		return errors.New(field + ".path is not absolute")
 	}

@@ -82,8 +82,8 @@ func (r rbd) Validate(values Values) error {
 	}
 	// With an invalid network, the API server would refuse the whole NetworkPolicy.
 	for i, network := range r.pool.Networks {
-		if prefix, err := netip.ParsePrefix(string(network)); err != nil || !prefix.Addr().Is4() {
-			return fmt.Errorf("spec.rbd.networks[%d] is not an IPv4 network", i)
+		if prefix, err := netip.ParsePrefix(string(network)); err != nil || prefix.Addr().Is4In6() {
+			return fmt.Errorf("spec.rbd.networks[%d] is not a network", i)
 		}
 	}
 	return nil
@@ -93,7 +93,7 @@ func (r rbd) Validate(values Values) error {
 func monitorPorts(monitor v1alpha1.CephHost) (ports []int32) {
 	for _, address := range monitor.Addresses() {
 		port := int32(cephMessenger2)
-		if _, text, named := strings.Cut(address, ":"); named {
+		if _, text := v1alpha1.SplitCephAddress(address); text != "" {
 			port = 0
 			if number, err := strconv.ParseUint(text, 10, 16); err == nil {
 				port = int32(number)

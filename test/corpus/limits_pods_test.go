@@ -4,8 +4,10 @@
 package corpus
 
 import (
+	"cmp"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/utils/ptr"
 
@@ -17,12 +19,21 @@ import (
 // already has stays.
 func TestLimits_OfPodsPermitNothingByDefault(t *testing.T) {
 	free, limited := newNamespace(t, withPolicies), newNamespace(t, withPolicies)
+	service := func(s *v1alpha1.CinderSpec) *v1alpha1.APIServiceSpec {
+		s.API = cmp.Or(s.API, &v1alpha1.APISpec{Service: &v1alpha1.APIServiceSpec{}})
+		return s.API.Service
+	}
 	fields := map[string]func(*v1alpha1.CinderSpec){
 		"serviceAccounts":    func(s *v1alpha1.CinderSpec) { s.ServiceAccountName = "cinder" },
 		"userAndGroupIDs":    func(s *v1alpha1.CinderSpec) { s.UserAndGroupIDs = v1alpha1.IDsFromCluster },
 		"supplementalGroups": func(s *v1alpha1.CinderSpec) { s.SupplementalGroups = []int32{165} },
 		"podLabels":          func(s *v1alpha1.CinderSpec) { s.PodLabels = map[string]string{"team": "storage"} },
 		"podAnnotations":     func(s *v1alpha1.CinderSpec) { s.PodAnnotations = map[string]string{"team": "storage"} },
+		"serviceTypes": func(s *v1alpha1.CinderSpec) {
+			s.KeystoneEndpoint, s.ServiceUser = "https://keystone.example.org", &v1alpha1.ServiceUserSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "user"}}
+			service(s).Type = corev1.ServiceTypeLoadBalancer
+		},
+		"serviceAnnotations": func(s *v1alpha1.CinderSpec) { service(s).Annotations = map[string]string{"team": "storage"} },
 		"storageClasses": func(s *v1alpha1.CinderSpec) {
 			s.Volume = &v1alpha1.VolumeSpec{ImageConversion: &v1alpha1.ImageConversionSpec{Size: resource.MustParse("200Gi")}}
 		},

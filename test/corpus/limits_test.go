@@ -58,6 +58,26 @@ func TestLimits_OfOneNamespace(t *testing.T) {
 	permits(t, cinder)
 }
 
+func TestLimits_OfIPv6Storage(t *testing.T) {
+	limit(t, func(data map[string]string) {
+		data["nfsExports"], data["cephNetworks"] = "[2001:db8::1]:/volumes", "2001:db8::/32"
+		data["cephMonitors"] = "2001:db8::1 [2001:db8::2]:3300"
+	})
+	b := harness.Backend(harness.Cinder(newNamespace(t, withPolicies), "cinder", ""), "storage")
+	b.Spec.NFS.Server, b.Spec.NFS.Path = "2001:db8::1", "/volumes"
+	permits(t, b)
+	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
+	b.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{
+		Pool: "volumes", User: "cinder", KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}, Networks: []v1alpha1.IPv4CIDR{"2001:db8::/64"},
+		Monitors: []v1alpha1.CephHost{"2001:db8::1", "[2001:db8::1]:6789", "[v2:[2001:db8::2]:3300/0,v1:[2001:db8::1]:6789/0]"},
+	}}
+	permits(t, b)
+	for _, monitor := range []v1alpha1.CephHost{"2001:db8::1:2", "[2001:db8::2]:6789", "[v2:[2001:db8::1]:3300/0,v1:192.0.2.1:6789/0]"} {
+		b.Spec.RBD.Monitors = []v1alpha1.CephHost{monitor}
+		refuses(t, b, string(monitor)+" is not permitted")
+	}
+}
+
 // A Cinder that is older than the limits can still be changed and deleted.
 func TestLimits_OfAnOlderCinder(t *testing.T) {
 	namespace := newNamespace(t, withPolicies)

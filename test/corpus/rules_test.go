@@ -23,7 +23,7 @@ var shared = map[string]verbs{
 	"mount-options-control": both, // mount options without control characters
 	"mount-options-denied":  both, // no mount option that gives access to more than the export
 	"monitor-port":          both, // between 1 and 65535
-	"network-canonical":     both, // an IPv4 CIDR whose host bits are zero
+	"network-canonical":     both, // a CIDR whose host bits are zero
 	"option-name":           both, // extraOptions: ^[A-Za-z0-9_]+$
 	"option-value":          both, // extraOptions: no line break
 	"option-value-control":  both, // extraOptions: no control character
@@ -72,6 +72,7 @@ var admissionRules = map[string]map[string]verbs{
 		"all-at-once":            both,
 	},
 	"cinderbackend": with(shared, map[string]verbs{
+		"ipv6-address":            both,       // an address with colons can be parsed
 		"name-section":            createOnly, // neither default nor a section of cinder.conf
 		"name-label":              createOnly, // a DNS-1123 label
 		"name-length":             createOnly, // 35 characters

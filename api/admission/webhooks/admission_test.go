@@ -29,7 +29,7 @@ func TestWebhook_ReportsAllViolationsOfABackupBackend(t *testing.T) {
 	obj.Spec.ExtraOptions = map[string]string{"backup_ceph_pool": "x"}
 	want := []string{
 		"spec.rbd.monitors[0]: the port must be between 1 and 65535",
-		"spec.rbd.networks[0]: must be an IPv4 CIDR in its canonical form, with the host bits zero",
+		"spec.rbd.networks[0]: must be a CIDR in its canonical form, with the host bits zero",
 		"spec.extraOptions[backup_ceph_pool]: backup_ceph_pool is set by the operator",
 	}
 	wantViolations(t, admin.Create(t.Context(), obj), append(want,

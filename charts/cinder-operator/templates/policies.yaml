@@ -57,6 +57,10 @@ spec:
     expression: params.?data[?request.namespace + '.podLabels'].or(params.?data[?'podLabels']).orValue('').findAll('\\S+')
   - name: podAnnotations
     expression: params.?data[?request.namespace + '.podAnnotations'].or(params.?data[?'podAnnotations']).orValue('').findAll('\\S+')
+  - name: serviceTypes
+    expression: params.?data[?request.namespace + '.serviceTypes'].or(params.?data[?'serviceTypes']).orValue('').findAll('\\S+')
+  - name: serviceAnnotations
+    expression: params.?data[?request.namespace + '.serviceAnnotations'].or(params.?data[?'serviceAnnotations']).orValue('').findAll('\\S+')
   - name: storageClasses
     expression: params.?data[?request.namespace + '.storageClasses'].or(params.?data[?'storageClasses']).orValue('').findAll('\\S+')
   - name: driverClasses
@@ -109,7 +113,8 @@ spec:
   - name: refusedExports
     expression: >-
       variables.changedExports
-      .map(nfs, nfs.server.lowerAscii() + ':' + nfs.path + (nfs.path.endsWith('/') ? '' : '/'))
+      .map(nfs, (nfs.server.contains(':') ? '[' + nfs.server + ']' : nfs.server).lowerAscii()
+        + ':' + nfs.path + (nfs.path.endsWith('/') ? '' : '/'))
       .filter(export, export.matches('/[.]{0,2}/')
         || !variables.nfsExports.exists(entry, export.startsWith(entry.endsWith('/') ? entry : entry + '/')))
       .map(export, variables.exportsPath + ': ' + export + ' is not permitted. Permitted: [' + variables.nfsExports.join(', ') + '].')
@@ -128,13 +133,19 @@ spec:
       .map(options, variables.exportsPath + '.mountOptions: ' + options.join(', ') + ' is not permitted. Permitted: ['
         + variables.mountOptions.join(', ') + '].')
   # Ceph prints a monitor as [v2:ADDRESS:PORT/0,v1:ADDRESS:PORT/0]. Each address must be permitted.
+  # An IPv6 address is compared as a whole, because what follows a colon need not be a port.
+  - name: ipv6
+    expression: "'[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*'"
   - name: refusedMonitors
     expression: >-
       variables.spec.?rbd.?monitors.orValue([])
       .filter(name, !(name in variables.old.?rbd.?monitors.orValue([]))
-        && !name.lowerAscii().findAll('[a-z0-9.:-]+(/[0-9]+)?').map(part, part.split('/')[0])
-          .map(part, part.matches('^v[12]:.*:') ? part.substring(3) : part)
-          .all(address, variables.cephMonitors.exists(entry, entry == '*' || address == entry || address.startsWith(entry + ':'))))
+        && !('*' in variables.cephMonitors) && !name.lowerAscii().split(',').all(monitor, monitor.matches(variables.ipv6)
+          ? variables.cephMonitors.exists(entry, entry in [monitor.find(variables.ipv6), '[' + monitor.find(variables.ipv6) + ']',
+            monitor.find('[\\[][0-9a-f:.]+[\\]]:[0-9]+')])
+          : monitor.findAll('[a-z0-9.:-]+(/[0-9]+)?').map(part, part.split('/')[0])
+            .map(part, part.matches('^v[12]:.*:') ? part.substring(3) : part)
+            .all(address, variables.cephMonitors.exists(entry, address == entry || address.startsWith(entry + ':')))))
       .map(name, 'spec.rbd.monitors: ' + name + ' is not permitted. Permitted: [' + variables.cephMonitors.join(', ') + '].')
   - name: refusedNetworks
     expression: >-
@@ -177,6 +188,20 @@ spec:
       .map(gateway, gateway.?annotations.orValue({}).filter(key, key.startsWith('external-dns.')))
       .filter(keys, size(keys) > 0)
       .map(keys, 'spec.gateway.annotations: ' + keys.join(', ') + ' is not permitted, because it can name other hosts.')
+  - name: refusedServiceTypes
+    expression: >-
+      [variables.spec.?api.?service.?type.orValue('ClusterIP')]
+      .filter(name, !(name == 'ClusterIP' || name == variables.old.?api.?service.?type.orValue('')
+        || '*' in variables.serviceTypes || name in variables.serviceTypes))
+      .map(name, 'spec.api.service.type: ' + name + ' is not permitted. Permitted: [' + variables.serviceTypes.join(', ') + '].')
+  - name: refusedServiceAnnotations
+    expression: >-
+      dyn(variables.spec.?api.?service.?annotations.orValue({}))
+      .filter(key, variables.spec.api.service.annotations[?key] != variables.old.?api.?service.?annotations[?key]
+        && !variables.serviceAnnotations.exists(entry, entry == '*' || entry == key
+          || entry == key + '=' + variables.spec.api.service.annotations[key]
+          || entry.endsWith('/*') && !entry.contains('=') && key.startsWith(entry.substring(0, size(entry) - 1))))
+      .map(key, 'spec.api.service.annotations: ' + key + ' is not permitted. Permitted: [' + variables.serviceAnnotations.join(', ') + '].')
   - name: refusedServiceAccounts
     expression: >-
       [variables.spec.?serviceAccountName.orValue('')]
@@ -233,7 +258,7 @@ spec:
       variables.refusedImages + variables.refusedPriorityClasses + variables.refusedExports + variables.refusedMountOptions
       + variables.refusedMonitors + variables.refusedNetworks + variables.refusedEgress
       + variables.refusedDrivers + variables.refusedHostAccess + variables.refusedDriverEgress
-      + variables.refusedHostnames + variables.refusedAnnotations
+      + variables.refusedHostnames + variables.refusedAnnotations + variables.refusedServiceTypes + variables.refusedServiceAnnotations
       + variables.refusedServiceAccounts + variables.refusedIDs + variables.refusedGroups
       + variables.refusedPodMetadata + variables.refusedStorageClasses
   validations:

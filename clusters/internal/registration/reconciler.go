@@ -213,6 +213,7 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 		APIServerCIDRs:     optionalValue(annotations, v1alpha1.AnnotationAPIServerCIDRs),
 		HostAccess:         annotations[v1alpha1.AnnotationHostAccessNamespaces],
 		ListsInAnnotations: true,
+		UnknownKeys:        unknownAnnotations(annotations),
 	}
 	// A Cluster that was moved from another hub may have lost its status. It is registered in any
 	// case, because the operator would otherwise take the cluster for deregistered.

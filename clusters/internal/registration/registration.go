@@ -120,7 +120,7 @@ type Parsed struct {
 	Labels map[string]string
 	// Ignored is another object that registers the same name. It is usually empty.
 	Ignored corev1.ObjectReference
-	// UnknownKeys lists the keys of the Secret that the operator ignores.
+	// UnknownKeys lists the keys of the Secret, or the annotations of the Cluster, that the operator ignores.
 	UnknownKeys string
 	// AccountNamespace is the namespace of the ServiceAccount that owns the token, or empty.
 	AccountNamespace string
@@ -152,6 +152,26 @@ func rawFromSecret(secret *corev1.Secret) rawRegistration {
 		HostAccess:        string(secret.Data[v1alpha1.RegistrationKeyHostAccessNamespaces]),
 		UnknownKeys:       strings.Join(sets.List(unknown), ", "),
 	}
+}
+
+// unknownAnnotations lists the annotations of a Cluster that look like those of the operator, but are not.
+func unknownAnnotations(annotations map[string]string) string {
+	unknown := sets.KeySet(annotations).Delete(v1alpha1.AnnotationNamespaces, v1alpha1.AnnotationAllowedNamespaces,
+		v1alpha1.AnnotationHostAccessNamespaces, v1alpha1.AnnotationAPIServerCIDRs)
+	foreign := func(key string) bool { return !strings.HasPrefix(key, "cinder.") }
+	return strings.Join(slices.DeleteFunc(sets.List(unknown), foreign), ", ")
+}
+
+// UnknownKeysWarning returns a sentence about UnknownKeys, or an empty string.
+func (p *Parsed) UnknownKeysWarning() string {
+	if p.UnknownKeys == "" || p.Reg == nil {
+		return ""
+	}
+	warning := fmt.Sprintf("the operator does not know these keys of the %s, and ignores them: %s; correct or remove them", p.Ref.Kind, p.UnknownKeys)
+	if p.Reg.AllowedNamespaces == nil {
+		warning += ", because this registration has no list of allowed namespaces"
+	}
+	return warning
 }
 
 func optionalValue[T string | []byte](data map[string]T, key string) *string {

@@ -209,8 +209,8 @@ func acceptedCondition(parsed *registration.Parsed) metav1.Condition {
 	c := condition(metav1.ConditionTrue, v1alpha1.ReasonAccepted, "The registration is usable")
 	if parsed.Refusal != nil {
 		c = condition(metav1.ConditionFalse, parsed.Refusal.Reason, parsed.Refusal.Detail())
-	} else if parsed.UnknownKeys != "" {
-		c.Message += "; the operator does not know these keys of the Secret, and ignores them: " + parsed.UnknownKeys
+	} else if warning := parsed.UnknownKeysWarning(); warning != "" {
+		c.Message += "; " + warning
 	}
 	if parsed.Ignored.Name != "" {
 		c.Message += "; the " + registration.ObjectName(parsed.Ignored) + " of the same name is ignored"

@@ -136,8 +136,8 @@ func TestBackup_RefusesInvalidValues(t *testing.T) {
 		"a network that is none": {func(s *v1alpha1.CinderBackupBackendSpec) {
 			s.RBD.Networks = []v1alpha1.IPv4CIDR{"10.0.0.0/8", "999.0.0.0/8"}
 		}, cephKey, "spec.rbd.networks[1]"},
-		"an IPv6 network": {func(s *v1alpha1.CinderBackupBackendSpec) {
-			s.RBD.Networks = []v1alpha1.IPv4CIDR{"2001:db8::/64"}
+		"an IPv4 network in the form of IPv6": {func(s *v1alpha1.CinderBackupBackendSpec) {
+			s.RBD.Networks = []v1alpha1.IPv4CIDR{"::ffff:10.0.0.0/104"}
 		}, cephKey, "spec.rbd.networks[0]"},
 		"a monitor's port that is none": {func(s *v1alpha1.CinderBackupBackendSpec) {
 			s.RBD.Monitors = []v1alpha1.CephHost{"a", "b:65535", "c:65536"}

@@ -34,6 +34,15 @@ const memcache int32 = 11211
 // 5353, and Gardener 8053.
 var dnsPorts = []int32{53, 5353, 8053}
 
+// dnsPods returns the DNS pods of the known distributions, which may listen on any port.
+func dnsPods() []networkingv1.NetworkPolicyPeer {
+	kubeDNS := &metav1.LabelSelector{MatchLabels: map[string]string{"k8s-app": "kube-dns"}}
+	return []networkingv1.NetworkPolicyPeer{
+		{NamespaceSelector: namespaceNamed(metav1.NamespaceSystem), PodSelector: kubeDNS},
+		{NamespaceSelector: namespaceNamed("openshift-dns")},
+	}
+}
+
 // Peers are sources that the NetworkPolicy allows in addition to the sources of the spec.
 type Peers struct {
 	// OperatorNamespace is the namespace of the operator, which probes the API. It is empty for
@@ -42,11 +51,13 @@ type Peers struct {
 	// APIServerCIDRs are the addresses of the API servers of a target cluster. The health probe of
 	// the operator reaches the API through them.
 	APIServerCIDRs []string
+	// LoadBalancer says that the API has one. Its requests can come from any address, such as that of a node.
+	LoadBalancer bool
 }
 
 // Policy renders the NetworkPolicy for all pods of a Cinder, including the pods of Jobs. It returns
 // nil without spec.networkPolicy. The egress rules have a fixed order: DNS, database, memcached,
-// message brokers, Keystone, Glance, Barbican, other addresses of OpenStack, the storage, and then the
+// message brokers, Keystone, Glance, Barbican, other addresses of OpenStack, the storage, the DNS pods, and then the
 // rules of the spec. The error is ErrNoIngress, or it names the field with an invalid port or
 // network.
 func Policy(c *v1alpha1.Cinder, f render.Facts, peers Peers) (*networkingv1.NetworkPolicy, error) {
@@ -108,7 +119,11 @@ func ingressRules(c *v1alpha1.Cinder, peers Peers) ([]networkingv1.NetworkPolicy
 		}
 		from = append(from, networkingv1.NetworkPolicyPeer{IPBlock: &networkingv1.IPBlock{CIDR: cidr}})
 	}
-	return []networkingv1.NetworkPolicyIngressRule{{From: from, Ports: tcp(render.APIPort)}}, nil
+	rules := []networkingv1.NetworkPolicyIngressRule{{From: from, Ports: tcp(render.APIPort)}}
+	if peers.LoadBalancer {
+		rules = append(rules, networkingv1.NetworkPolicyIngressRule{Ports: tcp(render.APIPort)})
+	}
+	return rules, nil
 }
 
 func namespaceNamed(name string) *metav1.LabelSelector {
@@ -137,6 +152,7 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 	}
 	rules = append(rules, services...)
 	rules = append(rules, storageRules(f, false)...)
+	rules = append(rules, networkingv1.NetworkPolicyEgressRule{To: dnsPods()})
 	for _, extra := range c.Spec.NetworkPolicy.AdditionalEgress {
 		rule := extra.DeepCopy()
 		for i := range rule.Ports {
@@ -195,7 +211,7 @@ func cachePorts(servers []string) ([]int32, error) {
 	var list []int32
 	for _, server := range servers {
 		port := memcache
-		if _, text, err := net.SplitHostPort(strings.TrimSpace(server)); err == nil {
+		if _, text, err := net.SplitHostPort(strings.TrimPrefix(strings.TrimSpace(server), "inet6:")); err == nil {
 			if port, err = parsePort(text); err != nil {
 				return nil, fmt.Errorf("spec.cache.servers: %w", err)
 			}

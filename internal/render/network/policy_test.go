@@ -88,10 +88,13 @@ func TestPolicies(t *testing.T) {
 
 const dnsRule = "UDP 53, UDP 5353, UDP 8053, TCP 53, TCP 5353, TCP 8053"
 
-// short writes egress rules as "TCP 53" lists.
+// short writes egress rules as "TCP 53" lists. It leaves out those for pods, which the golden files have.
 func short(rules []networkingv1.NetworkPolicyEgressRule) []string {
 	var out []string
 	for _, rule := range rules {
+		if len(rule.To) > 0 && rule.To[0].IPBlock == nil {
+			continue
+		}
 		var parts []string
 		for _, peer := range rule.To {
 			parts = append(parts, peer.IPBlock.CIDR)

@@ -63,7 +63,7 @@ var runBy = []struct {
 	{"corrections/backup_folders.py", func(p Pod) bool { return p.Storage == storage.ProbeExport }},
 	// The class of a backend of the type Driver may be any subclass of the NFS driver.
 	{"corrections/_nfs.py corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},
-	{"keystone corrections/keystone_url.py corrections/access_rules.py", func(p Pod) bool { return p.Keystone }},
+	{"keystone corrections/keystone_url.py corrections/access_rules.py corrections/memcached_ipv6.py", func(p Pod) bool { return p.Keystone }},
 	{"cinder_audit.py audit-map.conf", func(p Pod) bool { return p.AuditLog }},
 	{"corrections/notification_queue.py", func(p Pod) bool { return p.Notifications }},
 	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination }},

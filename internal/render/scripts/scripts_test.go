@@ -151,6 +151,25 @@ func TestStart_GivesTheAPIALanguage(t *testing.T) {
 	}
 }
 
+// The kernel's setting is a stand-in, because a test cannot boot another kernel.
+func TestStart_LetsTheAPIListenOnWhatTheKernelHas(t *testing.T) {
+	for name, c := range map[string]struct{ setting, want string }{
+		"both families":                 {"echo 0", "uwsgi --http [::]:8776 a b\n"},
+		"no IPv6":                       {"exit 1", "uwsgi --http :8776 a b\n"},
+		"sockets that serve one family": {"echo 1", "uwsgi --http :8776 a b\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			i := newImage(t)
+			i.write("usr/bin/cinder-manage", "")
+			i.write("usr/bin/uwsgi", found)
+			i.write("usr/bin/cat", "#!/bin/sh\n"+c.setting)
+			if got, err := i.run("usr/bin", nil, "start", "uwsgi", "--http", "[::]:8776", "a b"); err != nil || !strings.Contains(got, c.want) {
+				t.Errorf("got %q, error %v; want %q", got, err, c.want)
+			}
+		})
+	}
+}
+
 func TestStart_SaysWhatIsMissing(t *testing.T) {
 	i := newImage(t)
 	i.write("usr/bin/cinder-manage", "")

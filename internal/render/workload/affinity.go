@@ -32,7 +32,7 @@ func apart(affinity *corev1.Affinity, own map[string]string) *corev1.Affinity {
 }
 
 // spread makes the selected pods prefer different nodes and zones, unless the user has set
-// an anti-affinity. It uses no topology spread constraints: with one for zones, the scheduler ignores
+// an anti-affinity. Zones get no topology spread constraint: the scheduler would then ignore
 // all constraints on nodes without a zone label.
 func spread(affinity *corev1.Affinity, peers *metav1.LabelSelector, sameLabels []string) *corev1.Affinity {
 	if affinity == nil {
@@ -50,4 +50,13 @@ func spread(affinity *corev1.Affinity, peers *metav1.LabelSelector, sameLabels [
 	}
 	affinity.PodAntiAffinity = &corev1.PodAntiAffinity{PreferredDuringSchedulingIgnoredDuringExecution: terms}
 	return affinity
+}
+
+// spreadOverNodes makes another node count for more than another zone or more free resources. A descheduler also
+// reads this constraint, and separates pods that an outage has left on one node.
+func spreadOverNodes(peers *metav1.LabelSelector, sameLabels []string) []corev1.TopologySpreadConstraint {
+	return []corev1.TopologySpreadConstraint{{
+		MaxSkew: 1, TopologyKey: corev1.LabelHostname, WhenUnsatisfiable: corev1.ScheduleAnyway,
+		LabelSelector: peers.DeepCopy(), MatchLabelKeys: sameLabels,
+	}}
 }

@@ -4,6 +4,8 @@
 package workload
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +27,9 @@ const PortName = "api"
 
 // keystoneScript has the probes of an API with Keystone.
 const keystoneScript = render.ScriptsDir + "/keystone"
+
+// allAddresses comes before a port, and stands for IPv4 and IPv6. The script start changes it for a kernel without IPv6.
+const allAddresses = "[::]:"
 
 // loopbackPort is where an API with TLS also serves plain HTTP, for that script alone.
 const loopbackPort = "8777"
@@ -131,7 +136,7 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 }
 
 func listeners(c *v1alpha1.Cinder) []string {
-	port := ":" + strconv.Itoa(int(render.APIPort))
+	port := allAddresses + strconv.Itoa(int(render.APIPort))
 	if c.Spec.APITLS() == nil {
 		return []string{"--http", port}
 	}
@@ -187,11 +192,26 @@ func askKeystone(c *v1alpha1.Cinder, probe *corev1.Probe, question string, timeo
 // Service renders the Service of the API. Its selector contains the component, so it never selects
 // the pod of a Job.
 func Service(c *v1alpha1.Cinder) *corev1.Service {
+	spec := c.Spec.APIService()
 	service := httpService(c, c.Name, render.ComponentAPI)
+	service.Annotations = maps.Clone(spec.Annotations)
+	maps.DeleteFunc(service.Annotations, func(key, _ string) bool { return v1alpha1.ReservedPodKey(key) })
+	service.Spec.IPFamilyPolicy = new(cmp.Or(spec.IPFamilyPolicy, corev1.IPFamilyPolicyPreferDualStack))
 	if c.Spec.APITLS() != nil {
 		service.Spec.Ports[0].AppProtocol = new("https")
 	}
+	if c.Spec.HasLoadBalancer() {
+		service.Spec.Type = corev1.ServiceTypeLoadBalancer
+		for _, network := range spec.LoadBalancerSourceRanges {
+			service.Spec.LoadBalancerSourceRanges = append(service.Spec.LoadBalancerSourceRanges, string(network))
+		}
+	}
 	return service
+}
+
+// ListensOnIPv6 reports whether the API pods of a template do. Those of version 0.2.0 do not.
+func ListensOnIPv6(template corev1.PodTemplateSpec) bool {
+	return slices.ContainsFunc(OwnContainer(&template.Spec).Command, func(word string) bool { return strings.HasPrefix(word, allAddresses) })
 }
 
 func httpService(c *v1alpha1.Cinder, name, component string) *corev1.Service {

@@ -126,16 +126,17 @@ func servicePod(c *v1alpha1.Cinder, f render.Facts, s service, spec *v1alpha1.De
 			pod.TopologySpreadConstraints = spec.TopologySpreadConstraints
 		}
 	}
-	if s.component == v1alpha1.ComponentAPI {
+	if !s.onlyOne {
 		s.peers = selectorOf(c, s.label)
 	}
 	if s.peers != nil && (spec == nil || spec.TopologySpreadConstraints == nil) {
 		var sameLabels []string
-		if c.Spec.Coordination != nil && !s.onlyOne {
+		if !s.onlyOne {
 			// If the old pods of a rollout counted, all new ones could get the same node.
 			sameLabels = []string{appsv1.DefaultDeploymentUniqueLabelKey}
 		}
 		pod.Affinity = spread(pod.Affinity, s.peers, sameLabels)
+		pod.TopologySpreadConstraints = spreadOverNodes(s.peers, sameLabels)
 	}
 	if s.onlyOne {
 		pod.Affinity = apart(pod.Affinity, render.SelectorLabels(c.Name, s.label))

@@ -244,7 +244,7 @@ type jobIntent struct {
 	// env are the environment variables. The default is the result of credentials.
 	env         []corev1.EnvVar
 	annotations map[string]string
-	// deadline is the maximum duration of the Job in seconds. Zero means no limit.
+	// deadline is the maximum duration of the Job in seconds. Zero is for a Job that must not be interrupted.
 	deadline int64
 	// failsAtOnce are the exit codes after which the Job fails without a retry.
 	failsAtOnce []int32
@@ -306,27 +306,52 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 	if intent.deadline > 0 {
 		rendered.Spec.ActiveDeadlineSeconds = ptr.To(intent.deadline)
 	}
-	if len(intent.failsAtOnce) > 0 {
-		rendered.Spec.PodFailurePolicy = &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{
-			Action: batchv1.PodFailurePolicyActionFailJob,
-			OnExitCodes: &batchv1.PodFailurePolicyOnExitCodesRequirement{
-				ContainerName: ptr.To(ContainerJob), Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: intent.failsAtOnce,
-			},
-		}}}
+	rendered.Spec.PodFailurePolicy = failurePolicy(intent.failsAtOnce)
+	if intent.deadline == 0 {
+		refuseAutoscalers(&rendered.Spec.Template)
 	}
 	rendered.Annotations = annotations
 	annotations[render.AnnotationJobHash] = jobHash(rendered)
 	return rendered
 }
 
-// jobHash returns a digest of the pod template and the annotations of a Job. The template of an
-// existing Job is immutable, so a Job with another digest must be replaced.
+// failurePolicy does not count an eviction as a failure. With any policy, the Job also starts a new pod only after
+// the last one has ended.
+func failurePolicy(failsAtOnce []int32) *batchv1.PodFailurePolicy {
+	policy := &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{
+		Action:          batchv1.PodFailurePolicyActionIgnore,
+		OnPodConditions: []batchv1.PodFailurePolicyOnPodConditionsPattern{{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue}},
+	}}}
+	if len(failsAtOnce) > 0 {
+		policy.Rules = append(policy.Rules, batchv1.PodFailurePolicyRule{
+			Action: batchv1.PodFailurePolicyActionFailJob,
+			OnExitCodes: &batchv1.PodFailurePolicyOnExitCodesRequirement{
+				ContainerName: ptr.To(ContainerJob), Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: failsAtOnce,
+			},
+		})
+	}
+	return policy
+}
+
+// refuseAutoscalers asks them not to evict a pod whose work must not be interrupted. The user's annotations win.
+func refuseAutoscalers(template *corev1.PodTemplateSpec) {
+	annotations := map[string]string{
+		"cluster-autoscaler.kubernetes.io/safe-to-evict":     "false",
+		"karpenter.sh/do-not-disrupt":                        "true",
+		"descheduler.alpha.kubernetes.io/prefer-no-eviction": "true",
+	}
+	maps.Copy(annotations, template.Annotations)
+	template.Annotations = annotations
+}
+
+// jobHash returns a digest of the annotations and the immutable fields of a Job. So a Job with another digest must be replaced.
 func jobHash(j *batchv1.Job) string {
 	// json.Marshal sorts the keys of maps, so equal Jobs give equal bytes.
 	raw, err := json.Marshal(struct {
 		Annotations map[string]string
 		Template    corev1.PodTemplateSpec
-	}{j.Annotations, j.Spec.Template})
+		Policy      *batchv1.PodFailurePolicy
+	}{j.Annotations, j.Spec.Template, j.Spec.PodFailurePolicy})
 	if err != nil {
 		// These types can always be marshaled.
 		panic(fmt.Sprintf("write the pod template of a Job: %v", err))

@@ -62,8 +62,11 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token, codeHash string) *appsv
 	pod.Containers[0].Env = append(pod.Containers[0].Env, optionalParts(c)...)
 	// The rules that keep schedulers apart would also keep the reporter away from them.
 	pod.TopologySpreadConstraints = nil
-	if pod.Affinity != nil {
-		pod.Affinity = &corev1.Affinity{NodeAffinity: pod.Affinity.NodeAffinity}
+	if affinity := pod.Affinity; affinity != nil {
+		pod.Affinity = nil
+		if affinity.NodeAffinity != nil {
+			pod.Affinity = &corev1.Affinity{NodeAffinity: affinity.NodeAffinity}
+		}
 	}
 	if c.Spec.Coordination != nil {
 		// Kubernetes would wait 5 minutes before it replaces the pod of a lost node.

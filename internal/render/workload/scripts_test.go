@@ -51,7 +51,7 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 	all["replica-cleanup"] = workload.ReplicaCleanup(company, f, nil)
 	all["api-company"] = workload.API(company, f)
 	all["audit"] = workload.UsageAudit(company, f)
-	all["setup"] = workload.Setup(c, f, render.SetupVolumeTypes, nil, "")
+	all["setup"] = workload.Setup(c, f, render.SetupVolumeTypes, nil, "", "")
 	all["first-sync"] = workload.FirstDBSync(c, f, nil, "")
 	all["usage"] = workload.BackendUsage(c, f, array, "")
 	all["remove"] = workload.ServiceRemove(c, f, array, false)
@@ -99,6 +99,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/ceph_backups.py":       "backup-ceph backup-company",
 		"corrections/swift_login.py":        "backup-swift",
 		"corrections/backup_folders.py":     "backup-host backup-nfs",
+		"corrections/memcached_ipv6.py":     "api-company api-keystone",
 		"corrections/keystone_url.py":       "api-company api-keystone",
 		"corrections/access_rules.py":       "api-company api-keystone",
 	}

@@ -59,9 +59,6 @@ func Scheduler(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentScheduler})
 	s := service{name: render.SchedulerName(c.Name), component: v1alpha1.ComponentScheduler, label: render.ComponentScheduler}
 	s.replicas = c.Spec.EffectiveReplicas(s.component)
-	if c.Spec.Coordination != nil {
-		s.peers = selectorOf(c, s.label)
-	}
 	return busService(c, f, s, m, ContainerScheduler, render.SchedulerDir)
 }
 

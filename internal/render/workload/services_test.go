@@ -116,7 +116,7 @@ func TestAnnotationsRollThePodsThatReadTheValue(t *testing.T) {
 			t.Errorf("%s carries %v, want %v", name, got, want)
 		}
 	}
-	if got := workload.DBSync(c, f).Spec.Template.Annotations; got != nil {
+	if got := workload.DBSync(c, f).Spec.Template.Annotations; got[render.AnnotationDBConnectionHash] != "" {
 		t.Errorf("a rotated credential would run db-sync anew: %v", got)
 	}
 }
@@ -166,7 +166,7 @@ func TestStrategy_VolumeAndBackupPodsNeverOverlap(t *testing.T) {
 	}}); !reflect.DeepEqual(got, want) {
 		t.Errorf("the backup pod's affinity is %+v, want %+v", got, want)
 	}
-	if got := workload.Scheduler(c, f).Spec.Template.Spec.Affinity; got != nil {
+	if got := workload.Scheduler(c, f).Spec.Template.Spec.Affinity; got.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution != nil {
 		t.Errorf("the scheduler, which may run twice, has the affinity %+v", got)
 	}
 }

@@ -20,7 +20,8 @@ const setupDeadline int64 = 300
 var scriptsPath = corev1.EnvVar{Name: "PYTHONPATH", Value: render.ScriptsDir}
 
 // Setup renders a Job that runs one task of the Python package cinder_setup for each item. It runs again when rerun changes.
-func Setup(c *v1alpha1.Cinder, f render.Facts, task string, items []any, rerun string) *batchv1.Job {
+// adminSecretVersion is only noted on the Job of the registration.
+func Setup(c *v1alpha1.Cinder, f render.Facts, task string, items []any, rerun, adminSecretVersion string) *batchv1.Job {
 	intent := jobIntent{
 		name:        render.SetupName(c.Name, task),
 		command:     append([]string{"python3", "-m", "cinder_setup", task}, sharedConfAlone()...),
@@ -37,6 +38,7 @@ func Setup(c *v1alpha1.Cinder, f render.Facts, task string, items []any, rerun s
 	}
 	if task == render.SetupRegistration {
 		intent.adminSecret = c.Spec.Registration.AdminSecretRef.Name
+		intent.annotations[render.AnnotationAdminSecretVersion] = adminSecretVersion
 	}
 	return job(c, f, intent)
 }

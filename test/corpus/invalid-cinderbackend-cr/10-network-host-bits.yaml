@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: network-canonical
-# expect: spec.rbd.networks[0]: must be an IPv4 CIDR in its canonical form, with the host bits zero
+# expect: spec.rbd.networks[0]: must be a CIDR in its canonical form, with the host bits zero
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -5,7 +5,7 @@
 # expect: spec.extraOptions[a b]: the option name must match ^[A-Za-z0-9_]+$: use only letters, digits and underscores
 # expect: spec.extraOptions[volume_driver]: volume_driver is set by the operator and cannot be overridden
 # expect: spec.rbd.monitors[0]: the port must be between 1 and 65535
-# expect: spec.rbd.networks[0]: must be an IPv4 CIDR in its canonical form, with the host bits zero
+# expect: spec.rbd.networks[0]: must be a CIDR in its canonical form, with the host bits zero
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.driver.exports[0].mountOptions: this mount option is not allowed
-# expect: spec.driver.egress[0].cidr: must be an IPv4 CIDR in its canonical form
+# expect: spec.driver.egress[0].cidr: must be a CIDR in its canonical form
 # rule: mount-options-denied
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # expect: spec.nfs.server: should be at least 1 chars long
-# expect: spec.nfs.server: must be a host name or an IPv4 address, without port, path and white space; IPv6 is not supported
+# expect: spec.nfs.server: must be a host name or an IP address, without brackets, port, path and white space
 # valid: {spec: {nfs: {server: nfs}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend

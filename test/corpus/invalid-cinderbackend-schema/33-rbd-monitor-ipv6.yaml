@@ -3,7 +3,7 @@
 
 # expect: spec.rbd.monitors[0]: should match
 # expect: spec.rbd.monitors[0]: must be one monitor
-# valid: {spec: {rbd: {monitors: ["192.0.2.1:3300", "ceph-mon-a:6789"]}}}
+# valid: {spec: {rbd: {monitors: ["192.0.2.1:3300", "ceph-mon-a:6789", "[2001:db8::1]:3300", "[2001:db8::2]", "2001:db8::3"]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:
@@ -16,7 +16,7 @@ spec:
     pool: volumes
     user: cinder
     monitors:
-    - '[2001:db8::1]:3300'
+    - '[fe80::1%eth0]:3300'
     networks:
     - 10.244.0.0/16
     keySecretRef:

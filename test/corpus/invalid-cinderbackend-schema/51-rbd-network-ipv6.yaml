@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.rbd.networks[0]: should match '^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$'
-# expect: spec.rbd.networks[0]: must be one IPv4 network with its prefix length, such as 192.0.2.0/24; IPv6 is not supported
-# valid: {spec: {rbd: {networks: [192.0.2.0/24]}}}
+# expect: spec.rbd.networks[0]: should match '^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$'
+# expect: spec.rbd.networks[0]: must be one network with its prefix length, such as 192.0.2.0/24 or 2001:db8::/64
+# valid: {spec: {rbd: {networks: [192.0.2.0/24, "2001:db8::/64"]}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackend
 metadata:
@@ -18,6 +18,6 @@ spec:
     monitors:
     - ceph-mon-a.example.org
     networks:
-    - 2001:db8:1234:5678::/64
+    - '[2001:db8::]/64'
     keySecretRef:
       name: ceph-client-cinder

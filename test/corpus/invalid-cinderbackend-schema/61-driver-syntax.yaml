@@ -12,8 +12,8 @@
 # expect: spec.driver.extraSections[0].name: must consist of letters, digits, dots
 # expect: spec.driver.exports[0].server: must be a host name
 # expect: spec.driver.exports[0].path: must be an absolute path
-# expect: spec.driver.egress[0].cidr: should match '^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$'
-# expect: spec.driver.egress[0].cidr: must be one IPv4 network
+# expect: spec.driver.egress[0].cidr: should match '^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$'
+# expect: spec.driver.egress[0].cidr: must be one network
 # expect: spec.driver.probe.host: must be a host name
 # valid: {"spec": {"driver": {"class": "cinder.volume.drivers.netapp.common.NetAppDriver", "secretOptions": null, "files": null, "extraSections": null, "exports": null, "egress": null, "probe": null}}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1

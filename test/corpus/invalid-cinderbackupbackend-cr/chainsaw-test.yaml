@@ -78,7 +78,7 @@ spec:
         file: 13-network-no-cidr.yaml
         expect:
         - check:
-            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: [spec.rbd.networks[0]: Invalid value: "10.244.0.0": spec.rbd.networks[0] in body should match ''^([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}$'', spec.rbd.networks[0]: Invalid value: "10.244.0.0": must be one IPv4 network with its prefix length, such as 192.0.2.0/24; IPv6 is not supported]'
+            ($error): 'CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: [spec.rbd.networks[0]: Invalid value: "10.244.0.0": spec.rbd.networks[0] in body should match ''^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$'', spec.rbd.networks[0]: Invalid value: "10.244.0.0": must be one network with its prefix length, such as 192.0.2.0/24 or 2001:db8::/64]'
     - create: &case-14
         file: 14-key-secret-no-subdomain.yaml
         expect:
@@ -103,22 +103,22 @@ spec:
         file: 22-network-host-bits.yaml
         expect:
         - check:
-            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "10.1.2.3/8": must be an IPv4 CIDR in its canonical form, with the host bits zero'
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "10.1.2.3/8": must be a CIDR in its canonical form, with the host bits zero'
     - create: &case-23
         file: 23-network-octet-too-high.yaml
         expect:
         - check:
-            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "10.256.0.0/16": must be an IPv4 CIDR in its canonical form, with the host bits zero'
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "10.256.0.0/16": must be a CIDR in its canonical form, with the host bits zero'
     - create: &case-24
         file: 24-network-prefix-too-long.yaml
         expect:
         - check:
-            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "10.0.0.0/33": must be an IPv4 CIDR in its canonical form, with the host bits zero'
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "10.0.0.0/33": must be a CIDR in its canonical form, with the host bits zero'
     - create: &case-25
         file: 25-network-leading-zero.yaml
         expect:
         - check:
-            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "010.0.0.0/8": must be an IPv4 CIDR in its canonical form, with the host bits zero'
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.rbd.networks[0]: Invalid value: "010.0.0.0/8": must be a CIDR in its canonical form, with the host bits zero'
     - create: &case-26
         file: 26-option-name-charset.yaml
         expect:
@@ -218,7 +218,7 @@ spec:
             '(contains($error, ''spec.extraOptions[a b]: Invalid value: "a b": the option name must match ^[A-Za-z0-9_]+$: use only letters, digits and underscores''))': true
             '(contains($error, ''spec.extraOptions[backup_driver]: Forbidden: backup_driver is set by the operator and cannot be overridden''))': true
             '(contains($error, ''spec.rbd.monitors[0]: Invalid value: "mon-a:70000": the port must be between 1 and 65535''))': true
-            '(contains($error, ''spec.rbd.networks[0]: Invalid value: "10.0.0.1/8": must be an IPv4 CIDR in its canonical form, with the host bits zero''))': true
+            '(contains($error, ''spec.rbd.networks[0]: Invalid value: "10.0.0.1/8": must be a CIDR in its canonical form, with the host bits zero''))': true
             (length($error)): 611
     - create: &case-43
         file: 43-option-value-with-the-transport-url.yaml

@@ -18,7 +18,7 @@ func (l chartLab) testKustomizations(t *testing.T) {
 		l.kubectl(t, c, "apply", "-k", folder)
 		t.Cleanup(func() { l.kubectl(t, c, "delete", "--ignore-not-found", "-k", folder) })
 	}
-	l.expectEveryManifestApplied(t, l.Hub, "crd", "deletion-protection", "manager", "rbac", "webhook")
+	l.expectEveryManifestApplied(t, l.Hub, "crd", "deletion-protection", "manager", "rbac", "registration-warnings", "webhook")
 	l.expectEveryManifestApplied(t, target, "target-access")
 
 	if err := l.Hub.MakeAccount(); err != nil {

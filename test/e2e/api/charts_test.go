@@ -36,6 +36,8 @@ func TestCharts(t *testing.T) {
 	t.Run("InstallUpgradeUninstall", l.testInstallUpgradeUninstall)
 	t.Run("KindScript", l.testKindScript)
 	t.Run("LimitNamespaces", l.testLimits)
+	t.Run("ReserveInlineNFSVolumes", l.testInlineNFSPolicy)
+	t.Run("WarnOfMisspelledRegistrations", l.testRegistrationWarnings)
 	t.Run("PrometheusReadsProtectedMetrics", l.testMetrics)
 	t.Run("ServeOneNamespace", l.testOneNamespace)
 	t.Run("GrantTheUsedPermissions", l.testPermissions)

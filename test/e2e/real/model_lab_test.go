@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -97,7 +98,7 @@ func newModelLab(t *testing.T, release string, setup modelSetup) *modelLab {
 	t.Setenv("CINDER_E2E_IMAGES", strings.Join(filter(strings.Fields(os.Getenv("CINDER_E2E_IMAGES")), func(folder string) bool {
 		return !strings.HasPrefix(filepath.Base(folder), "cinder-") || strings.HasPrefix(filepath.Base(folder), "cinder-"+release)
 	}), " "))
-	f, _ := newSmallLab(t, "", withModelQuotas, setup.apply, func(c *v1alpha1.Cinder) {
+	f, _ := newSmallLab(t, harness.Options{}, withModelQuotas, setup.apply, func(c *v1alpha1.Cinder) {
 		c.Spec.OpenStackRelease, c.Spec.Image.Tag, c.Spec.VolumeTypes = release, release, nil
 	})
 	t.Cleanup(func() {
@@ -217,10 +218,11 @@ func (l *modelLab) waitServices(t *testing.T) {
 
 func (f *fixture) startLockServer(t *testing.T) {
 	t.Helper()
-	const url = "http://" + locksIP + ":2379"
+	ip := inFamily(t, f.target, locksIP)
+	url := "http://" + net.JoinHostPort(ip, "2379")
 	object := metav1.ObjectMeta{Name: "locks", Namespace: namespace, Labels: map[string]string{"app": "locks"}}
 	f.target.Create(t, &corev1.Secret{ObjectMeta: named("locks"), StringData: map[string]string{"backend_url": "etcd3+" + url}})
-	f.target.Create(t, &corev1.Service{ObjectMeta: object, Spec: corev1.ServiceSpec{ClusterIP: locksIP, Selector: object.Labels, Ports: []corev1.ServicePort{{Port: 2379}}}})
+	f.target.Create(t, &corev1.Service{ObjectMeta: object, Spec: corev1.ServiceSpec{ClusterIP: ip, Selector: object.Labels, Ports: []corev1.ServicePort{{Port: 2379}}}})
 	f.target.Create(t, &corev1.Pod{ObjectMeta: object, Spec: corev1.PodSpec{Containers: []corev1.Container{{
 		Name: "etcd", Image: "registry.example.org/lab/locks:1",
 		Command:   []string{"etcd", "--data-dir=/tmp/etcd", "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=" + url},
@@ -287,7 +289,7 @@ func (f *fixture) smallPool(t *testing.T, name string) v1alpha1.RBDPoolSpec {
 	}
 	return v1alpha1.RBDPoolSpec{
 		Pool: name, User: name, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph-" + name},
-		Monitors: []v1alpha1.CephHost{v1alpha1.CephHost(f.nodeAddress(t))}, Networks: []v1alpha1.IPv4CIDR{"198.18.0.0/24"},
+		Monitors: []v1alpha1.CephHost{v1alpha1.CephHost(f.nodeAddress(t))}, Networks: []v1alpha1.IPv4CIDR{"198.18.0.0/24", "fd00:c5c3::/64"},
 	}
 }
 

@@ -82,6 +82,23 @@ func (s *site) keepsItsEndpoints(t *testing.T) {
 	}
 }
 
+// Each change of the Secret starts the Job again. Only a missing endpoint makes the Job log in.
+func (s *site) sparesItsAdministrator(t *testing.T) {
+	logInWith := func(user, password string) {
+		harness.Change(t, s.target, &corev1.Secret{ObjectMeta: named("keystone-admin")}, func(secret *corev1.Secret) {
+			secret.StringData = map[string]string{"username": user, "password": password}
+		})
+	}
+	must(t, users.Create(t.Context(), s.keystone, users.CreateOpts{Name: "outsider", Password: "right", DomainID: "default"}).Err)
+	must(t, endpoints.Delete(t.Context(), s.keystone, s.endpointsAt(t, publicURL)[0].ID).Err)
+	logInWith("outsider", "wrong")
+	s.registerAgain(t, v1alpha1.ReasonSetupRefused, "tries again only if you change Secret keystone-admin")
+	logInWith("outsider", "right")
+	s.expectRegistration(t, v1alpha1.ReasonSetupRefused, "is right, but its user has no role in the project service")
+	logInWith("admin", "admin")
+	s.expectRegistration(t, v1alpha1.ReasonSetupComplete, "")
+}
+
 func (s *site) resetsOnlyItsOwnPassword(t *testing.T) {
 	id := s.keystoneID(t, "users", "cinder")
 	// Another Cinder leaves this mark when it shares the user.

@@ -40,6 +40,7 @@ func TestSetup(t *testing.T) {
 	t.Run("notifications", s.notifiesThroughAnOutage)
 	t.Run("usage", s.sendsItsUsage)
 	t.Run("endpoints", s.keepsItsEndpoints)
+	t.Run("administrator", s.sparesItsAdministrator)
 	t.Run("password", s.resetsOnlyItsOwnPassword)
 	t.Run("bus with TLS", s.auditsToABusWithTLS)
 	if s.kubectl(t, "get", "job/cinder-volume-types", "--output=jsonpath={.metadata.uid}") != job {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"strings"
 	"testing"
@@ -45,7 +46,7 @@ const smallBackend, smallBackups = "cinder-nfs", "cinder-backups"
 // newSmallCinder returns a Cinder that is Ready. It needs only the hub and one node.
 func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
 	t.Helper()
-	f, operator := newSmallLab(t, "", changes...)
+	f, operator := newSmallLab(t, harness.Options{}, changes...)
 	f.exportFolder = f.cinder.Namespace // as in harness.Backend
 	createExports(t, f.export(smallBackend), f.lab.Path("exports", "nfs.example.org", smallBackups))
 	f.lab.Deploy(t, f.cinder)
@@ -54,18 +55,18 @@ func newSmallCinder(t *testing.T, changes ...func(*v1alpha1.Cinder)) (*fixture, 
 }
 
 // newSmallLab starts the servers and the operator for a Cinder that does not exist yet.
-func newSmallLab(t *testing.T, storageNodeImage string, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
+func newSmallLab(t *testing.T, opts harness.Options, changes ...func(*v1alpha1.Cinder)) (*fixture, *harness.Operator) {
 	t.Helper()
-	images := strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
-	if len(images) == 0 {
+	opts.Images = strings.Fields(os.Getenv("CINDER_E2E_IMAGES"))
+	if len(opts.Images) == 0 {
 		t.Skip("this test needs root on Debian; `make test-real` or `make e2e-real-faults` runs it")
 	}
 	t.Cleanup(func() { expectNothingLeft(t) })
-	lab := harness.Start(t, harness.Options{Images: images, StorageNode: storageNodeImage})
+	lab := harness.Start(t, opts)
 	t.Cleanup(func() { showLogs(t, lab) })
 	expectLabIgnoresProxy(t, lab)
 	f := &fixture{lab: lab, target: lab.Hub, cinder: harness.Cinder(lab.Namespace(t, namespace), "cinder", "")}
-	f.cinder.Spec.Database.Host = databaseIP
+	f.cinder.Spec.Database.Host = inFamily(t, lab.Hub, databaseIP)
 	f.cinder.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}} // it starts sooner
 	f.cinder.Spec.VolumeTypes = []v1alpha1.VolumeTypeSpec{{Name: smallBackend, Backend: smallBackend}}
 	for _, change := range changes {
@@ -139,13 +140,24 @@ const (
 	locksIP    = "198.19.0.52"
 )
 
+// inFamily returns the address of a Service, or its counterpart in a cluster with IPv6.
+func inFamily(t *testing.T, on *harness.Cluster, ip string) string {
+	t.Helper()
+	var service corev1.Service
+	on.Get(t, client.ObjectKey{Namespace: metav1.NamespaceDefault, Name: "kubernetes"}, &service)
+	if service.Spec.IPFamilies[0] == corev1.IPv6Protocol {
+		return "fd00:c5c3:19::" + ip[strings.LastIndex(ip, ".")+1:]
+	}
+	return ip
+}
+
 // runServices runs the database and the message broker of a Cinder, and waits until they serve.
 func runServices(t *testing.T, on *harness.Cluster, cinder *v1alpha1.Cinder) {
 	t.Helper()
 	const password = "p@ss:w/rd$&#%"
 	for name, data := range map[string]map[string]string{
 		cinder.Spec.Database.SecretRef.Name:  {"username": "cinder", "password": password},
-		cinder.Spec.Messaging.SecretRef.Name: {"transport_url": "rabbit://cinder:secret@" + brokerIP + ":5672/openstack"},
+		cinder.Spec.Messaging.SecretRef.Name: {"transport_url": "rabbit://cinder:secret@" + net.JoinHostPort(inFamily(t, on, brokerIP), "5672") + "/openstack"},
 	} {
 		on.Create(t, &corev1.Secret{ObjectMeta: named(name), StringData: data})
 	}
@@ -165,9 +177,9 @@ func runServers(t *testing.T, on *harness.Cluster, databasePassword, brokerSetti
 	pods := []*corev1.Pod{
 		runService(t, on, "mariadb", databaseIP, 3306, "install -d -o mysql /run/mysqld && "+
 			"{ test -d /data/mysql || mariadb-install-db --user=mysql --datadir=/data/mysql; } && "+
-			"exec mariadbd --user=mysql --datadir=/data/mysql --bind-address=0.0.0.0 --skip-name-resolve --init-file=/etc/lab/init.sql"),
+			"exec mariadbd --user=mysql --datadir=/data/mysql --bind-address='*' --skip-name-resolve --init-file=/etc/lab/init.sql"),
 		runService(t, on, "rabbitmq", brokerIP, 5672, "install -d -o rabbitmq /data/rabbitmq && "+
-			"RABBITMQ_MNESIA_BASE=/data/rabbitmq RABBITMQ_CONFIG_FILE=/etc/lab/rabbitmq.conf exec rabbitmq-server"),
+			"RABBITMQ_NODENAME=rabbit@localhost RABBITMQ_MNESIA_BASE=/data/rabbitmq RABBITMQ_CONFIG_FILE=/etc/lab/rabbitmq.conf exec rabbitmq-server"),
 	}
 	for _, pod := range pods {
 		harness.Eventually(t, 2*time.Minute, pod.Name+" is ready", func(ctx context.Context) error {
@@ -189,7 +201,7 @@ func runService(t *testing.T, on *harness.Cluster, name, ip string, port int32, 
 	t.Helper()
 	object := metav1.ObjectMeta{Name: name, Namespace: metav1.NamespaceDefault, Labels: map[string]string{"app": name}}
 	on.Create(t, &corev1.Service{ObjectMeta: object, Spec: corev1.ServiceSpec{
-		ClusterIP: ip, Selector: object.Labels, Ports: []corev1.ServicePort{{Port: port}},
+		ClusterIP: inFamily(t, on, ip), Selector: object.Labels, Ports: []corev1.ServicePort{{Port: port}},
 	}})
 	pod := &corev1.Pod{ObjectMeta: object, Spec: corev1.PodSpec{
 		Containers: []corev1.Container{{

@@ -37,7 +37,7 @@ func TestStorageNode(t *testing.T) {
 	if image == "" {
 		t.Skip("this test needs root on Debian and takes long; `make e2e-storage-node` runs it")
 	}
-	f, _ := newSmallLab(t, image)
+	f, _ := newSmallLab(t, harness.Options{StorageNode: image})
 	s := deployOnStorageNode(t, f)
 	f.run(t, "NFS with root_squash", s.restoresOnNFS)
 	f.run(t, "files of another owner", s.keepsOwners)

@@ -105,6 +105,7 @@ func (s *site) reportsTypesThatDoNotWork(t *testing.T) {
 	shared := map[string]string{"multiattach": "<is> True"}
 	s.declareTypes(t,
 		v1alpha1.VolumeTypeSpec{Name: "standard", Backend: "nfs-a", ExtraSpecs: shared},
+		v1alpha1.VolumeTypeSpec{Name: "Hidden"},
 		v1alpha1.VolumeTypeSpec{Name: "shared", Backend: "nfs-a", ExtraSpecs: shared})
 	s.expectSince(t, time.Now(), timeout,
 		isFalseFor(v1alpha1.ConditionVolumeTypesReady, v1alpha1.ReasonSetupRefused, "volume type standard: the type has volumes, so Cinder refuses to change multiattach"),
@@ -115,7 +116,7 @@ func (s *site) reportsTypesThatDoNotWork(t *testing.T) {
 		}
 		return nil
 	}))
-	s.plugin(t, "status cinder -n "+namespace, true, "standard: Refused", "hidden: Ready", "shared: NoBackend, the scheduler finds no backend")
+	s.plugin(t, "status cinder -n "+namespace, true, "standard: Refused", "hidden: Ready", `Hidden: Refused, the type "hidden" exists`, "shared: NoBackend, the scheduler finds no backend")
 
 	harness.Change(t, s.lab.Hub, s.cinder, func(c *v1alpha1.Cinder) { c.Spec.VolumeTypes = before })
 	s.waitSetUp(t, v1alpha1.ConditionVolumeTypesReady)

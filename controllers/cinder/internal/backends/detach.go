@@ -6,6 +6,7 @@ package backends
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -166,7 +167,10 @@ func (r *Reconciler) release(ctx context.Context, p *pass.Pass, b *v1alpha1.Cind
 	if err := r.reportRemoval(ctx, p, b, job); err != nil {
 		return err
 	}
-	return removeFinalizer(ctx, p, b)
+	if err := removeFinalizer(ctx, p, b); err != nil {
+		return err
+	}
+	return errors.Join(jobs.Forget(ctx, p, job.Name), jobs.Forget(ctx, p, render.BackendUsageName(p.Cinder.Name, b.Name)))
 }
 
 func removeFinalizer(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) error {

@@ -12,8 +12,6 @@ import (
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
@@ -31,17 +29,16 @@ func detachWithVolumes(b *v1alpha1.CinderBackend) bool {
 // detachJobs returns the Job that counts the volumes of a backend, and the Job that removes its
 // service from the database. Each may be nil. It reads the cache.
 func detachJobs(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (count, removal *batchv1.Job, err error) {
-	count, removal = &batchv1.Job{}, &batchv1.Job{}
-	err = errors.Join(
-		client.IgnoreNotFound(p.Scope.Get(ctx, render.BackendUsageName(p.Cinder.Name, b.Name), count)),
-		client.IgnoreNotFound(p.Scope.Get(ctx, render.ServiceRemoveName(p.Cinder.Name, b.Name), removal)))
+	count, countErr := jobs.Get(ctx, p, render.BackendUsageName(p.Cinder.Name, b.Name))
+	removal, err = jobs.Get(ctx, p, render.ServiceRemoveName(p.Cinder.Name, b.Name))
+	err = errors.Join(countErr, err)
 	return jobOf(b, render.AnnotationCountedBackendUID, count), jobOf(b, render.AnnotationBackendUID, removal), err
 }
 
 // jobOf returns the Job if its annotation has the UID of the backend, else nil. A Job with another UID
 // belongs to an earlier backend of the same name.
 func jobOf(b *v1alpha1.CinderBackend, annotation string, job *batchv1.Job) *batchv1.Job {
-	if job.Annotations[annotation] != string(b.UID) || !job.DeletionTimestamp.IsZero() {
+	if job == nil || job.Annotations[annotation] != string(b.UID) || !job.DeletionTimestamp.IsZero() {
 		return nil
 	}
 	return job
@@ -71,7 +68,7 @@ func countVolumes(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) 
 		// the backend stays attached.
 		for _, job := range []*batchv1.Job{count, removal} {
 			if job != nil && err == nil {
-				_, err = p.Scope.Delete(ctx, job, metav1.DeletePropagationBackground)
+				err = jobs.Delete(ctx, p, job.Name)
 			}
 		}
 		return stillAttached(b, "Cinder created volumes there after the last count; the operator counts again"), err

@@ -38,6 +38,8 @@ var (
 type volumeReport struct {
 	// unavailable describes the services that are not available.
 	unavailable []string
+	// finishing counts those of them whose old pod finishes its work.
+	finishing int
 	// inUse says why deleted backends are still attached. failed describes the failed removal Jobs.
 	inUse, failed []string
 	// keptImages describes the services that do not use the image of their backend yet.
@@ -66,6 +68,9 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 			errs = append(errs, err)
 			if missing.Message != "" {
 				report.unavailable = append(report.unavailable, missing.Message)
+				if missing.Kind == podstatus.Finishing {
+					report.finishing++
+				}
 				if mountsExport(config) {
 					nfsCauses = append(nfsCauses, missing)
 				}
@@ -87,6 +92,9 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 	p.Cinder.Status.VolumeServices = services
 	if err := errors.Join(append(errs, cleanUpDetachJobs(ctx, p))...); err != nil {
 		return ctrl.Result{}, err
+	}
+	if report.finishing > 0 && report.finishing == len(report.unavailable) {
+		p.SetCause(VolumeServices.Condition, v1alpha1.CauseWorkFinishing)
 	}
 	report.unavailable = WithNFSDriverHint(ctx, p, report.unavailable, nfsCauses...)
 	report.setCondition(p)

@@ -4,6 +4,7 @@
 package database
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
@@ -13,7 +14,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
@@ -35,10 +35,11 @@ func syncJob(ctx context.Context, p *pass.Pass) (*batchv1.Job, error) {
 	if !usesNewDatabase(p.Cinder) {
 		return workload.DBSync(p.Cinder, p.Facts.Facts), nil
 	}
-	last := &batchv1.Job{}
-	if err := p.Scope.Get(ctx, render.DBSyncName(p.Cinder.Name), last); client.IgnoreNotFound(err) != nil {
+	last, err := jobs.Get(ctx, p, render.DBSyncName(p.Cinder.Name))
+	if err != nil {
 		return nil, err
 	}
+	last = cmp.Or(last, &batchv1.Job{})
 	lastCheck := last.Annotations[render.AnnotationLastCheck]
 	// The checks can go on for days, so an outage of the database must not end them.
 	again := workload.FoundHeartbeats(last) || lastCheck != "" && jobs.Failed(last) && jobs.Failure(ctx, p, last).Cause == v1alpha1.CauseDatabaseUnreachable

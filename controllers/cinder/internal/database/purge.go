@@ -47,6 +47,9 @@ func (r *Reconciler) ReportPurgeRuns(ctx context.Context, p *pass.Pass, cron *ba
 		return err
 	}
 	runs := runsOf(cron, list.Items)
+	for i := range runs {
+		jobs.ExtendLife(ctx, p, &runs[i])
+	}
 	failure := ""
 	if run := latestEndedRun(runs); run != nil {
 		first, err := r.reportOnce(ctx, p, run)

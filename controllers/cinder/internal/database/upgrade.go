@@ -171,6 +171,9 @@ func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		if _, err := p.Scope.Delete(ctx, obj, metav1.DeletePropagationBackground); err != nil {
 			return ctrl.Result{}, err
 		}
+		if err := jobs.Forget(ctx, p, job); err != nil {
+			return ctrl.Result{}, err
+		}
 	}
 	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventUpgradeAborted, fmt.Sprintf("%s was aborted in phase %s", upgradeName(p), p.Cinder.Status.UpgradePhase))
 	recordSchemaRelease(p.Cinder, p.Cinder.Status.TargetRelease)

@@ -7,9 +7,7 @@ import (
 	"context"
 	"fmt"
 
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
@@ -24,21 +22,21 @@ const suffixDBMigrate = "db-migrate"
 // Every pass of the rollout calls it, so that the event is only late if the annotation cannot be
 // written.
 func reportUpgradeCheck(ctx context.Context, p *pass.Pass) error {
-	var job batchv1.Job
-	if err := p.Scope.Get(ctx, render.DBMigrateName(p.Cinder.Name), &job); err != nil {
-		return client.IgnoreNotFound(err)
+	job, err := jobs.Get(ctx, p, render.DBMigrateName(p.Cinder.Name))
+	if err != nil {
+		return err
 	}
 	status := &p.Cinder.Status
 	intent := workload.DBMigrate(p.Cinder, p.Facts.Facts, status.InstalledRelease, status.TargetRelease)
-	if !jobs.Succeeded(&job) || job.Annotations[render.AnnotationRerunKey] != intent.Annotations[render.AnnotationRerunKey] {
+	if !jobs.Succeeded(job) || job.Annotations[render.AnnotationRerunKey] != intent.Annotations[render.AnnotationRerunKey] {
 		return nil
 	}
-	firstReport, err := jobs.Report{Kind: suffixDBMigrate, DeferredEvent: v1alpha1.EventUpgradeCheckEmissionDeferred}.Once(ctx, p, &job)
+	firstReport, err := jobs.Report{Kind: suffixDBMigrate, DeferredEvent: v1alpha1.EventUpgradeCheckEmissionDeferred}.Once(ctx, p, job)
 	if err != nil || !firstReport {
 		return err
 	}
 	// The check is only informative, so no error here may stop the upgrade.
-	output, err := jobs.Output(ctx, p, &job)
+	output, err := jobs.Output(ctx, p, job)
 	pass.LogUnread(ctx, err)
 	kind, reason, note := upgradeCheckEvent(status.TargetRelease, output)
 	p.RecordEvent(kind, reason, "%s", note)

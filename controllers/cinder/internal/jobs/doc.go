@@ -6,4 +6,6 @@
 //  1. Ensure creates the Job, or replaces an outdated one that does no work.
 //  2. Until the Job has Ended, Progress describes it. If it has Failed, Failure says why.
 //  3. Report.Once counts the Job, and lets the step record one event about it.
+//
+// Read and delete a Job with Get and Delete, because the cluster may have removed it: see removed.go.
 package jobs

@@ -26,19 +26,18 @@ import (
 // never start or never end must not keep the old template. It returns nil while the old Job still
 // exists.
 func Ensure(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Job, error) {
-	var live batchv1.Job
-	err := p.Scope.Get(ctx, intent.Name, &live)
+	live, err := Get(ctx, p, intent.Name)
 	switch {
-	case apierrors.IsNotFound(err):
-		return applyJob(ctx, p, intent)
 	case err != nil:
 		return nil, err
+	case live == nil:
+		return applyJob(ctx, p, intent)
 	case !live.DeletionTimestamp.IsZero():
 		return nil, nil
-	case workload.Done(&live, intent):
-		return &live, nil
-	case workload.SameJob(&live, intent):
-		return reapply(ctx, p, intent, &live)
+	case workload.Done(live, intent), workload.SameJob(live, intent) && (isCopy(live) || hasExpired(p, live)):
+		return live, nil
+	case workload.SameJob(live, intent) && !needsRenewal(ctx, p, live):
+		return reapply(ctx, p, intent, live)
 	}
 	return replace(ctx, p, intent)
 }
@@ -55,7 +54,7 @@ func replace(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.J
 		return live, nil
 	case !found:
 		return applyJob(ctx, p, intent)
-	case workload.SameJob(live, intent):
+	case workload.SameJob(live, intent) && !needsRenewal(ctx, p, live):
 		return reapply(ctx, p, intent, live)
 	case !live.DeletionTimestamp.IsZero():
 		return nil, nil
@@ -90,6 +89,9 @@ func applyJob(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.
 	if errors.Is(err, projection.ErrTerminating) {
 		return nil, nil
 	}
+	if err == nil {
+		ExtendLife(ctx, p, job)
+	}
 	return job, err
 }
 
@@ -97,7 +99,7 @@ func applyJob(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.
 // number of ready pods does not tell: a sidecar can be unready while a migration runs.
 func Works(ctx context.Context, p *pass.Pass, job *batchv1.Job) (bool, error) {
 	ready := ptr.Deref(job.Status.Ready, 0) > 0
-	if !ready && job.Status.Active == 0 {
+	if !ready && !hasPod(job) {
 		return false, nil
 	}
 	pods, err := p.RawPods(ctx, podLabels(job))

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -58,6 +59,8 @@ type State struct {
 	works bool
 	// lacksPod says that the Job has had no pod for longer than PodReadDelay.
 	lacksPod bool
+	// podStops says that a pod is terminating.
+	podStops bool
 }
 
 // StateOf returns the state of a Job.
@@ -68,8 +71,14 @@ func StateOf(e *pass.Env, job *batchv1.Job) State {
 	return State{
 		succeeded: Succeeded(job), failed: Failed(job), failedPods: s.Failed,
 		works:    works && s.Failed == 0,
-		lacksPod: s.Active == 0 && s.Failed == 0 && !works && !isNew(e, job),
+		podStops: ptr.Deref(s.Terminating, 0) > 0,
+		lacksPod: !hasPod(job) && s.Failed == 0 && !works && !isNew(e, job),
 	}
+}
+
+// hasPod reports whether a pod of a Job has not ended. A terminating one can still run, for example on a lost node.
+func hasPod(job *batchv1.Job) bool {
+	return job.Status.Active > 0 || ptr.Deref(job.Status.Terminating, 0) > 0
 }
 
 // isNew reports whether a Job is so new that it may lack a pod.
@@ -111,6 +120,8 @@ func Progress(ctx context.Context, p *pass.Pass, job *batchv1.Job, does string) 
 	switch {
 	case sidecar:
 		text = "does not end"
+	case state.lacksPod && hasNoResult(job) && wasEvicted(ctx, p, job):
+		text = "has lost its pod to an eviction, and gets another one after a pause"
 	case state.lacksPod && why.Kind == "":
 		text = fmt.Sprintf("has no pod yet; its events on %s say why", p.Target)
 	case state.lacksPod:
@@ -123,6 +134,9 @@ func Progress(ctx context.Context, p *pass.Pass, job *batchv1.Job, does string) 
 
 // Failure describes a failed Job, with the error of its last pod.
 func Failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) Description {
+	if isCopy(job) {
+		return copiedFailure(job)
+	}
 	known, _ := p.JobFailures.Get(job.UID)
 	why, ok := known.(podstatus.Cause)
 	if !ok {
@@ -143,6 +157,7 @@ func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) (why podstatus
 		return why, false
 	}
 	pods, err := p.Pods(ctx, podLabels(job))
+	pods = slices.DeleteFunc(pods, podstatus.Evicted) // the Job does not count them either
 	if err == nil && len(pods) == 0 {
 		events, err := p.Events(ctx, job.UID)
 		pass.LogUnread(ctx, err)
@@ -176,6 +191,9 @@ func rememberSidecar(p *pass.Pass, job *batchv1.Job, why podstatus.Cause) podsta
 // Output returns the termination message of an ended Job; empty if the pod is gone. Parse it, but do
 // not quote it: it can contain credentials.
 func Output(ctx context.Context, p *pass.Pass, job *batchv1.Job) (string, error) {
+	if isCopy(job) {
+		return job.Annotations[annotationOutput], nil
+	}
 	pods, err := p.RawPods(ctx, podLabels(job))
 	return podstatus.TerminationMessage(pods), err
 }

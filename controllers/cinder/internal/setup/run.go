@@ -6,11 +6,11 @@ package setup
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -21,11 +21,8 @@ import (
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
-const (
-	// retryInterval is the shortest time after which a failed Job runs again.
-	retryInterval = 5 * time.Minute
-	retryHint     = "the operator tries again later, and at once if you delete Job "
-)
+// retryInterval is the shortest time after which a failed Job runs again.
+const retryInterval = 5 * time.Minute
 
 // result is what a Job says about one item.
 type result struct {
@@ -33,6 +30,8 @@ type result struct {
 	Refusal string `json:"refusal"`
 	// Warning says what is wrong with an applied item.
 	Warning string `json:"warning"`
+	// LoginRefused says that Keystone has refused the password of the administrator.
+	LoginRefused bool `json:"loginRefused"`
 }
 
 // run is the Job that has the current input of a task.
@@ -58,15 +57,38 @@ func (r run) repeats() bool {
 	return after != "" && !jobs.Ended(r.job)
 }
 
+// mayLockAdmin reports whether a repetition with the same Secret may be another refused login. Keystone can lock a
+// user after a few of them. A result that is lost with its pod counts too.
+func (r run) mayLockAdmin(t task) bool {
+	return t.adminSecret != "" && r.job != nil && workload.RefusedAnItem(r.job) && (len(r.results) == 0 || r.results[0].LoginRefused)
+}
+
+// retryHint says when a failed Job runs again.
+func (r run) retryHint(t task) string {
+	if r.mayLockAdmin(t) {
+		return fmt.Sprintf("so that Keystone does not lock this user, the operator tries again only if you change Secret %s or delete %s", t.adminSecret, jobs.Handle(r.job))
+	}
+	return "the operator tries again later, and at once if you delete " + jobs.Handle(r.job)
+}
+
+// adminSecretVersion changes with the Secret of a task. It reads only the metadata: the hub must not get that password.
+// The Secret has no watch, so the next periodic pass notices a change.
+func adminSecretVersion(ctx context.Context, p *pass.Pass, t task) (string, error) {
+	secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
+	_, err := p.GetLive(ctx, t.adminSecret, secret)
+	return secret.ResourceVersion, err
+}
+
 // lastRun writes nothing.
 func (r *Reconciler) lastRun(ctx context.Context, p *pass.Pass, t task) (run, error) {
 	if len(t.items) == 0 {
 		return run{}, nil
 	}
-	name, job := render.SetupName(p.Cinder.Name, t.name), &batchv1.Job{}
-	err := p.Scope.Get(ctx, name, job)
-	if apierrors.IsNotFound(err) {
+	name := render.SetupName(p.Cinder.Name, t.name)
+	job, err := jobs.Get(ctx, p, name)
+	if err == nil && job == nil {
 		// The cache has a gap between a Job and its repetition.
+		job = &batchv1.Job{}
 		_, err = p.GetLive(ctx, name, job)
 	}
 	if input, _ := rerunKey(job); err != nil || input != t.input() || p.IsLeftover(job) {
@@ -113,21 +135,35 @@ func parse(output string, items int) (results []result) {
 // ensure starts, repeats or deletes the Job of a task. outdated repeats an ended Job at once.
 func (r *Reconciler) ensure(ctx context.Context, p *pass.Pass, t task, last run, outdated bool) (run, error) {
 	if len(t.items) == 0 {
-		return run{}, p.DeleteChild(ctx, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: render.SetupName(p.Cinder.Name, t.name)}})
+		return run{}, jobs.Delete(ctx, p, render.SetupName(p.Cinder.Name, t.name))
 	}
 	if last.job == nil && p.Facts.SettingUp != "" {
 		return run{}, nil
 	}
 	_, after := rerunKey(last.job)
+	ended := jobs.Ended(last.job)
+	due := ended && !last.mayLockAdmin(t) && (outdated || isDue(p, t, last.job))
+	var version string
+	if last.job != nil {
+		version = last.job.Annotations[render.AnnotationAdminSecretVersion]
+	}
+	if t.adminSecret != "" && (last.job == nil || due || jobs.Failed(last.job)) {
+		now, err := adminSecretVersion(ctx, p, t)
+		if err != nil {
+			return run{}, err
+		}
+		due = due || ended && now != version
+		version = now
+	}
 	switch {
-	case jobs.Ended(last.job) && (outdated || isDue(p, t, last.job)):
+	case due:
 		after = jobs.EndTime(last.job).UTC().Format(time.RFC3339)
-	case last.results != nil:
+	case last.results != nil, last.mayLockAdmin(t):
 		// The results can change the configuration, and for that jobs.Ensure would replace a Job with a refusal.
 		return last, nil
 	}
 	key := strings.TrimSpace(t.input() + " " + after)
-	job, err := jobs.Ensure(ctx, p, workload.Setup(p.Cinder, p.Facts.Facts, t.name, t.items, key))
+	job, err := jobs.Ensure(ctx, p, workload.Setup(p.Cinder, p.Facts.Facts, t.name, t.items, key, version))
 	if err != nil {
 		return run{}, err
 	}

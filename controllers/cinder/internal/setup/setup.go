@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 
-	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/lru"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -92,9 +91,9 @@ func (r *Reconciler) runTask(ctx context.Context, p *pass.Pass, t task) error {
 		meta.RemoveStatusCondition(p.Conditions(), t.condition)
 	case keepsCondition(p, t, now):
 	case now.results == nil:
-		showJob(ctx, p, t, now.job)
+		showJob(ctx, p, t, now)
 	case now.results[0].Refusal != "":
-		p.SetFalse(t.condition, v1alpha1.ReasonSetupRefused, "%s; %s", now.results[0].Refusal, retryHint+now.job.Name)
+		p.SetFalse(t.condition, v1alpha1.ReasonSetupRefused, "%s; %s", now.results[0].Refusal, now.retryHint(t))
 	default:
 		p.SetTrue(t.condition, v1alpha1.ReasonSetupComplete, t.done)
 	}
@@ -112,9 +111,10 @@ func keepsCondition(p *pass.Pass, t task, now run) bool {
 }
 
 // showJob sets the condition of a task that has no results.
-func showJob(ctx context.Context, p *pass.Pass, t task, job *batchv1.Job) {
+func showJob(ctx context.Context, p *pass.Pass, t task, of run) {
+	job := of.job
 	if jobs.Failed(job) {
-		p.SetFalse(t.condition, v1alpha1.ReasonSetupJobFailed, "Job %s on %s has failed (%s); %s", job.Name, p.Target, jobs.Failure(ctx, p, job).Message, retryHint+job.Name)
+		p.SetFalse(t.condition, v1alpha1.ReasonSetupJobFailed, "Job %s on %s has failed (%s); %s", job.Name, p.Target, jobs.Failure(ctx, p, job).Message, of.retryHint(t))
 		return
 	}
 	message := "Job " + render.SetupName(p.Cinder.Name, t.name) + " waits for the end of an earlier Job"

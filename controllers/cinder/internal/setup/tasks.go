@@ -33,6 +33,8 @@ type task struct {
 	target any
 	// interval repeats a Job that has succeeded. Zero means never.
 	interval time.Duration
+	// adminSecret is the name of the Secret with which the Job may log in as an administrator.
+	adminSecret string
 }
 
 // input returns a digest of all that decides what the Job does.
@@ -47,11 +49,12 @@ func registrationTask(p *pass.Pass) task {
 	if spec.Registration == nil {
 		return t
 	}
+	t.adminSecret = spec.Registration.AdminSecretRef.Name
 	public := cmp.Or(string(spec.Registration.PublicURL), strings.TrimSuffix(network.Endpoint(p.Cinder), "/")+"/v3")
 	t.done = fmt.Sprintf("Keystone has the service user, and the endpoint %s in region %s", public, spec.EffectiveRegion())
 	t.target = []any{spec.EffectiveKeystoneEndpoint(), spec.EffectiveServiceUser(), p.Facts.AuthtokenHash}
 	t.items = []any{map[string]any{
-		"secret":          spec.Registration.AdminSecretRef.Name,
+		"secret":          t.adminSecret,
 		"region":          spec.EffectiveRegion(),
 		"urls":            map[string]string{"public": public, "internal": cmp.Or(string(spec.Registration.InternalURL), public)},
 		"internalProject": spec.InternalProjectName(),

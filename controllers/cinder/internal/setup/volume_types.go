@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -14,6 +15,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/report"
 )
@@ -110,11 +112,15 @@ func (r *Reconciler) runVolumeTypes(ctx context.Context, p *pass.Pass, t task, n
 
 func showTypes(ctx context.Context, p *pass.Pass, t task, of run, facts typeFacts) {
 	var statuses []v1alpha1.VolumeTypeStatus
-	var refusals, drifts []string
+	var refusals, drifts, mistakes []string
 	for _, spec := range p.Cinder.Spec.VolumeTypes {
 		status, refused := facts.statusOf(spec)
 		if refused && spec.Name == p.Cinder.Spec.DefaultVolumeType && p.Facts.SetupOptions[render.OptionDefaultVolumeType] != status.Name {
 			status.Message += "; until then it is not the default type"
+		}
+		if notes := strings.Join(advice.ExtraSpecs(spec.ExtraSpecs), "; "); notes != "" {
+			status.Message = strings.TrimPrefix(status.Message+"; "+notes, "; ")
+			mistakes = append(mistakes, "volume type "+status.Name+": "+notes)
 		}
 		statuses = append(statuses, status)
 		switch line := "volume type " + status.Name + ": " + status.Message; {
@@ -127,11 +133,13 @@ func showTypes(ctx context.Context, p *pass.Pass, t task, of run, facts typeFact
 	p.Cinder.Status.VolumeTypes = statuses
 	switch {
 	case len(t.items) > 0 && of.results == nil:
-		showJob(ctx, p, t, of.job)
+		showJob(ctx, p, t, of)
 	case len(refusals) > 0:
 		p.SetFalse(t.condition, v1alpha1.ReasonSetupRefused, "%s", firstOf(refusals))
 	case len(drifts) > 0:
 		p.SetUnknown(t.condition, v1alpha1.ReasonSetupInProgress, firstOf(drifts))
+	case len(mistakes) > 0:
+		p.SetTrue(t.condition, v1alpha1.ReasonSetupComplete, t.done+"; but "+firstOf(mistakes))
 	default:
 		p.SetTrue(t.condition, v1alpha1.ReasonSetupComplete, t.done)
 	}

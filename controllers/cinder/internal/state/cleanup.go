@@ -11,7 +11,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -101,7 +100,7 @@ func replicaMayRun(ctx context.Context, p *pass.Pass, host string) (bool, error)
 
 func endCleanup(ctx context.Context, p *pass.Pass, job, event string) error {
 	p.Warn(pass.Warning{Reason: event})
-	return p.DeleteChild(ctx, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: job}})
+	return jobs.Delete(ctx, p, job)
 }
 
 func runCleanup(ctx context.Context, p *pass.Pass, intent *batchv1.Job, event, rows string) error {
@@ -117,5 +116,5 @@ func runCleanup(ctx context.Context, p *pass.Pass, intent *batchv1.Job, event, r
 		p.PollAfter(wait)
 		return nil
 	}
-	return p.DeleteChild(ctx, job)
+	return jobs.Delete(ctx, p, job.Name)
 }

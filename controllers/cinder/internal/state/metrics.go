@@ -25,6 +25,7 @@ func describe(name, help string, labels ...string) *prometheus.Desc {
 
 var (
 	infoMetric        = describe("cinder_info", "The installed OpenStack release of a Cinder; always 1.", "release")
+	causeMetric       = describe("cinder_condition_cause", "The cause of a condition that is not True, as in status.causes; always 1.", "type", "cause")
 	serviceMetric     = describe("service_state", "The state of a service, as in status.services; always 1. The service is scheduler, volume or backup.", "service", "backend", "state")
 	capacityMetric    = describe("backend_capacity_bytes", "Size of the storage of a backend. Backends on the same storage report the same space, so do not add them up.", "backend")
 	freeMetric        = describe("backend_free_bytes", "Free space on the storage of a backend.", "backend")
@@ -61,6 +62,9 @@ func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	}
 	if release := c.Status.InstalledRelease; release != "" {
 		send(infoMetric, 1, release)
+	}
+	for _, cause := range c.Status.Causes {
+		send(causeMetric, 1, cause.Condition, string(cause.Cause))
 	}
 	v := view{cinder: c.Name, now: now, report: last}
 	for _, s := range c.Status.Services {

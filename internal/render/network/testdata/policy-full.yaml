@@ -67,6 +67,16 @@ spec:
         cidr: 10.244.0.0/16
     - ipBlock:
         cidr: 10.96.0.0/12
+  - to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: kube-system
+      podSelector:
+        matchLabels:
+          k8s-app: kube-dns
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: openshift-dns
   - ports:
     - port: 8778
       protocol: TCP

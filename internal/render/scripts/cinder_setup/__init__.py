@@ -22,3 +22,7 @@ Object = dict[str, Any]
 
 class Refusal(Exception):
     """An item cannot be applied until somebody acts. The text says why, and what to do."""
+
+
+class AdminRefusal(Refusal):
+    """Keystone has refused the password of the administrator. Another attempt could lock that user."""

@@ -14,14 +14,14 @@ import sys
 import warnings
 from types import ModuleType
 
-from . import Object, Refusal
+from . import AdminRefusal, Object, Refusal
 
 EXIT_REFUSED = 10
 # Kubernetes cuts a longer termination message.
 MAX_MESSAGE = 4096
 
 
-def encode(results: list[dict[str, str]]) -> str:
+def encode(results: list[Object]) -> str:
     """Return the results as JSON. The log has the whole of a text that does not fit."""
     for length in range(1000, 0, -10):
         for result in results:
@@ -34,11 +34,13 @@ def encode(results: list[dict[str, str]]) -> str:
     return text
 
 
-def result_of(task: ModuleType, item: Object) -> dict[str, str]:
+def result_of(task: ModuleType, item: Object) -> Object:
     try:
-        result = {"value": task.apply(item)}
+        result: Object = {"value": task.apply(item)}
         if hasattr(task, "warning") and (warning := task.warning(item)):
             result["warning"] = warning
+    except AdminRefusal as refusal:
+        return {"refusal": str(refusal), "loginRefused": True}
     except Refusal as refusal:
         return {"refusal": str(refusal)}
     return result
@@ -47,7 +49,7 @@ def result_of(task: ModuleType, item: Object) -> dict[str, str]:
 def main(name: str, *options: str) -> int:
     task = importlib.import_module("cinder_setup." + name.replace("-", "_"))
     importlib.import_module("oslo_config.cfg").CONF(list(options), project="cinder")
-    results: list[dict[str, str]] = []
+    results: list[Object] = []
     while item := os.environ.get(f"SETUP_ITEM_{len(results)}"):
         results.append(result_of(task, json.loads(item)))
         print(item, results[-1], flush=True)

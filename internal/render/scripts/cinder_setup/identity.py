@@ -55,7 +55,9 @@ class Keystone:
         try:
             self.access = auth.get_access(self._session)
         except exceptions.Unauthorized as error:
-            raise LoginRefusal(if_refused) from error
+            # Only this text tells an expired password from a wrong one.
+            answer = error.message.partition(" (HTTP")[0]
+            raise LoginRefusal(f"{if_refused}. Keystone answers: {answer}") from error
         self._url = auth.get_endpoint(
             self._session, interface=plugin.AUTH_INTERFACE, version=(3, 0)
         )
@@ -67,16 +69,26 @@ class Keystone:
                 path, method, endpoint_override=self._url, **options
             )
         except exceptions.Forbidden as error:
-            raise Refusal(
-                f"Keystone forbids {method} {path} for the user {self.access.username}; "
-                "give that user the role admin"
-            ) from error
+            raise Refusal(self._why_forbidden(method, path)) from error
         except exceptions.BadRequest as error:
             # The answer may quote a password.
             raise Refusal(
                 f"Keystone finds {method} {path} invalid; its log says why"
             ) from error
         return dict(answer.json()) if answer.content else {}
+
+    def _why_forbidden(self, method: str, path: str) -> str:
+        refusal = (
+            f"Keystone forbids {method} {path} for the user {self.access.username}"
+        )
+        if "admin" not in self.access.role_names:
+            return f"{refusal}; give that user the role admin"
+        if method != "GET" and path.startswith("/users"):
+            return (
+                f"{refusal}, who has the role admin, so the domain is probably read-only, as with LDAP; "
+                "create the service user in that directory, or change spec.serviceUser.userDomainName"
+            )
+        return f"{refusal}, who has the role admin; check the policy of Keystone"
 
     def find(self, kind: str, **filters: str) -> list[Object]:
         return list(self.call("GET", f"/{kind}s", params=filters)[kind + "s"])

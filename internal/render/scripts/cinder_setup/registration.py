@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from . import Object, Refusal, identity
+from . import AdminRefusal, Object, Refusal, identity
 from .identity import Keystone, LoginRefusal, settings
 
 ADMIN_SECRET = Path("/etc/keystone-admin")
@@ -58,10 +58,20 @@ def log_in_as_admin(secret: str) -> Keystone:
         login[option] = value if option == "password" else value.strip()
         if not login[option]:
             raise Refusal(f'Secret {secret} has no value under "{key}"; add it')
+    # A login with a project fails in the same way for a wrong password and for a missing role.
+    try:
+        Keystone(
+            {option: login[option] for option in identity.USER_OPTIONS},
+            f"Keystone refuses the login in Secret {secret}; check its names, and that its "
+            "password is right, has not expired, and has no line break at the end, "
+            "and that the user is not locked",
+        )
+    except LoginRefusal as refusal:
+        raise AdminRefusal(str(refusal)) from refusal
     return Keystone(
         login,
-        f"Keystone refuses the login in Secret {secret}; check its names, "
-        "and that its password has no line break at the end",
+        f"the password in Secret {secret} is right, but its user has no role in the project "
+        f"{login['project_name']}; give it the role admin there, or correct projectName",
     )
 
 

@@ -123,6 +123,18 @@ def limits_of(qos: Object) -> Object:
     return dict(qos["specs"], consumer=qos["consumer"])
 
 
+def create(name: str) -> Object:
+    """Create a private type. The database decides which names are equal."""
+    equal = "SELECT name FROM volume_types WHERE name = :name AND deleted = 0"
+    for (other,) in query(equal, {"name": name}):
+        raise Refusal(
+            f'the type "{other}" exists, and the database ignores letter case and accents; '
+            "write exactly that name, or choose another one"
+        )
+    body = {"name": name, "os-volume-type-access:is_public": False}
+    return dict(call("POST", "/types", {"volume_type": body})["volume_type"])
+
+
 class VolumeType:
     """A type in Cinder. A missing one is created as a private type."""
 
@@ -130,8 +142,7 @@ class VolumeType:
         types = call("GET", "/types?is_public=None")["volume_types"]
         found = next((t for t in types if t["name"] == name), None)
         if not found:
-            body = {"name": name, "os-volume-type-access:is_public": False}
-            found = call("POST", "/types", {"volume_type": body})["volume_type"]
+            found = create(name)
         self._name = name
         self._id = found["id"]
         self._path = f"/types/{self._id}"

@@ -4,6 +4,7 @@
 
 import io
 import os
+import socket
 import types
 import unittest
 from unittest import mock
@@ -28,6 +29,7 @@ from .support import (
 import cinder.backup
 import cinder.volume
 import cinder_driver
+import memcache
 import oslo_messaging
 from cinder import context, exception, objects, quota, rpc, utils
 from cinder.backup import api as backup_api
@@ -161,6 +163,15 @@ class Conveniences(unittest.TestCase):
             session.Session(), service_type="identity", interface="internal"
         )
         self.assertEqual(found, url)
+
+    def test_memcached_ipv6(self):
+        """No DNS server runs here, so an address stands for the result of a lookup."""
+        with socket.create_server(("::1", 0), family=socket.AF_INET6) as server:
+            port = server.getsockname()[1]
+            self.assertTrue(memcache.Client([f"[::1]:{port}"]).servers[0].connect())
+            named = memcache.Client([f"cache.example.org:{port}"]).servers[0]
+            named.address = ("::1", port)
+            self.assertTrue(named.connect())
 
     def test_access_rules(self):
         CONF.set_override("service_type", "block-storage", "keystone_authtoken")

@@ -48,7 +48,7 @@ spec:
         - /etc/cinder/scripts/start
         - uwsgi
         - --http
-        - :8776
+        - '[::]:8776'
         - --master
         - --die-on-term
         - --hook-master-start

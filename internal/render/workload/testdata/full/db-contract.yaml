@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 23b0882a2b82cf9f3405bd4388aa0ba06f0eb5306637b657a976ac53c9c6491e
+    cinder.c5c3.io/job-spec-hash: 47afe0e77de358f019bdd9886636a3c92a86281f7f053272b1475d36ef078be2
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -14,8 +14,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 0628243e25e5aabab0d214a2f3f3f83290e35aea94d965806a78f12c624b609e
+    cinder.c5c3.io/job-spec-hash: 38f172aaa71046e81bf4e937b2490ad14884ba0d2bf9d6cdf2941809e009ad55
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
       db.example.org:3306/cinder
   labels:
@@ -15,8 +15,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

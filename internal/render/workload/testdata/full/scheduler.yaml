@@ -35,6 +35,29 @@ spec:
         app.kubernetes.io/managed-by: cinder-operator
         app.kubernetes.io/name: cinder
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: scheduler
+                  app.kubernetes.io/instance: cinder
+                  app.kubernetes.io/name: cinder
+              matchLabelKeys:
+              - pod-template-hash
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: scheduler
+                  app.kubernetes.io/instance: cinder
+                  app.kubernetes.io/name: cinder
+              matchLabelKeys:
+              - pod-template-hash
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -140,6 +163,17 @@ spec:
         supplementalGroups:
         - 64061
       terminationGracePeriodSeconds: 30
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: scheduler
+            app.kubernetes.io/instance: cinder
+            app.kubernetes.io/name: cinder
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
       volumes:
       - configMap:
           items:

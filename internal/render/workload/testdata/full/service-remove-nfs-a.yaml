@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: ea9211aa519173fbadf2c637072d4f976e2aec97c61aff50eaa61c45694262ab
+    cinder.c5c3.io/job-spec-hash: 1874484c74aabfc413941451792ef6474e2224dd842a2f6bed972f111a6c56bf
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: c0595efcde56ecaef35b47a1b3b3417e5c059655a1e33d3d41a69eb8ee70b3a9
+    cinder.c5c3.io/job-spec-hash: 668f2a6d9b73b5579eb53c8f81209858858e38efddfd842c70c784161f0f280a
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

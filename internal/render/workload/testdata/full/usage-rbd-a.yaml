@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 232d8cb71add3407b4c421902ebc6fae56c0b73cd49b25c184a8a58358ae2660
+    cinder.c5c3.io/job-spec-hash: cc9d3f3edc91f2705dae54cc5153ec73ac583d83ca1cc6bf165f4a1839f1f991
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

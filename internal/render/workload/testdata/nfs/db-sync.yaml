@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: cd3d3932a67a340ec81fffc9b6edbd68efcabfb4e300ca34452c0a14aaf620b9
+    cinder.c5c3.io/job-spec-hash: d0ea229b2f79e7ddb505f669e43bdcca9e2f4113ce98ef9e78c5751429aa717c
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder:2026.1 db.example.org:3306/cinder
   labels:
     app.kubernetes.io/component: job
@@ -14,8 +14,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: f66de5702cb726fc94f8ad13474d4dbe628649eb2794ad160efc82932e073df4
+    cinder.c5c3.io/job-spec-hash: 52b299fde9faa0103f4c3b0e0f3d0ba242ba577c4acf75f8c8fdd42e33800028
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

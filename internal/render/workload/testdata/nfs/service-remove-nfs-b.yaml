@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 943c4f12f968ecc79f9acb97ab8e9caefd5215c62bfc876d550c786a90e0398a
+    cinder.c5c3.io/job-spec-hash: be5a010bbff9d5829b27bdac90f0f9dfb1d5d6cec3d97ff37d1cc08ada781b29
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 0d6e7b41b8989030619a7bd7fc58b1c6f67cd18d552bc7260c7371865b7892c0
+    cinder.c5c3.io/job-spec-hash: 152602e29d5ccec015ab97e003defb226447d2ff707f33b987b8ed0e7acc0704
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

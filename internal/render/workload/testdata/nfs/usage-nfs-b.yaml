@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 1eef0f2e5f8a01bc05a3575636284aa76bfd3565e634d4c1b054c46cf2c0507b
+    cinder.c5c3.io/job-spec-hash: 61b197af890cb7f8b69a2cdd1a9270b500b273ff1be89fe93985f197b64c2f20
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -16,6 +16,10 @@ spec:
   backoffLimit: 4
   podFailurePolicy:
     rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
     - action: FailJob
       onExitCodes:
         containerName: cinder-manage

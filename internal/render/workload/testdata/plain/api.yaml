@@ -42,6 +42,8 @@ spec:
                   app.kubernetes.io/component: api
                   app.kubernetes.io/instance: cinder
                   app.kubernetes.io/name: cinder
+              matchLabelKeys:
+              - pod-template-hash
               topologyKey: kubernetes.io/hostname
             weight: 100
           - podAffinityTerm:
@@ -50,6 +52,8 @@ spec:
                   app.kubernetes.io/component: api
                   app.kubernetes.io/instance: cinder
                   app.kubernetes.io/name: cinder
+              matchLabelKeys:
+              - pod-template-hash
               topologyKey: topology.kubernetes.io/zone
             weight: 100
       automountServiceAccountToken: false
@@ -58,7 +62,7 @@ spec:
         - /etc/cinder/scripts/start
         - uwsgi
         - --http
-        - :8776
+        - '[::]:8776'
         - --master
         - --die-on-term
         - --hook-master-start
@@ -171,6 +175,17 @@ spec:
         supplementalGroups:
         - 64061
       terminationGracePeriodSeconds: 30
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: api
+            app.kubernetes.io/instance: cinder
+            app.kubernetes.io/name: cinder
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
       volumes:
       - configMap:
           items:

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: c46f6f179912de3b58080610920618cdd1aeedbb0f89565ad14ab33d86f4815f
+    cinder.c5c3.io/job-spec-hash: 0db6c5785aad8f675d0d431098389c7fc4ee136b1173b2c7ba021d653948ce17
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -14,8 +14,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: b94c9058220eafeee7b185b7827154b7780618b80fb30c213ac1699576500a34
+    cinder.c5c3.io/job-spec-hash: eb61d87fa01da6639fd2caef1c3318f3846abb92ec56044a558ef0782c736093
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -14,8 +14,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

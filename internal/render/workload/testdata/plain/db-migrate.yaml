@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 8cf406917e6705cb3b0a9bbf3fa210ccdabfcffc638fc019416c14647595a553
+    cinder.c5c3.io/job-spec-hash: 31643fbbe59e6d9fc7efbd08c7c865d67f942036289ca1d7db103fe0fd1909e7
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -14,8 +14,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

@@ -20,6 +20,12 @@ spec:
     spec:
       activeDeadlineSeconds: 3600
       backoffLimit: 4
+      podFailurePolicy:
+        rules:
+        - action: Ignore
+          onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
       template:
         metadata:
           labels:

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: da2b566bd486581b5ad8d309a74a8a4b10fc1f38bfeef1600fc026e2fad04d21
+    cinder.c5c3.io/job-spec-hash: 367034d539c1a12254d1205ab5dfe8b3b92cf2222ba6cb27c9cbfa23d72dd923
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder:2026.1 db.example.org:3306/cinder
   labels:
     app.kubernetes.io/component: job
@@ -14,8 +14,18 @@ metadata:
   namespace: openstack
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
   template:
     metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"
+        karpenter.sh/do-not-disrupt: "true"
       labels:
         app.kubernetes.io/component: job
         app.kubernetes.io/instance: cinder

@@ -9,6 +9,7 @@ metadata:
   name: cinder
   namespace: openstack
 spec:
+  ipFamilyPolicy: PreferDualStack
   ports:
   - name: api
     port: 8776
