@@ -273,7 +273,7 @@ tests:
   - {eval_time: 4m, expr: *firing}
   - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderSharedExport"}', value: 1}]}
 
-- name: CinderServiceDown fires after 5 minutes, once for each Cinder
+- name: CinderServiceDown fires after 3 minutes, once for each Cinder
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
   - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Down"}', values: '1x60'}
@@ -281,22 +281,22 @@ tests:
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDown"}', values: '0x60'}
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="b", namespace="n", target_cluster="", type="ServicesUp", reason="SchedulerNotAnswering"}', values: '0x60'}
   promql_expr_test:
-  - {eval_time: 4m, expr: *firing}
-  - {eval_time: 5m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 2}]}
+  - {eval_time: 2m, expr: *firing}
+  - {eval_time: 3m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 2}]}
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderServiceDown"}', value: 2}]}
   alert_rule_test:
-  - eval_time: 5m
+  - eval_time: 3m
     alertname: CinderServiceDown
     exp_alerts:
     - exp_labels: {severity: critical, namespace: n, cinder: a}
       exp_annotations:
         summary: A service of Cinder n/a is down
-        description: "A service of Cinder n/a has not worked for 5 minutes. The volume service of nfs is Down. The volume service of rbd is UnknownToScheduler. Next: kubectl describe cinder a -n n"
+        description: "A service of Cinder n/a has not worked for 3 minutes. The volume service of nfs is Down. The volume service of rbd is UnknownToScheduler. Next: kubectl describe cinder a -n n"
         runbook_url: docs/runbooks/CinderServiceDown.md
     - exp_labels: {severity: critical, namespace: n, cinder: b}
       exp_annotations:
         summary: A service of Cinder n/b is down
-        description: "A service of Cinder n/b has not worked for 5 minutes (SchedulerNotAnswering). Next: kubectl describe cinder b -n n"
+        description: "A service of Cinder n/b has not worked for 3 minutes (SchedulerNotAnswering). Next: kubectl describe cinder b -n n"
         runbook_url: docs/runbooks/CinderServiceDown.md
 
 - name: CinderServiceDown fires alone for a read-only database, which also makes the pods unready
@@ -321,15 +321,45 @@ tests:
   - {eval_time: 14m, expr: *firing}
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderNotReady"}', value: 1}]}
 
+- name: CinderUnavailable fires 3 minutes after the hub has seen the death of a node, alone, until the node is fenced
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x120'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Up"}', values: '1x9 stale _x89 1x20'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="NotReady"}', values: '_x10 1x89 stale'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumeServicesReady", reason="WaitingForVolumeServices"}', values: '_x10 600x89 stale'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDown"}', values: '_x10 600x89 stale'}
+  promql_expr_test:
+  - {eval_time: 12m, expr: *firing}
+  - {eval_time: 13m, expr: *firing, exp_samples: [{labels: '{alertname="CinderUnavailable"}', value: 1}]}
+  - {eval_time: 99m, expr: *firing, exp_samples: [{labels: '{alertname="CinderUnavailable"}', value: 1}]}
+  - {eval_time: 110m, expr: *firing}
+
+- name: CinderUnavailable fires for an API that has worked, but not for a new backend or a deleted one
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x120'}
+  - {series: 'cinder_operator_cinder_condition{cinder="a", namespace="n", target_cluster="", type="CinderAPIReady"}', values: '0x9 1x9 0x9'}
+  - {series: 'cinder_operator_cinder_condition{cinder="a", namespace="n", target_cluster="", type="DeploymentReady"}', values: '0x9 1x9 0x9'}
+  # Only the probe of this one fails.
+  - {series: 'cinder_operator_cinder_condition{cinder="b", namespace="n", target_cluster="", type="CinderAPIReady"}', values: '1x9 0x19'}
+  - {series: 'cinder_operator_cinder_condition{cinder="b", namespace="n", target_cluster="", type="DeploymentReady"}', values: '1x29'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="new", state="NotReady"}', values: '1x30'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="old", state="Disabled"}', values: '1 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="old", state="NotReady"}', values: '_ 1x30'}
+  - {series: 'cinder_operator_deletion_timestamp_seconds{cinder="a", namespace="n", target_cluster="", kind="CinderBackend", name="old"}', values: '0x30'}
+  promql_expr_test:
+  - {eval_time: 22m, expr: 'count_over_time(ALERTS{alertname="CinderUnavailable", alertstate="firing"}[1h])'}
+  - {eval_time: 23m, expr: *firing, exp_samples: [{labels: '{alertname="CinderUnavailable"}', value: 1}]}
+
 - name: A rollout fires nothing
   input_series:
-  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x120'}
   # The volume service finishes its work for 12 minutes, and the scheduler needs 2 more to know it. The other backend is disabled.
-  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumeServicesReady", reason="WaitingForVolumeServices"}', values: '0x12 stale'}
-  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDown"}', values: '0x12 stale'}
-  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="NotReady"}', values: '1x12 stale'}
-  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="UnknownToScheduler"}', values: '_x13 1 1 stale'}
-  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Up"}', values: '_x15 1x45'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumeServicesReady", reason="WaitingForVolumeServices"}', values: '_ 0x12 stale'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDown"}', values: '_ 0x12 stale'}
+  - {series: 'cinder_operator_cinder_condition_cause{cinder="a", namespace="n", target_cluster="", type="VolumeServicesReady", cause="WorkFinishing"}', values: '_ 1x11 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="NotReady"}', values: '_ 1x12 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="UnknownToScheduler"}', values: '_x14 1 1 stale'}
+  - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Up"}', values: '1 stale _x14 1x45'}
   - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="old", state="Disabled"}', values: '1x60'}
   # The reporter restarts.
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="VolumesHealthy", reason="ReportUnavailable"}', values: '0x3 stale'}
@@ -358,7 +388,7 @@ tests:
   - {eval_time: 15m, expr: *firing}
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderUpgradeStuck"}', value: 1}]}
 
-- name: CinderNoBackendAvailable fires after 5 minutes, in place of CinderPoolNearlyFull
+- name: CinderNoBackendAvailable fires after 3 minutes, in place of CinderPoolNearlyFull
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
   - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="volume", backend="nfs", state="Disabled"}', values: '1x60'}
@@ -366,16 +396,16 @@ tests:
   - {series: 'cinder_operator_service_state{cinder="a", namespace="n", target_cluster="", service="backup", backend="backups", state="Up"}', values: '1x60'}
   - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="ServicesUp", reason="ServiceDisabled"}', values: '0x60'}
   promql_expr_test:
-  - {eval_time: 4m, expr: *firing}
+  - {eval_time: 2m, expr: *firing}
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderNoBackendAvailable"}', value: 1}]}
   alert_rule_test:
-  - eval_time: 5m
+  - eval_time: 3m
     alertname: CinderNoBackendAvailable
     exp_alerts:
     - exp_labels: {severity: critical, namespace: n, cinder: a}
       exp_annotations:
         summary: No backend of Cinder n/a takes new volumes
-        description: "No backend of Cinder n/a has taken new volumes for 5 minutes. nfs is Disabled. rbd is Full. Next: kubectl get cinderbackends -n n"
+        description: "No backend of Cinder n/a has taken new volumes for 3 minutes. nfs is Disabled. rbd is Full. Next: kubectl get cinderbackends -n n"
         runbook_url: docs/runbooks/CinderNoBackendAvailable.md
 
 - name: CinderPoolNearlyFull fires after 15 minutes, for used space, provisioned space or a refusal by the scheduler

@@ -167,6 +167,44 @@ spec:
       expr: |-
         label_replace(max by (cluster) (cinder_operator_target_cluster_up) == 1, "target_cluster", "$1", "cluster", "(.+)")
         or vector(1)
+    # Only what has worked counts, so that an installation wakes nobody. The alert itself carries that on after the hour.
+    # A restart that waits for running work fails no request, and a deleted backend stops on purpose.
+    # If the pods of the API are ready, only the operator's probe may be at fault.
+    - alert: CinderUnavailable
+      expr: |-
+        count by (namespace, cinder, target_cluster) (
+          cinder_operator_service_state{service=~"scheduler|volume", state="NotReady"}
+          and (
+            cinder_operator_service_state
+            and on (namespace, cinder, service, backend) last_over_time(cinder_operator_service_state{state!~"NotReady|Unknown"}[1h])
+            or cinder_operator_service_state and on (namespace, cinder) ALERTS{alertname="CinderUnavailable", alertstate="firing"}
+          )
+          unless (
+            cinder_operator_service_state{service="volume"}
+            and on (namespace, cinder) cinder_operator_cinder_condition_cause{cause="WorkFinishing"}
+          )
+          unless on (namespace, backend) label_replace(cinder_operator_deletion_timestamp_seconds{kind="CinderBackend"}, "backend", "$1", "name", "(.+)")
+          or
+          cinder_operator_cinder_condition{type="CinderAPIReady"} == 0
+          and on (namespace, cinder) cinder_operator_cinder_condition{type="DeploymentReady"} == 0
+          and on (namespace, cinder) (
+            max_over_time(cinder_operator_cinder_condition{type="CinderAPIReady"}[1h]) == 1
+            or ALERTS{alertname="CinderUnavailable", alertstate="firing"}
+          )
+        )
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
+      for: 3m
+      keep_firing_for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: Users of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} cannot get volumes
+        description: >-
+          The API, the scheduler or a volume service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has had no working pod for 3 minutes.
+          If its node has died, somebody must fence that node. Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderUnavailable.md
     # The types are the parts of Ready, which a test compares with the API. The reasons left out have alerts of their own below.
     - alert: CinderNotReady
       expr: |-
@@ -179,6 +217,7 @@ spec:
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
         unless on (namespace, cinder) cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
+        unless on (namespace, cinder) ALERTS{alertname="CinderUnavailable", alertstate="firing"}
       for: 15m
       keep_firing_for: 5m
       labels:
@@ -200,7 +239,7 @@ spec:
         )
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
-        unless on (namespace, cinder) ALERTS{alertname="CinderNotReady", alertstate="firing"}
+        unless on (namespace, cinder) ALERTS{alertname=~"CinderNotReady|CinderUnavailable", alertstate="firing"}
       for: 20m
       keep_firing_for: 5m
       labels:
@@ -342,7 +381,7 @@ spec:
           Cinder {{ $labels.namespace }}/{{ $labels.cinder }} shares an NFS export with another Cinder.
           Each offers all free space of the export. Next: kubectl cinder health
         runbook_url: docs/runbooks/CinderSharedExport.md
-    # A pod that is not ready, as in a rollout, is left to CinderNotReady. No rollout makes the database read-only.
+    # A pod that is not ready, as in a rollout, is left to CinderUnavailable and CinderNotReady. No rollout makes the database read-only.
     - alert: CinderServiceDown
       expr: |-
         count by (namespace, cinder, target_cluster) (
@@ -358,14 +397,14 @@ spec:
         )
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
-      for: 5m
+      for: 3m
       keep_firing_for: 5m
       labels:
         severity: critical
       annotations:
         summary: A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is down
         description: >-
-          A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has not worked for 5 minutes
+          A service of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has not worked for 3 minutes
           {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='ServicesUp', reason=~'DatabaseReadOnly|LockServerUnavailable|SchedulerNotAnswering', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
           {{- range printf "cinder_operator_service_state{state=~'Down|UnknownToScheduler', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query | sortByLabel "backend" }} The {{ .Labels.service }} service{{ with .Labels.backend }} of {{ . }}{{ end }} is {{ .Labels.state }}.{{ end }}
           Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
@@ -380,14 +419,14 @@ spec:
         cinder_operator:cinders_without_available_backend
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
-      for: 5m
+      for: 3m
       keep_firing_for: 5m
       labels:
         severity: critical
       annotations:
         summary: No backend of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} takes new volumes
         description: >-
-          No backend of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has taken new volumes for 5 minutes.
+          No backend of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has taken new volumes for 3 minutes.
           {{- range printf "cinder_operator_service_state{service='volume', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query | sortByLabel "backend" }} {{ .Labels.backend }} is {{ .Labels.state }}.{{ end }}
           Next: kubectl get cinderbackends -n {{ $labels.namespace }}
         runbook_url: docs/runbooks/CinderNoBackendAvailable.md
@@ -541,7 +580,7 @@ spec:
         ) > 14 * 24 * 60 * 60
         and on (target_cluster) cinder_operator:connected_clusters
         unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
-        unless on (namespace, cinder) ALERTS{alertname=~"CinderNotReady|CinderUpgradeStuck", alertstate="firing"}
+        unless on (namespace, cinder) ALERTS{alertname=~"CinderNotReady|CinderUnavailable|CinderUpgradeStuck", alertstate="firing"}
         unless on (namespace, cinder) (cinder_operator_waiting_change and on (rollout) ALERTS{alertname=~"CinderRollout.+", alertstate="firing"})
       for: 15m
       keep_firing_for: 5m
