@@ -113,7 +113,9 @@ func (c comparison) compare(path string, old, now schema) (breaks []string) {
 			}
 		case celRules:
 			for _, rule := range missing(is, was) {
-				report("new or changed CEL rule: %s", rule)
+				if !impliedBy(old, rule) {
+					report("new or changed CEL rule: %s", rule)
+				}
 			}
 		default:
 			if !c.accepts(keyword, was, is) {
@@ -168,6 +170,8 @@ func (c comparison) accepts(keyword string, was, is any) bool {
 		return newBound < oldBound
 	case "maximum", "maxLength", "maxItems", "maxProperties":
 		return newBound > oldBound
+	case "pattern":
+		return includes(fmt.Sprint(is), fmt.Sprint(was))
 	case "enum", "type":
 		return len(missing(was, is)) == 0
 	case "anyOf":
