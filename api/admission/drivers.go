@@ -107,9 +107,11 @@ func (c *check) networks(path *field.Path, networks []v1alpha1.IPv4CIDR) {
 func (c *check) network(path *field.Path, network v1alpha1.IPv4CIDR) {
 	text := string(network)
 	c.required(path, text, maxNameLength, patternCIDR)
-	prefix, err := netip.ParsePrefix(text)
-	if err != nil || prefix.Addr().Is4In6() || prefix.Masked().String() != text {
+	switch prefix, err := netip.ParsePrefix(text); {
+	case err != nil || prefix.Addr().Is4In6() || prefix.Masked() != prefix:
 		c.invalid(path, text, "must be a CIDR in its canonical form, with the host bits zero")
+	case prefix.String() != text:
+		c.invalid(path, text, "must be written in its shortest form, and in lower case")
 	}
 }
 

@@ -5,6 +5,7 @@ package cinder
 
 import (
 	"bytes"
+	"crypto/rsa"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -58,6 +59,9 @@ func (c apiCertificate) verify(now time.Time) error {
 	if now.Before(c.leaf.NotBefore) {
 		return fmt.Errorf("the certificate is not valid before %s", c.leaf.NotBefore.Format(time.RFC3339))
 	}
+	if key, ok := c.leaf.PublicKey.(*rsa.PublicKey); ok && key.N.BitLen() < 2048 {
+		return errors.New("its RSA key has fewer than 2048 bits, which OpenSSL refuses")
+	}
 	options := x509.VerifyOptions{Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), CurrentTime: now}
 	options.Intermediates.AppendCertsFromPEM([]byte(c.chain))
 	if !options.Roots.AppendCertsFromPEM([]byte(c.authority)) {
@@ -88,7 +92,7 @@ func (c apiCertificate) checkAsSuccessor(mounted map[string][]byte, knownNames [
 			return fmt.Errorf("the certificate lacks the name %s, which the last one has", name)
 		}
 	}
-	if names := last.leaf.DNSNames; len(names) > 0 && !slices.ContainsFunc(names, c.has) {
+	if names := last.leaf.DNSNames; len(names) > 0 && !slices.ContainsFunc(slices.Concat(names, knownNames), c.has) {
 		return fmt.Errorf("the certificate has none of the names %s, which the last one has", strings.Join(names, ", "))
 	}
 	return nil

@@ -6,10 +6,12 @@ package cinder
 import (
 	"crypto/ed25519"
 	"crypto/rand"
+	"crypto/rsa"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"math/big"
 	"strings"
 	"testing"
 	"time"
@@ -41,6 +43,8 @@ func TestAPICertificate_CheckAsSuccessor(t *testing.T) {
 	expired := issue(func(c *x509.Certificate) { c.NotAfter = now.Add(-time.Minute) })
 	renamed := issue(func(c *x509.Certificate) { c.DNSNames = []string{"public"} })
 	forClients := issue(func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth} })
+	weak := issue(func(*x509.Certificate) {})
+	weak.leaf.PublicKey = &rsa.PublicKey{N: big.NewInt(3233), E: 17}
 	for name, c := range map[string]struct {
 		last, next apiCertificate
 		want       string
@@ -49,6 +53,8 @@ func TestAPICertificate_CheckAsSuccessor(t *testing.T) {
 		"from the future":              {good, future, "not valid before"},
 		"self-signed":                  {signed, good, "self-signed"},
 		"without the name in use":      {good, renamed, "lacks the name service"},
+		"back to the name in use":      {renamed, issue(func(c *x509.Certificate) { c.DNSNames = []string{"service"} }), "<nil>"},
+		"with a short key":             {good, weak, "fewer than 2048 bits"},
 		"only for clients":             {good, forClients, "incompatible key usage"},
 		"the first one":                {apiCertificate{}, future, "<nil>"},
 		"after one that does not work": {expired, renamed, "<nil>"},

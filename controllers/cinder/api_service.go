@@ -24,7 +24,11 @@ func applyAPIService(ctx context.Context, p *pass.Pass) (note string, err error)
 		return "", err
 	}
 	service, err := pass.ApplyFrom(ctx, p, func(live *corev1.Service) *corev1.Service {
-		return serviceForPods(p, cmp.Or(live, &corev1.Service{}), api)
+		service := serviceForPods(p, cmp.Or(live, &corev1.Service{}), api)
+		if service.Spec.Type != corev1.ServiceTypeLoadBalancer {
+			delete(service.Annotations, corev1.AnnotationLoadBalancerSourceRangesKey) // the API server would refuse the Service
+		}
+		return service
 	})
 	if err != nil || !p.Cinder.Spec.HasLoadBalancer() {
 		return "", err

@@ -71,7 +71,7 @@ func TestAPICertificate_ComesAfterTheServiceAndOutlastsABadRenewal(t *testing.T)
 	f.cinder(func(cr *v1alpha1.Cinder) {
 		cr.Spec.API = &v1alpha1.APISpec{
 			TLS:     &v1alpha1.APITLSSpec{SecretRef: v1alpha1.SecretNameRefSpec{Name: "tls"}},
-			Service: &v1alpha1.APIServiceSpec{Annotations: map[string]string{annotation: "tls"}},
+			Service: &v1alpha1.APIServiceSpec{Annotations: map[string]string{annotation: "tls", corev1.AnnotationLoadBalancerSourceRangesKey: "192.0.2.0/24"}},
 		}
 	})
 	if service := f.apiService(); service.Annotations[annotation] != "tls" || *service.Spec.IPFamilyPolicy != corev1.IPFamilyPolicyPreferDualStack {

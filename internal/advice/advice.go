@@ -29,7 +29,7 @@ func For(obj runtime.Object, related admission.Specs) []string {
 		for _, option := range conf.UsersWithoutPassword(&obj.Spec) {
 			notes = append(notes, "another user is named in "+option)
 		}
-		return append(notes, ofVolumeTypes(obj.Spec.VolumeTypes)...)
+		return slices.Concat(notes, ofServers(&obj.Spec), ofVolumeTypes(obj.Spec.VolumeTypes))
 	case *v1alpha1.CinderBackend:
 		return ofBackend(obj, &parent.Spec)
 	case *v1alpha1.CinderBackupBackend:
@@ -79,7 +79,7 @@ func ofBackend(b *v1alpha1.CinderBackend, parent *v1alpha1.CinderSpec) []string 
 		notes = append(notes, files.check(fmt.Sprintf("spec.driver.extraSections[%d].options", i), section.Options, oneOf(nil))...)
 	}
 	if b.Spec.RBD != nil {
-		notes = append(notes, monitorsOutsideNetworks(b.Spec.RBD.RBDPoolSpec)...)
+		notes = append(notes, ofMonitors(b.Spec.RBD.RBDPoolSpec)...)
 	}
 	return append(notes, unmountedExport(&b.Spec, parent)...)
 }
@@ -93,7 +93,7 @@ func ofBackupBackend(b *v1alpha1.CinderBackupBackend, parent *v1alpha1.CinderSpe
 		largeChunks(&b.Spec, parent),
 	)
 	if b.Spec.RBD != nil {
-		notes = append(notes, monitorsOutsideNetworks(b.Spec.RBD.RBDPoolSpec)...)
+		notes = append(notes, ofMonitors(b.Spec.RBD.RBDPoolSpec)...)
 	}
 	return notes
 }
