@@ -24,7 +24,7 @@ func impliedBy(old schema, rule any) bool {
 	}
 	return slices.ContainsFunc(asList(old[celRules]), func(rule any) bool {
 		was := celPattern.FindStringSubmatch(fmt.Sprint(rule))
-		return was != nil && includes(now[1], was[1])
+		return len(was) > 1 && includes(now[1], was[1])
 	})
 }
 
@@ -41,7 +41,7 @@ func includes(wide, narrow string) bool {
 	}
 	alphabet := letters(slices.Concat(w.Inst, n.Inst))
 	seen := map[string]bool{}
-	queue := []pair{{[]uint32{uint32(w.Start)}, []uint32{uint32(n.Start)}, syntax.EmptyBeginText}} //nolint:gosec // an index
+	queue := []pair{{[]uint32{uint32(w.Start)}, []uint32{uint32(n.Start)}, syntax.EmptyBeginText}}
 	for ; len(queue) > 0; queue = queue[1:] {
 		p := queue[0]
 		if n.matches(p.narrow, p.at) && !w.matches(p.wide, p.at) {
