@@ -66,6 +66,7 @@ func TestRolloutForget(t *testing.T) {
 	expectUntouched(elsewhere)
 
 	got = answer(t, elsewhere, v1alpha1.AnnotationForgetRollout, "change-2", func() {
+		awaitAnnotation(t, both, v1alpha1.AnnotationForgetRollout, "change-5,update-1")
 		for _, c := range []*v1alpha1.Cinder{both, elsewhere} {
 			setStatus(t, c, func(s *v1alpha1.CinderStatus) { s.Change.State, s.OperatorUpdate = v1alpha1.ChangeInProgress, nil })
 		}

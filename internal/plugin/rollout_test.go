@@ -91,6 +91,13 @@ func answer(t *testing.T, obj client.Object, key, value string, operator func(),
 	t.Helper()
 	ended := make(chan result, 1)
 	go func() { ended <- run(t, args...) }()
+	awaitAnnotation(t, obj, key, value)
+	operator()
+	return <-ended
+}
+
+func awaitAnnotation(t *testing.T, obj client.Object, key, value string) {
+	t.Helper()
 	harness.Eventually(t, 30*time.Second, "the command sets "+key, func(ctx context.Context) error {
 		err := lab.Hub.Client.Get(ctx, client.ObjectKeyFromObject(obj), obj)
 		if err == nil && obj.GetAnnotations()[key] != value {
@@ -98,8 +105,6 @@ func answer(t *testing.T, obj client.Object, key, value string, operator func(),
 		}
 		return err
 	})
-	operator()
-	return <-ended
 }
 
 func TestRolloutStatus(t *testing.T) {
