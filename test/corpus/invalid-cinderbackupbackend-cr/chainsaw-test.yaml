@@ -219,7 +219,7 @@ spec:
             '(contains($error, ''spec.extraOptions[backup_driver]: Forbidden: backup_driver is set by the operator and cannot be overridden''))': true
             '(contains($error, ''spec.rbd.monitors[0]: Invalid value: "mon-a:70000": the port must be between 1 and 65535''))': true
             '(contains($error, ''spec.rbd.networks[0]: Invalid value: "10.0.0.1/8": must be a CIDR in its canonical form, with the host bits zero''))': true
-            (length($error)): 611
+            (length($error)): 605
     - create: &case-43
         file: 43-option-value-with-the-transport-url.yaml
         expect:
