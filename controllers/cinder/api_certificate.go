@@ -99,10 +99,15 @@ func keepAPICertificate(ctx context.Context, p *pass.Pass, problem string) (ctrl
 	return ctrl.Result{}, nil
 }
 
-// apiNames returns the host names under which the operator knows the API.
-func apiNames(cr *v1alpha1.Cinder) []string {
+// serviceNames returns the long and the short host name of the API's Service.
+func serviceNames(cr *v1alpha1.Cinder) []string {
 	service := network.ServiceHost(cr)
-	names := []string{service, strings.TrimSuffix(service, ".cluster.local")}
+	return []string{service, strings.TrimSuffix(service, ".cluster.local")}
+}
+
+// apiNames returns the host names under which clients reach the API.
+func apiNames(cr *v1alpha1.Cinder) []string {
+	names := serviceNames(cr)
 	if catalog := cr.Spec.Registration; catalog != nil {
 		for _, address := range []v1alpha1.CatalogURL{catalog.PublicURL, catalog.InternalURL} {
 			if parsed, err := url.Parse(string(address)); err == nil && parsed.Host != "" {

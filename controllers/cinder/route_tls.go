@@ -56,7 +56,7 @@ func applyRouteTLS(ctx context.Context, p *pass.Pass) (message string, _ error) 
 	if served, err := p.Target.Serves(backendTLSPolicyKind); err != nil || !served {
 		return fmt.Sprintf("spec.api.tls needs a BackendTLSPolicy, which %s does not serve; update its Gateway API to 1.4 or later", p.Target), err
 	}
-	names := apiNames(p.Cinder)
+	names := routeNames(p.Cinder)
 	i := slices.IndexFunc(names, func(name string) bool { return p.Facts.APICertificate.VerifyHostname(name) == nil })
 	if i < 0 {
 		return "the Gateway cannot verify the certificate of spec.api.tls; add one of these DNS names to it: " + strings.Join(names, ", "), nil
@@ -70,6 +70,11 @@ func applyRouteTLS(ctx context.Context, p *pass.Pass) (message string, _ error) 
 		return fmt.Sprintf("%s; apply the roles of this operator version on %s", err, p.Target), nil
 	}
 	return message, err
+}
+
+// routeNames returns the names that a Gateway can verify in the certificate, the best one first.
+func routeNames(cr *v1alpha1.Cinder) []string {
+	return append(serviceNames(cr), cr.Spec.Gateway.EffectiveHostname())
 }
 
 // applyAPIAuthority keeps an earlier authority until no pod has a certificate from it.
