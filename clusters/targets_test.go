@@ -333,7 +333,8 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 		}
 		children = append(children, large)
 	}
-	eventually(t, 15*time.Second, func(context.Context) error {
+	// With the race detector, each of these events takes seconds on a busy machine.
+	eventually(t, 2*time.Minute, func(context.Context) error {
 		if u, ok := AsUnavailable(target.CheckSpace(full)); !ok || u.Cause != CauseNamespaceFull {
 			return errors.New("the namespace has space")
 		}
@@ -347,7 +348,7 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, 15*time.Second, func(context.Context) error { return target.CheckSpace(full) })
+	eventually(t, 2*time.Minute, func(context.Context) error { return target.CheckSpace(full) })
 }
 
 // Each Cinder has the same scripts. Together, the copies here are larger than the limit.
