@@ -37,12 +37,13 @@ type Proxy struct {
 	// Reports decide what a reporter reports while Rules let its pod answer OK.
 	Reports Rules
 
-	cluster  string
-	client   kubernetes.Interface
-	listener net.Listener
-	ctx      context.Context
-	cancel   context.CancelFunc
-	wg       sync.WaitGroup
+	cluster   string
+	client    kubernetes.Interface
+	workloads *workloads
+	listener  net.Listener
+	ctx       context.Context
+	cancel    context.CancelFunc
+	wg        sync.WaitGroup
 }
 
 // Start listens on an abstract socket. The client asks the API server whose egress it is who has an address.
@@ -52,7 +53,7 @@ func Start(cluster, socket string, client kubernetes.Interface) (*Proxy, error) 
 		return nil, fmt.Errorf("listen for the egress of an API server: %w", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	p := &Proxy{cluster: cluster, client: client, listener: listener, ctx: ctx, cancel: cancel}
+	p := &Proxy{cluster: cluster, client: client, workloads: newWorkloads(client), listener: listener, ctx: ctx, cancel: cancel}
 	p.wg.Go(p.accept)
 	return p, nil
 }
@@ -107,7 +108,8 @@ func (p *Proxy) serve(conn net.Conn) error {
 	if to != "" {
 		return forward(ctx, conn, reader, to)
 	}
-	pods, err := podsAt(ctx, p.client, ip)
+	p.workloads.start(p.ctx, &p.wg)
+	pods, err := p.workloads.podsAt(ctx, ip)
 	if err != nil {
 		return refuse(conn, http.StatusBadGateway, err)
 	}
@@ -162,8 +164,12 @@ func (p *Proxy) answer(ctx context.Context, conn net.Conn, reader *bufio.Reader,
 		header.Set("Location", to)
 	}
 	if as == OK && reporter.Asked(pod, req) {
+		deployments, err := p.workloads.deploymentsOf(ctx, pod)
+		if err != nil {
+			return refuse(conn, http.StatusBadGateway, err)
+		}
 		var report []byte
-		if status, report, err = reporter.Answer(ctx, p.client, p.cluster, pod, req, p.Reports.find(pod).Report); err != nil {
+		if status, report, err = reporter.Answer(p.cluster, pod, deployments, req, p.Reports.find(pod).Report); err != nil {
 			return refuse(conn, http.StatusBadGateway, err)
 		}
 		body = string(report)

@@ -8,14 +8,11 @@ import (
 	"fmt"
 	"maps"
 	"net"
-	"slices"
 	"strings"
 	"sync"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/client-go/kubernetes"
 )
 
@@ -73,24 +70,4 @@ func (r *Routes) find(ctx context.Context, client kubernetes.Interface, ip strin
 		}
 	}
 	return "", nil
-}
-
-// podsAt finds the pods that have an address and have not ended, the newest first. There can be several, since a
-// restarted kwok hands addresses out again.
-func podsAt(ctx context.Context, client kubernetes.Interface, ip string) ([]corev1.Pod, error) {
-	// The API server's cache answers first. If that cache lags, a consistent list reads all pods from etcd,
-	// and the probes of a large fleet exhaust its memory.
-	opts := metav1.ListOptions{FieldSelector: fields.OneTermEqualSelector("status.podIP", ip).String(), ResourceVersion: "0"}
-	list, err := client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, opts)
-	if opts.ResourceVersion = ""; err == nil && len(list.Items) == 0 {
-		list, err = client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, opts)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("list Pods at %s: %w", ip, err)
-	}
-	pods := slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool {
-		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
-	})
-	slices.SortStableFunc(pods, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
-	return pods, nil
 }

@@ -4,11 +4,9 @@
 package reporter
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -17,8 +15,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/client-go/kubernetes"
 )
 
 const (
@@ -41,8 +37,14 @@ func Asked(pod *corev1.Pod, req *http.Request) bool {
 	return pod.Labels[labelComponent] == "reporter" && req.Method == http.MethodGet && req.URL.Path == "/report"
 }
 
-// Answer returns the status and the body with which a reporter's pod in a cluster answers.
-func Answer(ctx context.Context, client kubernetes.Interface, cluster string, pod *corev1.Pod, req *http.Request, play Play) (int, []byte, error) {
+// CinderOf returns a text that is equal for all Pods and Deployments of one Cinder.
+func CinderOf(obj metav1.Object) string {
+	return obj.GetLabels()[labelName] + " " + obj.GetNamespace() + "/" + obj.GetLabels()[labelInstance]
+}
+
+// Answer returns the status and the body with which a reporter's pod in a cluster answers. The Deployments are
+// those of its Cinder.
+func Answer(cluster string, pod *corev1.Pod, deployments []appsv1.Deployment, req *http.Request, play Play) (int, []byte, error) {
 	if !Authorized(pod, req) {
 		return http.StatusForbidden, nil, nil
 	}
@@ -50,12 +52,7 @@ func Answer(ctx context.Context, client kubernetes.Interface, cluster string, po
 		return http.StatusOK, play.Body, nil
 	}
 	cinder := pod.Labels[labelInstance]
-	selector := labels.Set{labelName: pod.Labels[labelName], labelInstance: cinder}
-	deployments, err := client.AppsV1().Deployments(pod.Namespace).List(ctx, metav1.ListOptions{LabelSelector: selector.String()})
-	if err != nil {
-		return 0, nil, fmt.Errorf("list the Deployments of Cinder %s/%s: %w", pod.Namespace, cinder, err)
-	}
-	body, err := json.Marshal(compose(cluster, cinder, servicesOf(cinder, deployments.Items, time.Now()), play))
+	body, err := json.Marshal(compose(cluster, cinder, servicesOf(cinder, deployments, time.Now()), play))
 	return http.StatusOK, body, err
 }
 
