@@ -168,6 +168,7 @@ test: lab-assets $(if $(PACKAGES),e2e-operator) ## Pure tests, the controllers a
 test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, the lab itself, a small real Cinder and a small fleet.
 	@$(MAKE) -j2 real-images e2e-tools
 	@$(MAKE) -j2 e2e-suites test-lab
+	@$(MAKE) test-pods
 	@$(MAKE) test-real
 	@$(MAKE) bench-fleet FLEET=3:2 REST=10s # it fails if a restart writes; nobody checks its figures here
 
@@ -235,12 +236,21 @@ REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"
 
 .PHONY: real-images
 real-images:
-	@{ $(SMALL_IMAGES); } >/dev/null
+	@{ $(SMALL_IMAGES); test/e2e/real/images.sh pytest || [[ $$? == 77 ]]; } >/dev/null
+
+.PHONY: test-pods
+test-pods: ## pytest for the code in the pods, in an image of Cinder (as root on Debian; RELEASES picks the images, TESTFLAGS the tests).
+	@pods/tests/run $(RELEASES) -- $(TESTFLAGS) || [[ $$? == 77 ]]
+
+.PHONY: bench-pods
+bench-pods: lab-assets ## The CPU, the start and the speed of a real Cinder beside those of BASE, by default 0.2.0 (as root on Debian). For a quiet machine.
+	@images="$$(test/e2e/real/images.sh node servers 2026.1)"; CINDER_E2E_IMAGES="$${images}" $(REAL_ENV) \
+	  hack/bench.sh "$(or $(BASE),aa39a5d3)" $(OUTPUT)/bench/pods.json -v -count=1 -run TestBenchmark ./test/e2e/real
 
 .PHONY: test-real
 test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a real node (as root on Debian; elsewhere it says that it is left out).
 	@images="$$($(SMALL_IMAGES))"; [[ $$(wc -l <<<"$${images}") != 3 ]] || \
-	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run 'TestCorrections|TestSmallCinder' $(TESTFLAGS) ./test/e2e/real
+	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run TestSmallCinder $(TESTFLAGS) ./test/e2e/real
 
 # Debian's packages install on one core, so the Go programs are built beside them.
 .PHONY: real-assets real-packages real-programs real-operator
@@ -268,8 +278,9 @@ ALL_RELEASES_TEST = images="$$(test/e2e/real/images.sh node servers 2025.1 2026.
 e2e-real: ## The next four targets, which run a real Cinder (as root on Debian).
 	@$(MAKE) -j1 e2e-model e2e-life e2e-drivers e2e-takeover
 e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, also at once and during faults, on all releases.
+	@pods/tests/run 2025.1 2026.1 2026.2
 	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
-	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run 'TestCorrections|TestModel' $(TESTFLAGS)
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestModel $(TESTFLAGS)
 .PHONY: e2e-ipv6
 e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
 	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \

@@ -47,7 +47,7 @@ settings = read_settings()
 script = {"kind": "hack/kind.sh", "lab": "hack/tilt/lab.sh"}[settings["clusters"]]
 environment = {"KIND_PREFIX": settings["prefix"], "KIND_TARGETS": str(settings["targets"]), "CINDER_IMAGE": settings["cinder_image"]}
 sources = {
-    "deps": ["api", "clusters", "cmd", "controllers", "internal", "projection", "go.mod", "go.sum"],
+    "deps": ["api", "clusters", "cmd", "controllers", "internal", "pods/src", "projection", "go.mod", "go.sum"],
     "ignore": ["**/*_test.go", "**/testdata", "cmd/kubectl-cinder", "internal/plugin"],
 }
 

@@ -6,6 +6,7 @@ package projection
 import (
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/lru"
@@ -28,6 +29,8 @@ type applied struct {
 	intent          [32]byte
 	// size is the length of the encoded intent.
 	size int
+	// keys is the result of Scope.Keys. Only the entries of Projector.keys have it.
+	keys *corev1.ConfigMap
 }
 
 // appliedCache remembers the last apply of each object and evicts the least recently used entry. No

@@ -101,6 +101,7 @@ func (s *Scope) apply(ctx context.Context, in *intent) (client.Object, error) {
 	if err != nil {
 		return nil, s.wrap("apply", in.ref, err)
 	}
+	s.noteKeys(in, out)
 	return out, nil
 }
 

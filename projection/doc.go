@@ -40,5 +40,5 @@
 // Apply remembers for each object the intent that it last applied and the version that the API
 // server returned. While the cache shows that version and the intent is the same, Apply neither
 // writes nor reads live. Any drift in a field of the intent changes the version, and so causes a
-// new apply.
+// new apply. The cache leaves out a ConfigMap with LabelMetadataOnly, so its owner asks Scope.Keys first.
 package projection

@@ -5,6 +5,7 @@ package projection
 
 import (
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
@@ -29,6 +30,9 @@ const (
 	AnnotationRevisionBase = "openstack.c5c3.io/revision-base"
 )
 
+// LabelMetadataOnly keeps a large ConfigMap out of the child caches, whatever its value is. Scope.Keys reads it.
+const LabelMetadataOnly = "openstack.c5c3.io/metadata-only"
+
 // AnnotationIntentHash is on every child. Its value is a hash of the last intent that was applied. It
 // is never in a pod template, where a change would restart the pods.
 const AnnotationIntentHash = "openstack.c5c3.io/intent-hash"
@@ -48,10 +52,11 @@ const fieldManagerPrefix = "cinder-operator."
 func FieldManager(hubUID string) string { return fieldManagerPrefix + hubUID }
 
 // Selector returns the label selector for the child caches: it selects the children of all owners
-// of one hub. Foreign objects and children without a hub label are not in these caches and need a
-// live read.
+// of one hub. Foreign objects, children without a hub label and children with LabelMetadataOnly are
+// not in these caches and need a live read.
 func Selector(hubUID string) labels.Selector {
-	return labels.SelectorFromSet(labels.Set{LabelOwnerHub: hubUID})
+	whole, _ := labels.NewRequirement(LabelMetadataOnly, selection.DoesNotExist, nil) // the key is valid
+	return labels.SelectorFromSet(labels.Set{LabelOwnerHub: hubUID}).Add(*whole)
 }
 
 // ownerLabels lists the four owner labels in the order in which they are compared.

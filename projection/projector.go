@@ -60,7 +60,7 @@ type Projector struct {
 	// generation.
 	byResourceVersion map[string]bool
 	readTimeout       time.Duration
-	applied           *appliedCache
+	applied, keys     *appliedCache
 	revisionsInUse    *revisionsInUse
 	writes            *prometheus.CounterVec
 	// longLists holds the UIDs of the clusters from which a list of several pages is being read.
@@ -89,6 +89,7 @@ func New(o Options) *Projector {
 		byResourceVersion: map[string]bool{},
 		readTimeout:       o.ReadTimeout,
 		applied:           newAppliedCache(o.MaxRemembered),
+		keys:              newAppliedCache(o.MaxRemembered),
 		revisionsInUse:    newRevisionsInUse(),
 		writes:            newWritesCounter(o.Metrics),
 	}
@@ -105,6 +106,7 @@ func New(o Options) *Projector {
 // owner is gone.
 func (p *Projector) Forget(owner types.UID) {
 	p.applied.dropOwner(owner)
+	p.keys.dropOwner(owner)
 	p.revisionsInUse.dropOwner(owner)
 }
 

@@ -38,9 +38,25 @@ jobs:
         # setup-go forbids other toolchains, and one tool needs a newer Go.
         GOTOOLCHAIN: auto
 
+  pods:
+    # The Python and shell code, against the Cinder of each release.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container: {image: "debian:trixie", options: --privileged}
+    strategy:
+      fail-fast: false
+      matrix: {release: ["2025.1", "2026.1", "2026.2"]}
+    steps:
+    - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates debian-archive-keyring gpg iproute2 perl
+    - uses: actions/checkout@v5
+      with: {persist-credentials: false}
+    - run: pods/tests/run "${RELEASE}"
+      env:
+        RELEASE: ${{ matrix.release }}
+
   publish:
     if: github.ref_type == 'tag'
-    needs: test
+    needs: [test, pods]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

@@ -59,7 +59,7 @@ type Inputs interface {
 	ConfigMap(ctx context.Context, key types.NamespacedName) (*corev1.ConfigMap, error)
 	// Reference returns an object that a custom resource names but does not own. It may have no
 	// content except its identity, its status, and the fields of a server's spec that say how to
-	// connect to it.
+	// connect to it. Of a Secret or ConfigMap it has only the identity and the resourceVersion.
 	Reference(ctx context.Context, gvk schema.GroupVersionKind, key types.NamespacedName) (*unstructured.Unstructured, error)
 }
 

@@ -111,7 +111,7 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	add("the revisions of ConfigMap", render.ScriptsName(cr.Name), update != nil && update.State != v1alpha1.ChangeApplied)
 	add("ConfigMap", render.ReleaseStateName(cr.Name), cr.Status.InstalledRelease != "")
 	add("the revisions of ConfigMap", render.ConfigBase(cr.Name), true)
-	for _, kind := range []string{"Deployment", "Service", "ConfigMap"} {
+	for _, kind := range []string{"Deployment", "Service"} {
 		add(kind, render.ReporterName(cr.Name), spec.ReporterEnabled())
 	}
 	return names

@@ -168,7 +168,7 @@ func TestDetach_HoldsWhileVolumesExist(t *testing.T) {
 	f.annotate(b, v1alpha1.AnnotationDetachWithVolumes)
 	f.collect(volume)
 	removal := f.endJob(serviceRemoveJob, true)
-	if command := strings.Join(removal.Spec.Template.Spec.Containers[0].Command, " "); strings.Contains(command, "backend-usage") {
+	if command := strings.Join(removal.Spec.Template.Spec.Containers[0].Command, " "); strings.Contains(command, "backend_usage.py") {
 		t.Errorf("the Job counts once more: %q", command)
 	}
 	f.awaitReleased(b)

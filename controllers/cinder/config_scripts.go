@@ -14,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -45,6 +46,7 @@ func applyScripts(ctx context.Context, p *pass.Pass) error {
 	var use scriptUse
 	intent := func(live *corev1.ConfigMap) *corev1.ConfigMap {
 		configMap := scripts.ConfigMap(p.Cinder, detaching...)
+		configMap.Labels[projection.LabelMetadataOnly] = "true"
 		if live != nil {
 			scripts.AddOld(configMap.Data, live.Data, use.keysToKeep(live, cached))
 		}
@@ -61,7 +63,7 @@ func applyScripts(ctx context.Context, p *pass.Pass) error {
 			}
 		}
 	}
-	// ApplyFrom would hash all scripts twice to find that nothing has changed.
+	// ApplyFrom would read all scripts from the API server.
 	if !hasScripts(p, cached, intent(cached)) {
 		if _, err := pass.ApplyFrom(ctx, p, intent); err != nil {
 			return err
@@ -85,35 +87,37 @@ func applyScripts(ctx context.Context, p *pass.Pass) error {
 	return errors.Join(errs...)
 }
 
-// scriptConfigMaps reads the ConfigMaps with scripts from the cache. current is empty if it does not exist.
+// scriptConfigMaps reads the ConfigMaps with scripts from the cache. current has only its keys, and is empty if it
+// does not exist.
 func scriptConfigMaps(ctx context.Context, p *pass.Pass) (current *corev1.ConfigMap, revisions []*corev1.ConfigMap, err error) {
 	var list corev1.ConfigMapList
 	if err := p.Scope.ListShared(ctx, &list, nil); err != nil {
 		return nil, nil, err
 	}
-	current = &corev1.ConfigMap{}
-	name, base := render.ScriptFilesName(p.Cinder.Name), render.ScriptsName(p.Cinder.Name)
+	base := render.ScriptsName(p.Cinder.Name)
 	for i := range list.Items {
-		switch item := &list.Items[i]; {
-		case item.Name == name:
-			current = item
-		case item.DeletionTimestamp.IsZero() && (item.Name == base || render.IsRevision(item.Name, base)):
+		if item := &list.Items[i]; item.DeletionTimestamp.IsZero() && (item.Name == base || render.IsRevision(item.Name, base)) {
 			revisions = append(revisions, item)
 		}
 	}
-	return current, revisions, nil
+	current, err = p.Scope.Keys(ctx, render.ScriptFilesName(p.Cinder.Name))
+	if apierrors.IsNotFound(err) {
+		return &corev1.ConfigMap{}, revisions, nil
+	}
+	return current, revisions, err
 }
 
-// hasScripts reports whether an apply of intent would leave a ConfigMap as it is. Keys of other writers do
-// not count.
+// hasScripts reports whether an apply of intent would leave a ConfigMap as it is. Keys and annotations tell the
+// content. Keys of other writers do not count.
 func hasScripts(p *pass.Pass, have, intent *corev1.ConfigMap) bool {
-	for key, content := range intent.Data {
-		if got, ok := have.Data[key]; !ok || got != content {
+	for key := range intent.Data {
+		if _, ok := have.Data[key]; !ok {
 			return false
 		}
 	}
 	return slices.Equal(scripts.OldKeys(have.Data), scripts.OldKeys(intent.Data)) &&
 		labels.SelectorFromValidatedSet(intent.Labels).Matches(labels.Set(have.Labels)) &&
+		labels.SelectorFromValidatedSet(intent.Annotations).Matches(labels.Set(have.Annotations)) &&
 		have.DeletionTimestamp.IsZero() && (!p.Target.IsHub() || metav1.IsControlledBy(have, p.Cinder))
 }
 

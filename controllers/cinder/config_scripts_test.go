@@ -5,6 +5,7 @@ package cinder_test
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"reflect"
 	"slices"
@@ -14,6 +15,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -125,33 +128,33 @@ func (c frozen) Get(ctx context.Context, key client.ObjectKey, obj client.Object
 
 func TestScripts_OldKeysStayWhileAPodMayNeedThem(t *testing.T) {
 	f := newScriptsFixture(t)
-	earlier := f.earlierFacts(map[string]string{"health": "old", "check-heartbeats": "old", "keystone": "old"})
+	earlier := f.earlierFacts(map[string]string{"health": "old", scripts.CheckHeartbeats: "old", "cinder_health/api.py": "old"})
 	f.apply(workload.Scheduler(f.get(), earlier))
 	f.apply(workload.FirstDBSync(f.get(), earlier, nil, ""))
 	f.finishRollouts()
-	first := f.expectOld("while the update waits", f.onPass(), "check-heartbeats", "health")
-	if second := f.expectOld("in the next pass", f.onPass(), "check-heartbeats", "health"); second.ResourceVersion != first.ResourceVersion {
+	first := f.expectOld("while the update waits", f.onPass(), "cinder_jobs.check_heartbeats.py", "health")
+	if second := f.expectOld("in the next pass", f.onPass(), "cinder_jobs.check_heartbeats.py", "health"); second.ResourceVersion != first.ResourceVersion {
 		t.Error("a pass without a change has written the ConfigMap")
 	}
 
 	f.updateScheduler()
-	f.expectOld("during the rollout", f.onPass(), "check-heartbeats", "health")
+	f.expectOld("during the rollout", f.onPass(), "cinder_jobs.check_heartbeats.py", "health")
 	f.finishRollouts()
-	f.expectOld("after the rollout", f.onPass(), "check-heartbeats")
+	f.expectOld("after the rollout", f.onPass(), "cinder_jobs.check_heartbeats.py")
 	f.endJob("cinder-db-sync", true)
 	f.expectOld("after the Job", f.onPass())
 }
 
 func TestScripts_AStaleCacheDropsNoKey(t *testing.T) {
 	f := newScriptsFixture(t)
-	f.earlierFacts(map[string]string{"keystone": "old"})
+	f.earlierFacts(map[string]string{"cinder_health/api.py": "old"})
 	configMaps, deployments, jobs := f.freeze(&corev1.ConfigMapList{}), f.freeze(&appsv1.DeploymentList{}), f.freeze(&batchv1.JobList{})
-	earlier := f.earlierFacts(map[string]string{"health": "old", "check-heartbeats": "old"})
+	earlier := f.earlierFacts(map[string]string{"health": "old", scripts.CheckHeartbeats: "old"})
 	f.apply(workload.Scheduler(f.get(), earlier))
 	f.apply(workload.FirstDBSync(f.get(), earlier, nil, ""))
 	f.finishRollouts()
 	for _, cache := range []frozen{configMaps, deployments, jobs} {
-		f.expectOld("with a stale "+reflect.TypeOf(cache.list).String(), f.onPassWith(cache), "check-heartbeats", "health")
+		f.expectOld("with a stale "+reflect.TypeOf(cache.list).String(), f.onPassWith(cache), "cinder_jobs.check_heartbeats.py", "health")
 	}
 }
 
@@ -162,7 +165,7 @@ func TestScripts_OldKeysThatNoTemplateNamesMakeRoom(t *testing.T) {
 		room -= len(content)
 	}
 	large := strings.Repeat("#", room/2)
-	earlier := f.earlierFacts(map[string]string{"backend-usage": large, "health": large})
+	earlier := f.earlierFacts(map[string]string{scripts.BackendUsage: large, "health": large})
 	// The rollout does not end, so both files may be in use.
 	f.apply(workload.Scheduler(f.get(), earlier))
 	f.expectOld("when the current files do not fit", f.onPass(), "health")
@@ -225,5 +228,65 @@ func TestOperatorUpdate_DoesNotWaitWithALostScript(t *testing.T) {
 	f.awaitUpToDate()
 	if slices.Contains(workload.MountedKeys(f.deployment("cinder-backup").Spec.Template, scriptFiles), key) {
 		t.Errorf("the backup service still mounts the lost key %s", key)
+	}
+}
+
+// The hub reads only the metadata of the ConfigMap, and must still notice each change of its content.
+func TestScripts_DriftIsRepaired(t *testing.T) {
+	t.Parallel()
+	everywhere(t, func(f *fixture) {
+		f.secret("db", map[string]string{"username": "cinder", "password": "secret"})
+		f.secret("bus", map[string]string{"transport_url": "rabbit://u:p@rabbit/" + f.ns})
+		f.cinder()
+		live, key := &corev1.ConfigMap{}, scripts.Keys()["start"]
+		for name, drift := range map[string]func(){
+			"an edited file":  func() { live.Data[key] = "exit 1" },
+			"a removed file":  func() { delete(live.Data, key) },
+			"an edited list":  func() { live.Data["detaching"] = "cinder@nfs-a" },
+			"no field owners": func() { live.Data[key], live.ManagedFields = "exit 1", []metav1.ManagedFieldsEntry{{}} },
+		} {
+			*live = corev1.ConfigMap{}
+			f.awaitChild(live, scriptFiles)
+			drift()
+			if err := f.children.Update(f.Context(), live); err != nil {
+				f.Fatal(err)
+			}
+			f.eventually("the repair of "+name, func(ctx context.Context) error {
+				now := &corev1.ConfigMap{}
+				if err := f.children.Get(ctx, client.ObjectKeyFromObject(live), now); err != nil {
+					return err
+				}
+				if !maps.Equal(now.Data, scripts.ConfigMap(f.get()).Data) {
+					return errors.New("the content differs")
+				}
+				return nil
+			})
+		}
+	})
+}
+
+// wholeConfigMaps counts the reads of a ConfigMap with its content.
+type wholeConfigMaps struct {
+	client.Client
+	reads *int
+}
+
+func (c wholeConfigMaps) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	if _, whole := obj.(*corev1.ConfigMap); whole {
+		*c.reads++
+	}
+	return c.Client.Get(ctx, key, obj, opts...)
+}
+
+func TestScripts_ARestartedOperatorNeedsOnlyTheMetadata(t *testing.T) {
+	f := newScriptsFixture(t)
+	live := f.expectOld("in the first pass", f.onPass())
+	if projection.Selector("another-hub").Matches(labels.Set(live.Labels)) {
+		t.Error("the cache of the children lists the scripts")
+	}
+	reads := 0
+	// Each of these passes has a projector that remembers nothing. The stand-in for the watch reads once.
+	if f.expectOld("after a restart", f.onPassWith(wholeConfigMaps{suite.hub, &reads})); reads != 1 {
+		t.Errorf("the content was read %d times", reads-1)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/references"
 )
 
@@ -58,8 +59,10 @@ func secretsOfCinder(o *v1alpha1.Cinder) []string {
 	return references.Names(references.Read(references.OfCinder(&o.Spec)), references.Secret)
 }
 
+// configMapsOfCinder also lists the ConfigMap with the scripts, which is watched like an input.
 func configMapsOfCinder(o *v1alpha1.Cinder) []string {
-	return references.Names(references.Read(references.OfCinder(&o.Spec)), references.ConfigMap)
+	names := references.Names(references.Read(references.OfCinder(&o.Spec)), references.ConfigMap)
+	return append(names, render.ScriptFilesName(o.Name))
 }
 
 func clusterOfCinder(o *v1alpha1.Cinder) []string {

@@ -11,6 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,6 +40,22 @@ func (l lagging) String() string           { return "the hub" }
 
 func (l lagging) CheckIdentity(context.Context) error { return nil }
 func (l lagging) CheckSpace(string) error             { return nil }
+
+func (l lagging) Inputs() clusters.Inputs { return laggingInputs{cached: l.cached} }
+
+// laggingInputs has the versions of ConfigMaps from the same cache.
+type laggingInputs struct {
+	clusters.Inputs
+	cached client.Client
+}
+
+func (l laggingInputs) Reference(ctx context.Context, _ schema.GroupVersionKind, key types.NamespacedName) (*unstructured.Unstructured, error) {
+	configMap, version := &corev1.ConfigMap{}, &unstructured.Unstructured{}
+	err := l.cached.Get(ctx, key, configMap)
+	version.SetUID(configMap.UID)
+	version.SetResourceVersion(configMap.ResourceVersion)
+	return version, err
+}
 
 // remembering reads one Job from memory and everything else from the API server.
 type remembering struct {

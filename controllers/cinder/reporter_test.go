@@ -148,7 +148,6 @@ func TestReporter_CanBeSwitchedOff(t *testing.T) {
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: new(false)} })
 	f.awaitGone(&appsv1.Deployment{}, "cinder-reporter")
 	f.awaitGone(&corev1.Service{}, "cinder-reporter")
-	f.awaitGone(&corev1.ConfigMap{}, "cinder-reporter")
 	f.awaitServices("Running Running Running")
 	if c := meta.FindStatusCondition(f.get().Status.Conditions, v1alpha1.ConditionServicesUp); c != nil {
 		t.Errorf("the condition stays: %v", c)

@@ -28,7 +28,7 @@ func (f *fixture) awaitCheck(ownHosts string) {
 		var job batchv1.Job
 		f.awaitChild(&job, "cinder-db-sync")
 		got := "none"
-		if command := job.Spec.Template.Spec.Containers[0].Command; strings.HasSuffix(command[0], "/check-heartbeats") {
+		if command := job.Spec.Template.Spec.Containers[0].Command; strings.HasSuffix(command[0], "/check_heartbeats.py") {
 			got = command[1]
 		}
 		if got != ownHosts {

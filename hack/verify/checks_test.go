@@ -53,7 +53,7 @@ func TestChecks_RefuseInvalidFiles(t *testing.T) {
 		{"scripts refuses Python without types", "scripts", "a", "#!/usr/bin/env python3\n" + untyped, true},
 		{"scripts passes a test without types", "scripts", "test_a.py", untyped, false},
 		{"scripts passes Python with types", "scripts", "a.py", "def f(a: int) -> int:\n    return a\n", false},
-		{"scripts passes an exempt Python file", "scripts", "internal/render/scripts/health", "#!/usr/bin/env python3\nimport os\n", false},
+		{"scripts passes an exempt Python file", "scripts", "pods/src/cinder_jobs/backend_usage.py", "#!/usr/bin/env python3\nimport os\n", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -24,7 +24,7 @@ without() {
 }
 
 # A variable, not a pipe into the loop: what cannot be read must not look clean.
-found=$(files 'internal/render/scripts/*' '*.go' '*.py' '*.sh' '*.yaml' '*.yml' 'Makefile' '*.mk' '.ci/*' | without)
+found=$(files 'pods/src/*' 'pods/tests/run' '*.toml' '*.go' '*.py' '*.sh' '*.yaml' '*.yml' 'Makefile' '*.mk' '.ci/*' | without)
 missing=()
 while IFS= read -r file; do
   [[ -z "${file}" ]] || generated "${file}" || missing+=("${file}")

@@ -41,8 +41,6 @@ const (
 	// an upgrade. Each service caches the RPC versions of its peers when it starts, so it would
 	// continue to use the old versions.
 	AnnotationInstalledRelease = "cinder.c5c3.io/installed-release"
-	// AnnotationCodeHash is the digest of the reporter's code. It restarts the reporter when the code changes.
-	AnnotationCodeHash = "cinder.c5c3.io/code-hash"
 
 	// AnnotationAppliedImage is the image that the operator has applied to the Deployment of a service. It is
 	// never in a pod template.

@@ -51,7 +51,7 @@ func VolumeName(cinder, backend string) string {
 // BackupName returns the name of the backup Deployment.
 func BackupName(cinder string) string { return Replica{Cinder: cinder}.Name() }
 
-// ReporterName returns the name of the Deployment, the Service and the ConfigMap of the reporter.
+// ReporterName returns the name of the Deployment and the Service of the reporter.
 func ReporterName(cinder string) string { return FitName(MaxName, cinder, "reporter") }
 
 // ConfigBase returns the base name of the immutable ConfigMaps with the shared configuration.

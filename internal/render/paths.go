@@ -20,11 +20,9 @@ const (
 	ScriptsDir      = "/etc/cinder/scripts"
 	// HostCommandsDir has the commands that run on the node. The script start puts it on PATH.
 	HostCommandsDir = "/etc/cinder/host-commands"
-	// ReporterDir has the Python package of the reporter.
-	ReporterDir   = "/etc/cinder-reporter"
-	StateDir      = storage.StateDir
-	ConversionDir = StateDir + "/conversion"
-	TempDir       = "/tmp"
+	StateDir        = storage.StateDir
+	ConversionDir   = StateDir + "/conversion"
+	TempDir         = "/tmp"
 	// ImageDir is the directory of the image with the OpenStack code and its data files.
 	ImageDir = "/var/lib/openstack"
 

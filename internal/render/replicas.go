@@ -79,7 +79,7 @@ func (r Replica) Host(first string) string {
 	return host + "_replica" + strconv.Itoa(r.Index+1) + first[len(host):]
 }
 
-// The scripts backend-usage and cinder_replicas.py, and that of `kubectl cinder test`, know this form too.
+// The programs backend_usage.py and remove_replicas.py, and that of `kubectl cinder test`, know this form too.
 var replicaMark = regexp.MustCompile(`^([^@]+)_replica[2-9](@.*)?$`)
 
 // FirstHost is the reverse of Replica.Host. It leaves any other host name as it is.

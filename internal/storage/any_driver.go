@@ -26,7 +26,7 @@ const (
 	KeySecretOptions = "secret.conf"
 	// KeyFilePrefix starts the key of each file of spec.driver.files.
 	KeyFilePrefix = "file."
-	// keyProbe tells the script health what to test. The class does not tell that.
+	// keyProbe tells cinder_health what to test. The class does not tell that.
 	keyProbe = "probe.json"
 )
 

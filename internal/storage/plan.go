@@ -114,7 +114,7 @@ type Egress struct {
 // PortRange is a range of ports. Last is zero for a single port.
 type PortRange struct{ First, Last int32 }
 
-// Probe says how the script health tests the storage. It must depend on the Class alone: the script
+// Probe says how cinder_health tests the storage. It must depend on the Class alone: the script
 // reads the values from the configuration of its pod, which may be older than the spec.
 type Probe struct {
 	Test ProbeTest `json:"test"`
@@ -122,7 +122,7 @@ type Probe struct {
 	Options []string `json:"options,omitempty"`
 }
 
-// ProbeTest is a test that the script health implements. With any other value, the pod is not ready.
+// ProbeTest is a test that cinder_health implements. With any other value, the pod is not ready.
 type ProbeTest string
 
 // The tests, and their arguments.

@@ -78,7 +78,7 @@ var rooms = []room{
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/storage", may: api, mayNot: join(clients, multicluster), helper: true},
-	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/address", "internal/storage"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/address", "internal/storage", "pods"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},
 	{folder: "internal/advice", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: join(clients, multicluster), helper: true},
@@ -119,6 +119,8 @@ var rooms = []room{
 		"controllers/pipeline", "controllers/cinder", "controllers/satellite", "controllers/targetcluster", "controllers/annotations", "controllers/rollout",
 	})},
 
+	// Embeds the code that runs in the pods of a Cinder.
+	{folder: "pods"},
 	// Embeds the generated manifests for whoever installs them.
 	{folder: "config"},
 	// The tests of the alerts compare them with the conditions of the API.

@@ -96,13 +96,18 @@ func (c *Cache) watchNamespace(namespace string) {
 		if !served.has(gvk) || w.informers[gvk] != nil || served.kinds[gvk].namespaced == (namespace == "") {
 			continue
 		}
-		if gvk == gvkSecret || gvk == gvkConfigMap {
-			w.informers[gvk] = c.newInformer(gvk, &metav1.PartialObjectMetadata{}, namespace, roleInput)
-		} else {
-			w.informers[gvk] = c.newInformer(gvk, &unstructured.Unstructured{}, namespace, roleReference)
-		}
+		example, role := watchedAs(gvk)
+		w.informers[gvk] = c.newInformer(gvk, example, namespace, role)
 		w.informers[gvk].start(w.ctx)
 	}
+}
+
+// watchedAs returns an empty object in the form in which a namespaceWatcher reads a kind.
+func watchedAs(gvk schema.GroupVersionKind) (client.Object, role) {
+	if gvk == gvkSecret || gvk == gvkConfigMap {
+		return &metav1.PartialObjectMetadata{}, roleInput
+	}
+	return &unstructured.Unstructured{}, roleReference
 }
 
 // lookup returns an object from its informer, or nil if the object does not exist. If no informer
@@ -179,17 +184,17 @@ func (i *informer) content(of client.Object) client.Object {
 // Reference implements target.Inputs.
 func (c *Cache) Reference(ctx context.Context, gvk schema.GroupVersionKind, key client.ObjectKey) (*unstructured.Unstructured, error) {
 	i, obj, err := c.lookup(gvk, key)
-	switch u, ok := obj.(*unstructured.Unstructured); {
+	switch {
 	case err != nil:
-	case ok:
-		return u.DeepCopy(), nil
+	case obj != nil:
+		return asReference(obj, gvk), nil
 	case i != nil:
 		err = apierrors.NewNotFound(schema.GroupResource{Group: gvk.Group, Resource: strings.ToLower(gvk.Kind)}, key.Name)
 	default:
-		live := &unstructured.Unstructured{}
-		live.SetGroupVersionKind(gvk)
+		live, _ := watchedAs(gvk)
+		live.GetObjectKind().SetGroupVersionKind(gvk)
 		if err = c.APIReader().Get(ctx, key, live); err == nil {
-			return live, nil
+			return asReference(live, gvk), nil
 		}
 	}
 	return nil, fmt.Errorf("get %s %s on %s: %w", gvk.Kind, toolscache.ObjectName(key), c, err)

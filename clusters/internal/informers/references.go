@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // specFields are the fields of a spec that the cache keeps for a reference. They say how to connect
@@ -34,6 +35,20 @@ func stripReference(u *unstructured.Unstructured, gvk schema.GroupVersionKind) {
 			_ = unstructured.SetNestedField(u.Object, value, path...) // it fails only if one of the paths contains another
 		}
 	}
+}
+
+// asReference returns a copy of a reference, or the identity and the version of a Secret or ConfigMap.
+func asReference(obj client.Object, gvk schema.GroupVersionKind) *unstructured.Unstructured {
+	if u, ok := obj.(*unstructured.Unstructured); ok {
+		return u.DeepCopy()
+	}
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(gvk)
+	u.SetNamespace(obj.GetNamespace())
+	u.SetName(obj.GetName())
+	u.SetUID(obj.GetUID())
+	u.SetResourceVersion(obj.GetResourceVersion())
+	return u
 }
 
 func pick(from map[string]any, keys ...string) map[string]any {

@@ -20,7 +20,7 @@ const (
 	maxScriptSize = 32 << 10
 )
 
-// file is a value of a ConfigMap. Most are scripts that all Cinders have. As long as a handle exists,
+// file is a value of a ConfigMap. Version 0.2.0 stores the same scripts for all Cinders. As long as a handle exists,
 // equal values share their memory.
 type file = unique.Handle[string]
 

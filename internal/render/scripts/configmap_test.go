@@ -27,9 +27,6 @@ func TestConfigMap_KeysDependOnTheirOwnFileAlone(t *testing.T) {
 		if path != "detaching" && (key != scripts.Key(path, data[key]) || key == scripts.Key(path, data[key]+"#")) {
 			t.Errorf("the key %s does not follow from the content of %s", key, path)
 		}
-		if strings.Contains(path, "test") || strings.HasPrefix(path, "reporter") && path != "reporter/type_digests.py" { // a setup Job runs that one
-			t.Errorf("the ConfigMap has %s", path)
-		}
 	}
 	if got := data["detaching"]; got != "cinder@nfs-a\n" {
 		t.Errorf("the file detaching is %q", got)
@@ -39,7 +36,12 @@ func TestConfigMap_KeysDependOnTheirOwnFileAlone(t *testing.T) {
 // Pods may wait with the files of the version before, and even with those of the one before that.
 func TestConfigMap_HasRoomForTwoOtherVersions(t *testing.T) {
 	data, old := scripts.ConfigMap(rendertest.Cinder()).Data, map[string]string{}
-	for key, content := range data {
+	for path, key := range scripts.Keys() {
+		// The reporter and the Jobs do not wait.
+		if strings.HasPrefix(path, "reporter/") || strings.HasPrefix(path, "cinder_setup/") || strings.HasPrefix(path, "cinder_jobs/") {
+			continue
+		}
+		content := data[key]
 		old[scripts.Key(key, "first")], old[scripts.Key(key, "second")] = content, content
 	}
 	scripts.AddOld(data, old, scripts.OldKeys(old))

@@ -18,8 +18,17 @@ import (
 // with an underscore are shared code.
 const correctionsDir = "corrections/"
 
-// setupFiles are the patterns of the files of the setup Jobs. They share one module with the reporter.
-const setupFiles = "cinder_setup/* reporter/type_digests.py"
+// The programs that pods other than the services run, as paths below render.ScriptsDir.
+const (
+	BackendUsage    = "cinder_jobs/backend_usage.py"
+	CheckHeartbeats = "cinder_jobs/check_heartbeats.py"
+	RemoveReplicas  = "cinder_jobs/remove_replicas.py"
+	ServerLimits    = "cinder_jobs/server_limits.py"
+	UsageAudit      = "cinder_jobs/usage_audit.py"
+	// Reporter and Setup are Python packages.
+	Reporter = "reporter"
+	Setup    = "cinder_setup"
+)
 
 // Pod has the properties of a pod that decide which files it runs.
 type Pod struct {
@@ -38,7 +47,7 @@ type Pod struct {
 	IgnoresGlanceRegion bool
 	// HostAccess says that the pod is root on its node.
 	HostAccess bool
-	// Script is the script that a Job runs, if any.
+	// Script is the program of a Job or of the reporter, if any.
 	Script string
 }
 
@@ -55,16 +64,20 @@ var runBy = []struct {
 	patterns string
 	runs     func(Pod) bool
 }{
-	{"health cinder_heartbeat.py cinder_driver.py detaching", in(scheduler, volume, backup)},
-	{"probes.json", in(volume, backup)},
-	{"cinder_objects.py", func(p Pod) bool { return p.Storage == storage.ProbeS3 || p.Storage == storage.ProbeSwift }},
+	{"health probe cinder_health/__init__.py cinder_health/commands.py cinder_health/probes.py cinder_health/settings.py", func(p Pod) bool {
+		return p.Keystone || in(scheduler, volume, backup)(p)
+	}},
+	{"cinder_health/api.py cinder_health/keystone.py", func(p Pod) bool { return p.Keystone }},
+	{"cinder_health/objects.py", func(p Pod) bool { return p.Storage == storage.ProbeS3 || p.Storage == storage.ProbeSwift }},
+	{"cinder_health/storage.py probes.json", in(volume, backup)},
+	{"cinder_health/* detaching", in(scheduler, volume, backup)},
 	{"corrections/swift_login.py", func(p Pod) bool { return p.Storage == storage.ProbeSwift }},
 	{"corrections/ceph_backups.py", func(p Pod) bool { return p.Storage == storage.ProbeCephPool }},
 	{"corrections/backup_folders.py", func(p Pod) bool { return p.Storage == storage.ProbeExport }},
 	// The class of a backend of the type Driver may be any subclass of the NFS driver.
-	{"corrections/_nfs.py corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},
-	{"keystone corrections/keystone_url.py corrections/access_rules.py corrections/memcached_ipv6.py", func(p Pod) bool { return p.Keystone }},
-	{"cinder_audit.py audit-map.conf", func(p Pod) bool { return p.AuditLog }},
+	{"corrections/_nfs* corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},
+	{"corrections/keystone_url.py corrections/access_rules.py corrections/memcached_ipv6.py", func(p Pod) bool { return p.Keystone }},
+	{"cinder_audit/*", func(p Pod) bool { return p.AuditLog }},
 	{"corrections/notification_queue.py", func(p Pod) bool { return p.Notifications }},
 	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination }},
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
@@ -73,11 +86,19 @@ var runBy = []struct {
 	{"corrections/_lost_quota.py", in(scheduler, volume, backup)},
 	{"corrections/_refusals.py", in(api, volume, backup)},
 	{"start sudo sitecustomize.py corrections/*", in(api, scheduler, volume, backup)},
-	{"backend-usage", func(p Pod) bool { return p.Script == "backend-usage" }},
-	{"check-heartbeats", func(p Pod) bool { return p.Script == "check-heartbeats" }},
-	{"cinder_usage.py", func(p Pod) bool { return p.Script == "cinder_usage.py" }},
-	{"cinder_replicas.py", func(p Pod) bool { return p.Script == "cinder_replicas.py" }},
-	{setupFiles, func(p Pod) bool { return p.Script == "cinder_setup" }},
+	{BackendUsage, running(BackendUsage)},
+	{CheckHeartbeats, running(CheckHeartbeats)},
+	{RemoveReplicas, running(RemoveReplicas)},
+	{ServerLimits, running(ServerLimits, CheckHeartbeats)},
+	{UsageAudit, running(UsageAudit)},
+	{"cinder_jobs/__init__.py", running(BackendUsage, CheckHeartbeats, RemoveReplicas, ServerLimits, UsageAudit)},
+	{"cinder_setup/*", running(Setup)},
+	{"reporter/type_digests.py", running(Setup, Reporter)},
+	{"reporter/*", running(Reporter)},
+}
+
+func running(programs ...string) func(Pod) bool {
+	return func(p Pod) bool { return slices.Contains(programs, p.Script) }
 }
 
 func in(components ...v1alpha1.Component) func(Pod) bool {

@@ -13,38 +13,16 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"c5c3.io/cinder-operator/internal/render/rendertest"
-	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/report"
 )
 
-// The Python files are embedded, so Go runs the test again when one of them changes.
-func TestReporter_PassesItsPythonTests(t *testing.T) {
-	out, err := exec.CommandContext(t.Context(), "python3", "-B", "-m", "unittest", "discover", "-s", "reporter", "-t", ".").CombinedOutput()
-	if err != nil || strings.Contains(string(out), "Ran 0 tests") {
-		t.Errorf("error %v:\n%s", err, out)
-	}
-}
-
-// sampleReport parses a report that the code in the ConfigMap has written.
+// sampleReport parses a report that the reporter has written. The package embeds its code, so Go runs these
+// tests again when it changes.
 func sampleReport(t *testing.T, name string, now time.Time) *report.Report {
 	t.Helper()
-	i := image{T: t, root: t.TempDir()}
-	code, _ := scripts.Reporter(rendertest.Cinder())
-	for file, text := range code.Data {
-		if strings.HasPrefix(file, "test_") {
-			t.Errorf("the ConfigMap has the test %s", file)
-		}
-		i.write("reporter/"+file, text)
-	}
-	support, err := os.ReadFile("reporter/test_support.py")
-	if err != nil {
-		t.Fatal(err)
-	}
-	i.write("reporter/test_support.py", string(support))
 	var log strings.Builder
-	cmd := exec.CommandContext(t.Context(), "python3", "-m", "reporter.test_support", name)
-	cmd.Dir, cmd.Stderr = i.root, &log
+	cmd := exec.CommandContext(t.Context(), "python3", "-B", "../../../pods/tests/reporter/support.py", name)
+	cmd.Env, cmd.Stderr = append(os.Environ(), "PYTHONPATH=../../../pods/src"), &log
 	body, err := cmd.Output()
 	if err != nil {
 		t.Fatalf("error %v:\n%s", err, &log)

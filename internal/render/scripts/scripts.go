@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package scripts contains the scripts that the pods of a Cinder run from render.ScriptsDir. So an
+// Package scripts brings the code of the folder pods into the pods of a Cinder, at render.ScriptsDir. So an
 // image needs only Cinder itself.
 //
 // One ConfigMap has all files, each under a key with a digest of its content. A pod mounts only the files
@@ -10,7 +10,6 @@
 package scripts
 
 import (
-	"embed"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -26,17 +25,15 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/storage"
+	"c5c3.io/cinder-operator/pods"
 )
 
-// The last pattern matches the Python packages without their subfolders. The name of a folder would
-// leave out the files that begin with an underscore.
-//
-//go:embed audit-map.conf backend-usage check-heartbeats health host-access.conf keystone on-host start sudo *.py */*.py
-var embedded embed.FS
-
-// fileDetaching has a line with the host name of each backend that is being detached. The script health
+// fileDetaching has a line with the host name of each backend that is being detached. cinder_health
 // does not enable the volume service of such a backend again. Its key has no digest.
 const fileDetaching = "detaching"
+
+// annotationDetaching has the digest of fileDetaching. So the metadata of the ConfigMap tells all of its content.
+const annotationDetaching = "cinder.c5c3.io/detaching-hash"
 
 // fileProbes has the probe of each driver, by Python class.
 const fileProbes = "probes.json"
@@ -69,6 +66,7 @@ func ConfigMap(c *v1alpha1.Cinder, detaching ...string) *corev1.ConfigMap {
 	if len(detaching) == 0 {
 		configMap.Data[fileDetaching] = "" // a pod cannot start without one of its keys
 	}
+	configMap.Annotations = map[string]string{annotationDetaching: render.Digest(configMap.Data[fileDetaching])[:10]}
 	return configMap
 }
 
@@ -131,10 +129,10 @@ var files = sync.OnceValue(func() map[string]string {
 		}
 	}
 	data := map[string]string{fileProbes: string(must(json.Marshal(probes)))}
-	for _, pattern := range append(strings.Fields(setupFiles), "*", correctionsDir+"*") {
-		for _, path := range must(fs.Glob(embedded, pattern)) {
-			if !must(fs.Stat(embedded, path)).IsDir() {
-				data[path] = string(must(embedded.ReadFile(path)))
+	for _, pattern := range []string{"src/*", "src/*/*"} {
+		for _, path := range must(fs.Glob(pods.Files, pattern)) {
+			if !must(fs.Stat(pods.Files, path)).IsDir() {
+				data[strings.TrimPrefix(path, "src/")] = string(must(pods.Files.ReadFile(path)))
 			}
 		}
 	}

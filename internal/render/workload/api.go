@@ -25,13 +25,10 @@ import (
 // PortName is the name of the API port on the container and on the Service.
 const PortName = "api"
 
-// keystoneScript has the probes of an API with Keystone.
-const keystoneScript = render.ScriptsDir + "/keystone"
-
 // allAddresses comes before a port, and stands for IPv4 and IPv6. The script start changes it for a kernel without IPv6.
 const allAddresses = "[::]:"
 
-// loopbackPort is where an API with TLS also serves plain HTTP, for that script alone.
+// loopbackPort is where an API with TLS also serves plain HTTP, for its probes alone.
 const loopbackPort = "8777"
 
 // auditDrivers has the driver of oslo.messaging for each destination of the audit log.
@@ -176,7 +173,7 @@ func healthcheck(c *v1alpha1.Cinder, period, failures int32) *corev1.Probe {
 	}
 }
 
-// askKeystone changes a probe, so that it gets its answer from the script keystone. The script has
+// askKeystone changes a probe, so that it gets its answer from cinder_health/api.py. That program has
 // its own timeouts, and waits up to two minutes between two refused logins.
 func askKeystone(c *v1alpha1.Cinder, probe *corev1.Probe, question string, timeout int32) {
 	port := strconv.Itoa(int(render.APIPort))
@@ -184,7 +181,7 @@ func askKeystone(c *v1alpha1.Cinder, probe *corev1.Probe, question string, timeo
 		port = loopbackPort
 	}
 	probe.ProbeHandler = corev1.ProbeHandler{Exec: &corev1.ExecAction{
-		Command: append([]string{keystoneScript, question, port}, sharedConfAlone()...),
+		Command: append([]string{probeScript, question, port}, sharedConfAlone()...),
 	}}
 	probe.TimeoutSeconds = timeout
 }

@@ -12,6 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // DBPurge renders the CronJob that purges rows which Cinder marked as deleted long ago.
@@ -46,9 +47,9 @@ func UsageAudit(c *v1alpha1.Cinder, f render.Facts) *batchv1.CronJob {
 	period := usagePeriods[c.Spec.UsageAudit()]
 	audit := cronJob(c, f, period.schedule, jobIntent{
 		name:     render.UsageAuditName(c.Name),
-		command:  append([]string{"python3", "-m", "cinder_usage"}, sharedConfAlone()...),
-		script:   "cinder_usage.py",
-		env:      append(connections(c), scriptsPath, corev1.EnvVar{Name: "OS_DEFAULT__VOLUME_USAGE_AUDIT_PERIOD", Value: period.name}),
+		command:  append([]string{render.ScriptsDir + "/" + scripts.UsageAudit}, sharedConfAlone()...),
+		script:   scripts.UsageAudit,
+		env:      append(connections(c), corev1.EnvVar{Name: "OS_DEFAULT__VOLUME_USAGE_AUDIT_PERIOD", Value: period.name}),
 		deadline: period.deadline,
 	})
 	audit.Spec.TimeZone = new("Etc/UTC")

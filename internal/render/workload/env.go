@@ -77,6 +77,9 @@ func busEnv(c *v1alpha1.Cinder, f render.Facts) []corev1.EnvVar {
 		corev1.EnvVar{Name: "CINDER_AMQP_PORT", Value: strconv.Itoa(int(f.EffectiveBrokerPort()))})
 }
 
+// probeScript passes the question of a probe to a process that runs in the pod.
+const probeScript = render.ScriptsDir + "/probe"
+
 // busReady returns a readiness probe. It checks that the process is connected to the message broker
 // and the database, and that its storage works. There is no liveness probe: a restart repairs neither the broker nor
 // the storage, and it interrupts running work.
@@ -85,7 +88,7 @@ func busReady() *corev1.Probe {
 	const failures, wait = 3, 300
 	return &corev1.Probe{
 		ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{
-			Command: []string{render.ScriptsDir + "/health", "probe", strconv.Itoa(failures), strconv.Itoa(wait)},
+			Command: []string{probeScript, "ready", strconv.Itoa(failures), strconv.Itoa(wait)},
 		}},
 		InitialDelaySeconds: 5,
 		PeriodSeconds:       5,

@@ -107,7 +107,7 @@ func objects(c *v1alpha1.Cinder, f render.Facts) map[string]object {
 		"service":     workload.Service(c),
 		"pdb":         workload.PDB(c),
 		"scheduler":   workload.Scheduler(c, f),
-		"reporter":    workload.Reporter(c, f, "token", "code"),
+		"reporter":    workload.Reporter(c, f, "token"),
 		"db-sync":     workload.DBSync(c, f),
 		"db-expand":   workload.DBExpand(c, f, "2026.1", "2026.2"),
 		"db-migrate":  workload.DBMigrate(c, f, "2026.1", "2026.2"),

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -48,13 +47,7 @@ const ServerLimitsFormat = "max_connections=%d max_user_connections=%d"
 // syncScript runs its arguments, and then asks the server for its limits. That question never fails
 // the Job. Its errors are dropped, because they may quote the URL with the password.
 const syncScript = `"$@" || exit
-python3 -c '
-import os, signal, sqlalchemy
-signal.alarm(20)
-with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
-    limits = connection.execute(sqlalchemy.text("SELECT @@max_connections, @@max_user_connections")).fetchone()
-print("` + ServerLimitsFormat + `" % tuple(limits))
-' 2>/dev/null >/dev/termination-log
+` + render.ScriptsDir + "/" + scripts.ServerLimits + ` 2>/dev/null >/dev/termination-log
 exit 0
 `
 
@@ -75,10 +68,10 @@ const recountScript = backendUsage + ` "$@" || exit
 `
 
 // backendUsage is the path of the script that counts the volumes and snapshots on a host.
-const backendUsage = render.ScriptsDir + "/backend-usage"
+const backendUsage = render.ScriptsDir + "/" + scripts.BackendUsage
 
 // checkHeartbeats is the path of the script that looks for other services in a database.
-const checkHeartbeats = render.ScriptsDir + "/check-heartbeats"
+const checkHeartbeats = render.ScriptsDir + "/" + scripts.CheckHeartbeats
 
 // exitInUse is the exit code of backendUsage if the host still has volumes or snapshots, of checkHeartbeats if it finds
 // any, and of a setup Job that refuses an item. A retry would give the same result. So the Job fails at once, with the
@@ -100,7 +93,7 @@ func DBSync(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job { return job(c, f, 
 // lastCheck distinguishes the Job from one that has failed in this way.
 func FirstDBSync(c *v1alpha1.Cinder, f render.Facts, ownHosts []string, lastCheck string) *batchv1.Job {
 	intent := syncIntent(c, f)
-	intent.script = checkHeartbeats
+	intent.script = scripts.CheckHeartbeats
 	intent.command = append([]string{checkHeartbeats, strings.Join(ownHosts, ",")}, intent.command...)
 	intent.failsAtOnce = []int32{exitInUse}
 	if lastCheck != "" {
@@ -114,14 +107,15 @@ func FoundHeartbeats(j *batchv1.Job) bool { return FoundVolumes(j) }
 
 func syncIntent(c *v1alpha1.Cinder, f render.Facts) jobIntent {
 	database, _ := address.DatabaseID(c)
-	command := manage("db", "sync")
-	if !c.Spec.Database.Managed() {
-		command = append([]string{"/bin/sh", "-c", syncScript, "db-sync"}, command...)
-	}
-	return jobIntent{
-		name: render.DBSyncName(c.Name), command: command,
+	intent := jobIntent{
+		name: render.DBSyncName(c.Name), command: manage("db", "sync"),
 		rerun: c.Spec.Image.Reference() + " " + database, env: migration(c), annotations: connectsWith(f.MigrationHash),
 	}
+	if !c.Spec.Database.Managed() {
+		intent.script = scripts.ServerLimits
+		intent.command = append([]string{"/bin/sh", "-c", syncScript, "db-sync"}, intent.command...)
+	}
+	return intent
 }
 
 // connectsWith returns an annotation with the digest of the database URL. A failed Job is replaced
@@ -179,7 +173,7 @@ func BackendUsage(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend,
 	return job(c, f, jobIntent{
 		name:        render.BackendUsageName(c.Name, b.Name),
 		command:     append([]string{backendUsage, b.ServiceHost()}, sharedConfAlone()...),
-		script:      backendUsage,
+		script:      scripts.BackendUsage,
 		rerun:       rerun,
 		annotations: map[string]string{render.AnnotationCountedBackendUID: string(b.UID)},
 		deadline:    detachDeadline,
@@ -192,7 +186,7 @@ func BackendUsage(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend,
 // deleted backend with the same name. If withVolumes is false, the Job first counts again, and
 // fails in the same way as BackendUsage if it finds volumes or snapshots.
 func ServiceRemove(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend, withVolumes bool) *batchv1.Job {
-	script, counter := recountScript+serviceRemoveScript, backendUsage
+	script, counter := recountScript+serviceRemoveScript, scripts.BackendUsage
 	if withVolumes {
 		script, counter = serviceRemoveScript, ""
 	}
@@ -235,7 +229,7 @@ func manage(args ...string) []string {
 type jobIntent struct {
 	name    string
 	command []string
-	// script is the path of the script that the command runs, if any.
+	// script is the program of package scripts that the command runs, if any.
 	script string
 	// rerun is the reason for which the Job runs. A Job that succeeded runs again only when rerun
 	// changes. If rerun is empty, the Job runs again after every change of its pod template or
@@ -256,7 +250,7 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 	// A Job reads only cinder.conf. With the whole ConfigMap, its pod template does not depend on the keys.
 	m := podMounts(c, f)
 	if intent.script != "" {
-		m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentJob, Script: path.Base(intent.script)})
+		m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentJob, Script: intent.script})
 	}
 	if intent.adminSecret != "" {
 		source := secret(intent.adminSecret)

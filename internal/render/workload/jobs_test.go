@@ -19,6 +19,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -97,7 +98,8 @@ func runScript(t *testing.T, job *batchv1.Job, binary string, exit int) (code in
 func runCounted(t *testing.T, job *batchv1.Job, binary string, exit, counted int) (code int, args, message string) {
 	t.Helper()
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "backend-usage"), []byte("#!/bin/sh\nexit "+strconv.Itoa(counted)+"\n"), 0o755); err != nil {
+	counter := filepath.Join(dir, "counter")
+	if err := os.WriteFile(counter, []byte("#!/bin/sh\nexit "+strconv.Itoa(counted)+"\n"), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	log, term := filepath.Join(dir, "args"), filepath.Join(dir, "termination-log")
@@ -106,7 +108,7 @@ func runCounted(t *testing.T, job *batchv1.Job, binary string, exit, counted int
 		t.Fatal(err)
 	}
 	command := job.Spec.Template.Spec.Containers[0].Command
-	script := strings.NewReplacer("/dev/termination-log", term, render.ScriptsDir, dir).Replace(command[2])
+	script := strings.NewReplacer("/dev/termination-log", term, render.ScriptsDir+"/"+scripts.BackendUsage, counter).Replace(command[2])
 	cmd := exec.Command(command[0], append([]string{command[1], script}, command[3:]...)...)
 	cmd.Env = []string{"PATH=" + dir}
 	if err := cmd.Run(); err != nil {

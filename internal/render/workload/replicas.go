@@ -15,6 +15,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // LockServer returns the digest of the lock server of a replica; empty if it has none.
@@ -105,9 +106,9 @@ func ReplicaBudgets(c *v1alpha1.Cinder, f render.Facts) (budgets []*policyv1.Pod
 func ReplicaCleanup(c *v1alpha1.Cinder, f render.Facts, hosts []string) *batchv1.Job {
 	return job(c, f, jobIntent{
 		name:     render.ReplicaCleanupName(c.Name),
-		command:  append([]string{"python3", "-m", "cinder_replicas"}, sharedConfAlone()...),
-		script:   "cinder_replicas.py",
-		env:      append(connections(c), scriptsPath, JSONVariable("REPLICA_HOSTS", hosts)),
+		command:  append([]string{render.ScriptsDir + "/" + scripts.RemoveReplicas}, sharedConfAlone()...),
+		script:   scripts.RemoveReplicas,
+		env:      append(connections(c), JSONVariable("REPLICA_HOSTS", hosts)),
 		deadline: detachDeadline,
 	})
 }

@@ -10,36 +10,34 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // ContainerReporter is the name of the reporter's container.
 const ContainerReporter = "reporter"
 
-const volumeReporter = "reporter"
-
 // Reporter renders the Deployment of the reporter. It needs the same connections as the scheduler, so
 // its pod has the placement and the metadata of the scheduler's pods. token is what the hub sends; the
-// pod gets only its SHA-256. codeHash is the digest of the ConfigMap with the code.
+// pod gets only its SHA-256.
 //
 // The reporter listens on the port of the API, which the NetworkPolicy already opens for the hub.
-func Reporter(c *v1alpha1.Cinder, f render.Facts, token, codeHash string) *appsv1.Deployment {
+func Reporter(c *v1alpha1.Cinder, f render.Facts, token string) *appsv1.Deployment {
 	name := render.ReporterName(c.Name)
 	m := serviceMounts(c, f)
-	m.add(volumeReporter, render.ReporterDir+"/reporter", true, configMap(name))
+	m.addScripts(c, f, scripts.Pod{Script: scripts.Reporter})
 	f.AuthtokenHash, f.InstalledRelease = "", ""
 	d := deployment(c, f, service{
 		name: name, component: v1alpha1.ComponentScheduler, label: render.ComponentReporter, replicas: 1, volumes: m.volumes,
 		container: corev1.Container{
 			Name:    ContainerReporter,
-			Command: append([]string{"python3", "-m", "reporter"}, sharedConfAlone()...),
+			Command: append([]string{"python3", "-m", scripts.Reporter}, sharedConfAlone()...),
 			Env: append(connections(c),
-				corev1.EnvVar{Name: "PYTHONPATH", Value: render.ReporterDir},
+				scriptsPath,
 				corev1.EnvVar{Name: "REPORT_PORT", Value: strconv.Itoa(int(render.APIPort))},
 				corev1.EnvVar{Name: "REPORT_TOKEN_SHA256", Value: fmt.Sprintf("%x", sha256.Sum256([]byte(token)))}),
 			Ports: []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},
@@ -55,9 +53,7 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token, codeHash string) *appsv
 		Type:          appsv1.RollingUpdateDeploymentStrategyType,
 		RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: ptr.To(intstr.FromInt32(0)), MaxUnavailable: ptr.To(intstr.FromInt32(1))},
 	}
-	template := &d.Spec.Template
-	metav1.SetMetaDataAnnotation(&template.ObjectMeta, render.AnnotationCodeHash, codeHash)
-	pod := &template.Spec
+	pod := &d.Spec.Template.Spec
 	pod.Containers[0].Resources, pod.Containers[0].Lifecycle = c.Spec.EffectiveReporterResources(), nil
 	pod.Containers[0].Env = append(pod.Containers[0].Env, optionalParts(c)...)
 	// The rules that keep schedulers apart would also keep the reporter away from them.

@@ -17,7 +17,7 @@ func TestReporter_GetsOnlyItsConnectionsAndTheDigestOfTheToken(t *testing.T) {
 	c, f := full()
 	var secrets []string
 	values := map[string]string{}
-	for _, env := range workload.Reporter(c, f, "token", "code").Spec.Template.Spec.Containers[0].Env {
+	for _, env := range workload.Reporter(c, f, "token").Spec.Template.Spec.Containers[0].Env {
 		values[env.Name] = env.Value
 		if env.ValueFrom != nil {
 			secrets = append(secrets, env.Name)
@@ -35,7 +35,7 @@ func TestReporter_GetsOnlyItsConnectionsAndTheDigestOfTheToken(t *testing.T) {
 func TestReporter_MountsTheCertificatesOfDatabaseAndBroker(t *testing.T) {
 	c, f := full()
 	var paths []string
-	for _, mount := range workload.Reporter(c, f, "token", "code").Spec.Template.Spec.Containers[0].VolumeMounts {
+	for _, mount := range workload.Reporter(c, f, "token").Spec.Template.Spec.Containers[0].VolumeMounts {
 		paths = append(paths, mount.MountPath)
 	}
 	for _, want := range []string{render.DatabaseTLSDir, render.BrokerCADir} {

@@ -4,7 +4,9 @@
 package workload_test
 
 import (
+	"cmp"
 	"maps"
+	"path"
 	"reflect"
 	"regexp"
 	"slices"
@@ -56,6 +58,7 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 	all["usage"] = workload.BackendUsage(c, f, array, "")
 	all["remove"] = workload.ServiceRemove(c, f, array, false)
 	all["remove-with-volumes"] = workload.ServiceRemove(c, f, array, true)
+	all["reporter"] = workload.Reporter(c, f, "token")
 	all["cleanup"] = workload.BackupCleanup(c, f)
 	return templates(all)
 }
@@ -67,33 +70,42 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		volume    = " volume-ceph volume-host volume-nfs "
 		backup    = " backup-ceph backup-company backup-host backup-nfs backup-s3 backup-swift "
 		services  = api + scheduler + volume + backup
+		probed    = "api-company api-keystone" + scheduler + volume + backup
 		maybeNFS  = "volume-host volume-nfs"
 	)
 	restarts := map[string]string{
 		"start":                             services,
 		"sudo":                              services,
 		"sitecustomize.py":                  services,
-		"health":                            scheduler + volume + backup,
-		"cinder_heartbeat.py":               scheduler + volume + backup,
-		"cinder_driver.py":                  scheduler + volume + backup,
+		"health":                            probed,
+		"probe":                             probed,
+		"cinder_health/__init__.py":         probed,
+		"cinder_health/commands.py":         probed,
+		"cinder_health/probes.py":           probed,
+		"cinder_health/settings.py":         probed,
+		"cinder_health/api.py":              "api-company api-keystone",
+		"cinder_health/keystone.py":         "api-company api-keystone",
+		"cinder_health/storage.py":          volume + backup,
+		"cinder_health/objects.py":          "backup-s3 backup-swift",
 		"detaching":                         scheduler + volume + backup, // the operator never changes its key
 		"probes.json":                       volume + backup,
-		"cinder_objects.py":                 "backup-s3 backup-swift",
-		"keystone":                          "api-company api-keystone",
 		"on-host":                           "backup-host volume-host",
 		"host-access.conf":                  "backup-host volume-host",
-		"backend-usage":                     "remove usage",
-		"cinder_audit.py":                   "api-company",
-		"audit-map.conf":                    "api-company",
+		scripts.BackendUsage:                "remove usage",
+		"cinder_audit/__init__.py":          "api-company",
+		"cinder_audit/map.conf":             "api-company",
 		"corrections/glance_region.py":      "api-company",
 		"corrections/notification_queue.py": "api-company backup-company",
 		"corrections/_lost_quota.py":        scheduler + volume + backup,
 		"corrections/_lost_work.py":         scheduler,
 		"corrections/shared_locks.py":       "api-company backup-company",
-		"cinder_replicas.py":                "replica-cleanup",
-		"cinder_usage.py":                   "audit",
-		"reporter/type_digests.py":          "setup",
-		"check-heartbeats":                  "first-sync",
+		scripts.RemoveReplicas:              "replica-cleanup",
+		scripts.UsageAudit:                  "audit",
+		"reporter/type_digests.py":          "reporter setup",
+		scripts.ServerLimits:                "db-sync first-sync",
+		"cinder_jobs/__init__.py":           "audit db-sync first-sync remove replica-cleanup usage",
+		"corrections/_nfs_driver.py":        maybeNFS,
+		scripts.CheckHeartbeats:             "first-sync",
 		"corrections/_nfs.py":               maybeNFS,
 		"corrections/_refusals.py":          api + volume + backup,
 		"corrections/ceph_backups.py":       "backup-ceph backup-company",
@@ -134,13 +146,8 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 				got = append(got, name)
 			}
 		}
-		want := restarts[file]
-		if want == "" && strings.HasPrefix(file, "corrections/_") {
-			want = services
-		}
-		if strings.HasPrefix(file, "cinder_setup/") {
-			want = "setup"
-		}
+		byFolder := map[string]string{"corrections": services, "cinder_health": scheduler + volume + backup, "cinder_setup": "setup", "reporter": "reporter"}
+		want := cmp.Or(restarts[file], byFolder[path.Dir(file)])
 		slices.Sort(got)
 		if len(got) == 0 {
 			t.Errorf("no pod mounts %s: add it to the table runBy or to v1alpha1.Corrections", file)
@@ -176,7 +183,7 @@ func TestScripts_APodMountsTheFilesThatItNames(t *testing.T) {
 
 func TestScripts_APodMountsTheModulesThatItsFilesImport(t *testing.T) {
 	// An indented import may depend on the kind of the pod.
-	imports := regexp.MustCompile(`(?m)^(?:from \.(\w+) import|from \. import ([\w, ]+)|(?:from|import) (cinder_\w+))`)
+	imports := regexp.MustCompile(`(?m)^(?:from \.(\w+) import|from \. import ([\w, ]+)|from cinder_health import ([\w, ]+))`)
 	data := scripts.ConfigMap(rendertest.Cinder()).Data
 	for name, template := range everyKindOfPod(scripts.Keys()) {
 		source := mounted(template)[render.ScriptsDir].ConfigMap
@@ -187,9 +194,9 @@ func TestScripts_APodMountsTheModulesThatItsFilesImport(t *testing.T) {
 			for _, match := range imports.FindAllStringSubmatch(data[item.Key], -1) {
 				for module := range strings.SplitSeq(strings.Join(match[1:], ""), ", ") {
 					module, _, _ = strings.Cut(module, " as ")
-					file := module + ".py"
-					if match[3] == "" {
-						file = "corrections/" + file
+					file := path.Join(path.Dir(item.Path), module+".py")
+					if match[3] != "" {
+						file = "cinder_health/" + module + ".py"
 					}
 					// A name without a file is an attribute of the package.
 					if _, shipped := scripts.Keys()[file]; shipped && !slices.ContainsFunc(source.Items, func(i corev1.KeyToPath) bool { return i.Path == file }) {

@@ -81,7 +81,7 @@ func TestBusProcessesProbeTheBroker(t *testing.T) {
 		component := template.Labels[render.LabelComponent]
 		switch {
 		case component == render.ComponentAPI:
-			if probe == nil || probe.Exec == nil || probe.Exec.Command[0] != "/etc/cinder/scripts/keystone" || port != "" {
+			if probe == nil || probe.Exec == nil || probe.Exec.Command[0] != "/etc/cinder/scripts/probe" || port != "" {
 				t.Errorf("%s: probe %v, port %q", name, probe, port)
 			}
 		case component == render.ComponentReporter:
@@ -93,7 +93,7 @@ func TestBusProcessesProbeTheBroker(t *testing.T) {
 				t.Errorf("%s: probe %v, port %q", name, probe, port)
 			}
 		default:
-			if probe == nil || probe.Exec == nil || !reflect.DeepEqual(probe.Exec.Command, []string{"/etc/cinder/scripts/health", "probe", "3", "300"}) || port != "5671" {
+			if probe == nil || probe.Exec == nil || !reflect.DeepEqual(probe.Exec.Command, []string{"/etc/cinder/scripts/probe", "ready", "3", "300"}) || port != "5671" {
 				t.Errorf("%s: probe %v, port %q", name, probe, port)
 			}
 		}

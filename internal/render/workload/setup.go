@@ -11,12 +11,13 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
 // setupDeadline is the number of seconds that a setup Job may take. It can safely run again.
 const setupDeadline int64 = 300
 
-// scriptsPath lets a Job import the scripts as Python modules.
+// scriptsPath lets a pod without the script start import the scripts as Python modules.
 var scriptsPath = corev1.EnvVar{Name: "PYTHONPATH", Value: render.ScriptsDir}
 
 // Setup renders a Job that runs one task of the Python package cinder_setup for each item. It runs again when rerun changes.
@@ -24,8 +25,8 @@ var scriptsPath = corev1.EnvVar{Name: "PYTHONPATH", Value: render.ScriptsDir}
 func Setup(c *v1alpha1.Cinder, f render.Facts, task string, items []any, rerun, adminSecretVersion string) *batchv1.Job {
 	intent := jobIntent{
 		name:        render.SetupName(c.Name, task),
-		command:     append([]string{"python3", "-m", "cinder_setup", task}, sharedConfAlone()...),
-		script:      "cinder_setup",
+		command:     append([]string{"python3", "-m", scripts.Setup, task}, sharedConfAlone()...),
+		script:      scripts.Setup,
 		env:         append(credentials(c), scriptsPath),
 		rerun:       rerun,
 		annotations: connectsWith(f.DBConnectionHash),

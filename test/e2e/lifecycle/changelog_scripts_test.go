@@ -22,7 +22,7 @@ import (
 
 // scriptedPods returns a pod of each kind and storage, without options and with all of them. A name begins with the kind.
 func scriptedPods() map[string]scripts.Pod {
-	pods := map[string]scripts.Pod{}
+	pods := map[string]scripts.Pod{"reporter": {Script: scripts.Reporter}}
 	for suffix, on := range map[string]bool{"": false, " with all options": true} {
 		add := func(pod scripts.Pod) {
 			pod.Notifications, pod.Coordination, pod.IgnoresGlanceRegion = on, on, on
@@ -92,9 +92,9 @@ func changedScripts(before, now map[string][]string) map[string]string {
 func TestChangelog_NoticesAChangedScript(t *testing.T) {
 	other := temporaryFile(t, "# another script")
 	replaced := map[string]string{}
-	// Only a Job runs backend-usage.
-	for _, script := range []string{"cinder_objects.py", "reporter/server.py", "backend-usage"} {
-		replaced["internal/render/scripts/"+script] = other
+	// Only a Job runs the last one.
+	for _, script := range []string{"cinder_health/objects.py", "reporter/server.py", scripts.BackendUsage} {
+		replaced["pods/src/"+script] = other
 	}
 	changes := changedScripts(scriptsOf(t, lab.Root(), nil), scriptsOf(t, lab.Root(), replaced))
 	if got, want := slices.Sorted(maps.Keys(changes)), []string{"backup", "reporter"}; !slices.Equal(got, want) {

@@ -36,7 +36,7 @@ func TestDriftOnATargetIsRepaired(t *testing.T) {
 		&corev1.Service{ObjectMeta: f.named("cinder")},
 		&appsv1.Deployment{ObjectMeta: f.named("cinder-reporter")},
 		&corev1.Service{ObjectMeta: f.named("cinder-reporter")},
-		&corev1.ConfigMap{ObjectMeta: f.named("cinder-reporter")},
+		&corev1.ConfigMap{ObjectMeta: f.named("cinder-script-files")},
 		&policyv1.PodDisruptionBudget{ObjectMeta: f.named("cinder")},
 		&batchv1.CronJob{ObjectMeta: f.named("cinder-db-purge")},
 		&corev1.Secret{ObjectMeta: f.named("cinder-db-connection")},

@@ -56,7 +56,7 @@ func TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget(t *testing.T) {
 		"Deployment/cinder", "Deployment/cinder-scheduler", "Deployment/cinder-volume-cinder-nfs", "Deployment/cinder-backup",
 		"Service/cinder", "PodDisruptionBudget/cinder", "CronJob/cinder-db-purge", "Job/cinder-db-sync",
 		"Secret/cinder-db-connection", "Secret/cinder-transport-url", "Secret/cinder-applied", "ConfigMap/cinder-release-state",
-		"Deployment/cinder-reporter", "Service/cinder-reporter", "ConfigMap/cinder-reporter", "ConfigMap/cinder-script-files",
+		"Deployment/cinder-reporter", "Service/cinder-reporter", "ConfigMap/cinder-script-files",
 	} {
 		if !slices.Contains(have, want) {
 			t.Errorf("edge-1 lacks %s; it has %v", want, have)

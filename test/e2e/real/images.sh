@@ -75,6 +75,7 @@ for name; do
     # docker-clean brings the package of the engine, whose name is also that of a registry.
     engine) SUITE=trixie lab docker-clean docker-cli iptables iproute2 procps ;;
     locks) lab etcd-server valkey-server ;;
+    pytest) lab python3-pytest python3-pytest-forked python3-pytest-xdist ;;
     radosgw) lab radosgw ;;
     tempest) lab tempest python3-stestr ;;
     mariadb-operator) program ./cmd/controller ;;

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"text/tabwriter"
@@ -106,11 +107,56 @@ var anonymousMemory = regexp.MustCompile(`(?m)^(?:total_rss|anon) (\d+)$`)
 // memoryOf returns the memory of all processes of a pod, or 0 if the pod does not run.
 func memoryOf(pod *corev1.Pod) int64 {
 	for _, hierarchy := range []string{"/sys/fs/cgroup/memory", "/sys/fs/cgroup"} {
-		stat, _ := os.ReadFile(filepath.Join(hierarchy, labGroup(), pod.Spec.NodeName, "kubepods/burstable/pod"+string(pod.UID), "memory.stat"))
+		stat, _ := os.ReadFile(filepath.Join(hierarchy, groupOf(pod), "memory.stat"))
 		if found := anonymousMemory.FindSubmatch(stat); found != nil {
 			size, _ := strconv.ParseInt(string(found[1]), 10, 64)
 			return size
 		}
 	}
 	return 0
+}
+
+func groupOf(pod *corev1.Pod) string {
+	return filepath.Join(labGroup(), pod.Spec.NodeName, "kubepods/burstable/pod"+string(pod.UID))
+}
+
+// cpuTime is what a pod has used since its start, and the part of Cinder's own processes with their children.
+type cpuTime struct{ pod, cinder time.Duration }
+
+var cinderProcess = regexp.MustCompile(`^\S+python3\x00/usr/bin/cinder-|^\S*uwsgi`)
+
+// cpuOfPods returns the CPU time of each running pod, by its name.
+func (f *fixture) cpuOfPods(t *testing.T) map[string]cpuTime {
+	t.Helper()
+	processes, err := filepath.Glob("/proc/[0-9]*")
+	must(t, err)
+	processes = filter(processes, func(folder string) bool { return cinderProcess.MatchString(textOf(folder, "cmdline")) })
+	times := map[string]cpuTime{}
+	for name, pod := range f.pods(t) {
+		var used cpuTime
+		var microseconds time.Duration
+		// The two versions of control groups have different files.
+		if _, err := fmt.Sscan(textOf("/sys/fs/cgroup/cpuacct", groupOf(pod), "cpuacct.usage"), &used.pod); err != nil {
+			_, err = fmt.Sscanf(textOf("/sys/fs/cgroup", groupOf(pod), "cpu.stat"), "usage_usec %d", &microseconds)
+			must(t, err)
+			used.pod = microseconds * time.Microsecond
+		}
+		for _, folder := range processes {
+			_, stat, _ := strings.Cut(textOf(folder, "stat"), ") ")
+			if fields := strings.Fields(stat); len(fields) > 14 && strings.Contains(textOf(folder, "cgroup"), string(pod.UID)) {
+				for _, field := range fields[11:15] {
+					ticks, _ := strconv.Atoi(field)
+					used.cinder += time.Duration(ticks) * 10 * time.Millisecond
+				}
+			}
+		}
+		times[name] = used
+	}
+	return times
+}
+
+// textOf returns the content of a file of the kernel. It is empty if the process or the group has gone.
+func textOf(path ...string) string {
+	text, _ := os.ReadFile(filepath.Join(path...))
+	return string(text)
 }

@@ -75,7 +75,7 @@ func TestTakeover(t *testing.T) {
 	f.run(t, "a detach disables the cluster, until the backend is attached again", func(t *testing.T) {
 		const disabled = "SELECT disabled FROM cinder.clusters WHERE NOT deleted"
 		// Only the Jobs of a detach mount this script.
-		count := scripts.ConfigMap(f.cinder).Data[scripts.Keys()["backend-usage"]]
+		count := scripts.ConfigMap(f.cinder).Data[scripts.Keys()[scripts.BackendUsage]]
 		f.exec(t, "deployment/cinder-scheduler", "sh", "-c", `python3 -c "$0" rbd:volumes@Ceph_SSD --config-file `+render.SharedConf+"; test $? = 10", count)
 		if got := f.sql(t, disabled); got != "1" {
 			t.Errorf("the column disabled of the cluster is %q after the count", got)

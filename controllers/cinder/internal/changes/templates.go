@@ -116,11 +116,14 @@ func hasScripts(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplat
 	hasAll := func(configMap *corev1.ConfigMap) bool {
 		return !slices.ContainsFunc(keys, func(key string) bool { _, ok := configMap.Data[key]; return !ok })
 	}
-	cached, live := &corev1.ConfigMap{}, &corev1.ConfigMap{}
-	if err := client.IgnoreNotFound(p.Scope.Get(ctx, name, cached)); err != nil || hasAll(cached) {
-		return err == nil, err
+	switch cached, err := p.Scope.Keys(ctx, name); {
+	case client.IgnoreNotFound(err) != nil:
+		return false, err
+	case err == nil && hasAll(cached):
+		return true, nil
 	}
-	// A stale cache must not restart a service.
+	// A stale cache, or a key that somebody else has written, must not restart a service.
+	live := &corev1.ConfigMap{}
 	_, err := p.GetLive(ctx, name, live)
 	return hasAll(live), err
 }

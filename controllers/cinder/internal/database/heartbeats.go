@@ -73,7 +73,7 @@ func ownHosts(ctx context.Context, p *pass.Pass) ([]string, error) {
 	return own, err
 }
 
-// serviceLine matches a service in the termination message of check-heartbeats. Other text is not quoted.
+// serviceLine matches a service in the termination message of check_heartbeats.py. Other text is not quoted.
 var serviceLine = regexp.MustCompile(`(?m)^cinder-[a-z]{1,20} [\w.:@-]{1,255}$`)
 
 // reportHeartbeats sets DatabaseReady and returns true if the last check has found other services. The

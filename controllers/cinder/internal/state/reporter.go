@@ -17,7 +17,6 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
-	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -63,20 +62,23 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 	if err != nil {
 		return err
 	}
-	code, codeHash := scripts.Reporter(p.Cinder)
-	if _, err := pass.Apply(ctx, p, code); err != nil {
-		return err
-	}
 	// The hub asks only while the Deployment exists. So it never sends the token to a foreign Service.
 	if _, err := pass.Apply(ctx, p, workload.ReporterService(p.Cinder)); err != nil {
 		return err
 	}
-	_, err = pass.Apply(ctx, p, workload.Reporter(p.Cinder, reporter.Facts, token, codeHash))
-	return err
+	if _, err := pass.Apply(ctx, p, workload.Reporter(p.Cinder, reporter.Facts, token)); err != nil {
+		return err
+	}
+	return deleteOldCode(ctx, p)
+}
+
+// deleteOldCode deletes the ConfigMap in which version 0.2.0 stores the code of the reporter.
+func deleteOldCode(ctx context.Context, p *pass.Pass) error {
+	return p.DeleteChild(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: render.ReporterName(p.Cinder.Name)}})
 }
 
 func deleteReporter(ctx context.Context, p *pass.Pass) error {
 	name := metav1.ObjectMeta{Name: render.ReporterName(p.Cinder.Name)}
 	return errors.Join(p.DeleteChild(ctx, &appsv1.Deployment{ObjectMeta: name}),
-		p.DeleteChild(ctx, &corev1.Service{ObjectMeta: name}), p.DeleteChild(ctx, &corev1.ConfigMap{ObjectMeta: name}))
+		p.DeleteChild(ctx, &corev1.Service{ObjectMeta: name}), deleteOldCode(ctx, p))
 }

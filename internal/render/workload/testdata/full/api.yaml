@@ -108,7 +108,7 @@ spec:
         livenessProbe:
           exec:
             command:
-            - /etc/cinder/scripts/keystone
+            - /etc/cinder/scripts/probe
             - alive
             - "8776"
             - --config-file
@@ -126,7 +126,7 @@ spec:
         readinessProbe:
           exec:
             command:
-            - /etc/cinder/scripts/keystone
+            - /etc/cinder/scripts/probe
             - ready
             - "8776"
             - --config-file

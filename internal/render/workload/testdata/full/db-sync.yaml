@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 38f172aaa71046e81bf4e937b2490ad14884ba0d2bf9d6cdf2941809e009ad55
+    cinder.c5c3.io/job-spec-hash: 980e4068ce13ffa45250b2478045e87cb2b51df821a359540d4be593ebc2d857
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
       db.example.org:3306/cinder
   labels:
@@ -47,13 +47,7 @@ spec:
         - -c
         - |
           "$@" || exit
-          python3 -c '
-          import os, signal, sqlalchemy
-          signal.alarm(20)
-          with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
-              limits = connection.execute(sqlalchemy.text("SELECT @@max_connections, @@max_user_connections")).fetchone()
-          print("max_connections=%d max_user_connections=%d" % tuple(limits))
-          ' 2>/dev/null >/dev/termination-log
+          /etc/cinder/scripts/cinder_jobs/server_limits.py 2>/dev/null >/dev/termination-log
           exit 0
         - db-sync
         - cinder-manage
@@ -123,6 +117,9 @@ spec:
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
           readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       nodeSelector:
         role: control
@@ -173,4 +170,8 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

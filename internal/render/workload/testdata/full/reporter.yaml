@@ -25,7 +25,6 @@ spec:
   template:
     metadata:
       annotations:
-        cinder.c5c3.io/code-hash: code
         cinder.c5c3.io/db-connection-hash: aaaa
         cinder.c5c3.io/transport-url-hash: bbbb
       labels:
@@ -56,7 +55,7 @@ spec:
               key: transport_url
               name: cinder-transport-url
         - name: PYTHONPATH
-          value: /etc/cinder-reporter
+          value: /etc/cinder/scripts
         - name: REPORT_PORT
           value: "8776"
         - name: REPORT_TOKEN_SHA256
@@ -104,8 +103,8 @@ spec:
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
           readOnly: true
-        - mountPath: /etc/cinder-reporter/reporter
-          name: reporter
+        - mountPath: /etc/cinder/scripts
+          name: scripts
           readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -159,6 +158,7 @@ spec:
             path: ca.crt
           secretName: bus-ca
       - configMap:
-          name: cinder-reporter
-        name: reporter
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 1874484c74aabfc413941451792ef6474e2224dd842a2f6bed972f111a6c56bf
+    cinder.c5c3.io/job-spec-hash: caf9d96dbe97e7c4a8aefdd58492eca4c4a7d1285acea5ee2b22b33e1cba31e3
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -47,7 +47,7 @@ spec:
         - /bin/sh
         - -c
         - |
-          /etc/cinder/scripts/backend-usage "$@" || exit
+          /etc/cinder/scripts/cinder_jobs/backend_usage.py "$@" || exit
           host=$1
           shift
           cinder-manage "$@" service remove cinder-volume "$host"

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 133fd8c7e64ad29beb751fb516da156fa9b650254c3a616ff1fe3753132094a1
+    cinder.c5c3.io/job-spec-hash: 854d74abc07716b5b359a1401a2acceb7d345789bcbcf1916cbb79e155404c43
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -47,7 +47,7 @@ spec:
         - /bin/sh
         - -c
         - |
-          /etc/cinder/scripts/backend-usage "$@" || exit
+          /etc/cinder/scripts/cinder_jobs/backend_usage.py "$@" || exit
           host=$1
           shift
           cinder-manage "$@" service remove cinder-volume "$host"

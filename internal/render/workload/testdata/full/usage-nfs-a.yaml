@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 668f2a6d9b73b5579eb53c8f81209858858e38efddfd842c70c784161f0f280a
+    cinder.c5c3.io/job-spec-hash: 341780de4a65c78f2180029f2cd66104c4eb3b3d22572af41242afdfb14771c7
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -44,7 +44,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
-        - /etc/cinder/scripts/backend-usage
+        - /etc/cinder/scripts/cinder_jobs/backend_usage.py
         - cinder@nfs-a
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf

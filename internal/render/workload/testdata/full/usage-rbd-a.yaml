@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: cc9d3f3edc91f2705dae54cc5153ec73ac583d83ca1cc6bf165f4a1839f1f991
+    cinder.c5c3.io/job-spec-hash: b14f7ade5c1f87ed9412577ff2643fbbbf9a69299646b178ae4c07a2ed37380d
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -44,7 +44,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
-        - /etc/cinder/scripts/backend-usage
+        - /etc/cinder/scripts/cinder_jobs/backend_usage.py
         - cinder@rbd-a
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf

@@ -122,7 +122,7 @@ spec:
         livenessProbe:
           exec:
             command:
-            - /etc/cinder/scripts/keystone
+            - /etc/cinder/scripts/probe
             - alive
             - "8776"
             - --config-file
@@ -140,7 +140,7 @@ spec:
         readinessProbe:
           exec:
             command:
-            - /etc/cinder/scripts/keystone
+            - /etc/cinder/scripts/probe
             - ready
             - "8776"
             - --config-file

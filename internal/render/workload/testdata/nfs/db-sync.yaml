@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: d0ea229b2f79e7ddb505f669e43bdcca9e2f4113ce98ef9e78c5751429aa717c
+    cinder.c5c3.io/job-spec-hash: e2cb86e02ccf6ac701ef799f2e2133e0ad2a613e19699b94a5685a441d510f0d
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder:2026.1 db.example.org:3306/cinder
   labels:
     app.kubernetes.io/component: job
@@ -39,13 +39,7 @@ spec:
         - -c
         - |
           "$@" || exit
-          python3 -c '
-          import os, signal, sqlalchemy
-          signal.alarm(20)
-          with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
-              limits = connection.execute(sqlalchemy.text("SELECT @@max_connections, @@max_user_connections")).fetchone()
-          print("max_connections=%d max_user_connections=%d" % tuple(limits))
-          ' 2>/dev/null >/dev/termination-log
+          /etc/cinder/scripts/cinder_jobs/server_limits.py 2>/dev/null >/dev/termination-log
           exit 0
         - db-sync
         - cinder-manage
@@ -109,6 +103,9 @@ spec:
           name: state
         - mountPath: /tmp
           name: tmp
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -130,4 +127,8 @@ spec:
         name: state
       - emptyDir: {}
         name: tmp
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 52b299fde9faa0103f4c3b0e0f3d0ba242ba577c4acf75f8c8fdd42e33800028
+    cinder.c5c3.io/job-spec-hash: e7e8bc3bfa6756abd9b968140d832b41c384d1dbb8ae08edac6082d7df8c2b4c
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -40,7 +40,7 @@ spec:
         - /bin/sh
         - -c
         - |
-          /etc/cinder/scripts/backend-usage "$@" || exit
+          /etc/cinder/scripts/cinder_jobs/backend_usage.py "$@" || exit
           host=$1
           shift
           cinder-manage "$@" service remove cinder-volume "$host"

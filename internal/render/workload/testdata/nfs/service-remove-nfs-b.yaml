@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: be5a010bbff9d5829b27bdac90f0f9dfb1d5d6cec3d97ff37d1cc08ada781b29
+    cinder.c5c3.io/job-spec-hash: 46a59c6f8717e292cf7a003690870350b391f0befb4601b536ee35c09d4d6f4b
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -40,7 +40,7 @@ spec:
         - /bin/sh
         - -c
         - |
-          /etc/cinder/scripts/backend-usage "$@" || exit
+          /etc/cinder/scripts/cinder_jobs/backend_usage.py "$@" || exit
           host=$1
           shift
           cinder-manage "$@" service remove cinder-volume "$host"

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 152602e29d5ccec015ab97e003defb226447d2ff707f33b987b8ed0e7acc0704
+    cinder.c5c3.io/job-spec-hash: 53ffb38bce8a1eb908d43143bb932bb0952cc3839ce630e02657870774855a33
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -37,7 +37,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
-        - /etc/cinder/scripts/backend-usage
+        - /etc/cinder/scripts/cinder_jobs/backend_usage.py
         - cinder@nfs-a
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/counted-backend-uid: 5d8c9e6e-0000-4000-8000-000000000001
-    cinder.c5c3.io/job-spec-hash: 61b197af890cb7f8b69a2cdd1a9270b500b273ff1be89fe93985f197b64c2f20
+    cinder.c5c3.io/job-spec-hash: 4503235129246debe840256c7ea7a9559ad223977b4c24a225aeecf19b649b79
   labels:
     app.kubernetes.io/component: job
     app.kubernetes.io/instance: cinder
@@ -37,7 +37,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
-        - /etc/cinder/scripts/backend-usage
+        - /etc/cinder/scripts/cinder_jobs/backend_usage.py
         - cinder@nfs-b
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf

@@ -92,8 +92,8 @@ spec:
         readinessProbe:
           exec:
             command:
-            - /etc/cinder/scripts/health
-            - probe
+            - /etc/cinder/scripts/probe
+            - ready
             - "3"
             - "300"
           failureThreshold: 3

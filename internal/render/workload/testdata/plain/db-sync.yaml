@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 367034d539c1a12254d1205ab5dfe8b3b92cf2222ba6cb27c9cbfa23d72dd923
+    cinder.c5c3.io/job-spec-hash: 31cb51bb712365bbf763ddea89848e5c808d90f040ac3131392bd85bc6ec9d3a
     cinder.c5c3.io/rerun-key: registry.example.org/openstack/cinder:2026.1 db.example.org:3306/cinder
   labels:
     app.kubernetes.io/component: job
@@ -39,13 +39,7 @@ spec:
         - -c
         - |
           "$@" || exit
-          python3 -c '
-          import os, signal, sqlalchemy
-          signal.alarm(20)
-          with sqlalchemy.create_engine(os.environ["OS_DATABASE__CONNECTION"]).connect() as connection:
-              limits = connection.execute(sqlalchemy.text("SELECT @@max_connections, @@max_user_connections")).fetchone()
-          print("max_connections=%d max_user_connections=%d" % tuple(limits))
-          ' 2>/dev/null >/dev/termination-log
+          /etc/cinder/scripts/cinder_jobs/server_limits.py 2>/dev/null >/dev/termination-log
           exit 0
         - db-sync
         - cinder-manage
@@ -94,6 +88,9 @@ spec:
           name: state
         - mountPath: /tmp
           name: tmp
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -115,4 +112,8 @@ spec:
         name: state
       - emptyDir: {}
         name: tmp
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command script-keys prints the keys of the scripts of the reporter, and of the pods in its argument.
+// Command script-keys prints the keys of the scripts of the pods in its argument.
 // It must compile in the working tree and in the newest release.
 package main
 
@@ -10,7 +10,6 @@ import (
 	"log"
 	"os"
 
-	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
@@ -19,8 +18,7 @@ func main() {
 	if err := json.Unmarshal([]byte(os.Args[1]), &pods); err != nil {
 		log.Fatal(err)
 	}
-	_, digest := scripts.Reporter(&v1alpha1.Cinder{})
-	keys := map[string][]string{"reporter": {digest}}
+	keys := map[string][]string{}
 	for name, pod := range pods {
 		for _, path := range pod.Paths() {
 			keys[name] = append(keys[name], scripts.Keys()[path])

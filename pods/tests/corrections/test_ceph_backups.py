@@ -1,0 +1,51 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""A mock stands for Ceph, which the model test has."""
+
+import unittest
+from unittest import mock
+
+from cinder.backup.drivers import ceph
+
+from corrections import ceph_backups
+from corrections._correction import BACKUP
+from tests.faults import shows_fault
+from tests.real_cinder import CONTEXT, backup_row, correct, fresh, row
+
+
+class CephBackups(unittest.TestCase):
+    def setUp(self):
+        correct(ceph_backups, BACKUP)
+        self.enterContext(mock.patch.object(ceph.rbd_driver, "RADOSClient"))
+        self.driver = ceph.CephBackupDriver(CONTEXT)
+        self.driver.rbd = mock.MagicMock(ImageNotFound=KeyError)
+        self.driver._transfer_data = mock.Mock()
+        self.pool = self.driver.rbd.RBD.return_value
+        self.volume = row()
+
+    def of_a_snapshot(self, **fields):
+        return fresh(backup_row(self.volume, snapshot_id=self.volume.id, **fields))
+
+    @shows_fault("ceph-backups", r"Lists differ: .*ckup\.base")
+    def test_each_backup_of_a_snapshot_has_its_own_image(self):
+        backups = self.of_a_snapshot(), self.of_a_snapshot()
+        for backup in backups:
+            self.driver._full_backup(backup, None, "volume", 1)
+        names = [call.kwargs["name"] for call in self.pool.create.call_args_list]
+        want = [f"volume-{self.volume.id}.backup.{backup.id}" for backup in backups]
+        self.assertEqual(names, want)
+
+    def test_a_backup_after_that_of_a_snapshot_is_a_full_one(self):
+        backup = fresh(backup_row(self.volume, parent_id=self.of_a_snapshot().id))
+        ceph_backups._backup_rbd(lambda: None, self.driver, backup)
+        self.assertIsNone(fresh(backup).parent_id)
+
+    def test_only_its_owner_deletes_the_image_with_the_shared_name(self):
+        good = self.of_a_snapshot(status="available")
+        self.pool.list.return_value = [f"volume-{self.volume.id}.backup.base"]
+        self.driver._delete_backup_snapshot = lambda *_: (None, 0)
+        with self.assertRaises(KeyError):
+            self.driver._try_delete_base_image(self.of_a_snapshot(status="deleting"))
+        self.pool.remove.assert_not_called()
+        self.driver._try_delete_base_image(good)
+        self.pool.remove.assert_called_once()

@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The script probe, and when it waits."""
+
+import os
+import signal
+import socket
+import subprocess
+import sys
+
+import pytest
+
+from tests.pod_files import PATIENCE
+
+pytestmark = pytest.mark.parametrize("binary", ["cinder-scheduler"])
+NO_BROKER = "message broker: the service has no connection"
+
+
+@pytest.fixture
+def idle(pod):
+    """The service has no connection, until the test makes one for it."""
+    pod.play("import signal; signal.pause()")
+    pod.start().says(NO_BROKER)
+    return pod
+
+
+def connect(pod):
+    return socket.create_connection(("127.0.0.1", pod.broker.port))
+
+
+def waiting(pod):
+    probe = pod.start_probe("ready", 2, PATIENCE)
+    with pytest.raises(subprocess.TimeoutExpired):
+        probe.wait(1)
+    return probe
+
+
+def test_it_fails_before_the_service_runs(pod):
+    assert "has not started yet" in pod.probe()
+
+
+def test_it_waits_for_a_change_when_the_pod_is_unready(idle):
+    first = waiting(idle)
+    with connect(idle):
+        assert first.wait(PATIENCE) == 0
+    # A ready pod needs several failures.
+    for _ in range(2):
+        assert NO_BROKER in idle.probe("ready", 2, 2 * PATIENCE)
+    later = waiting(idle)
+    with connect(idle):
+        assert later.wait(PATIENCE) == 0
+
+
+def test_one_that_is_killed_does_not_hold_the_next(idle):
+    probe = waiting(idle)
+    probe.kill()
+    probe.wait()
+    assert NO_BROKER in idle.probe()
+
+
+def test_it_survives_an_emptied_folder(idle):
+    for file in idle.tmp.iterdir():
+        file.unlink()
+    idle.says(NO_BROKER)
+
+
+def test_it_does_not_wait_for_a_stopped_container(idle):
+    os.killpg(idle.process.pid, signal.SIGSTOP)
+    os.waitpid(idle.process.pid, os.WUNTRACED)
+    assert "the process of the service is stopped" in idle.probe()
+
+
+def test_a_person_gets_the_same_answer(idle):
+    command = [sys.executable, idle.scripts / "health", "ready"]
+    done = subprocess.run(
+        command, env=idle.env, capture_output=True, text=True, check=False
+    )
+    assert (done.returncode, done.stderr.strip()) == (1, idle.probe())
