@@ -181,9 +181,9 @@ func askKeystone(c *v1alpha1.Cinder, probe *corev1.Probe, question string, timeo
 		port = loopbackPort
 	}
 	probe.ProbeHandler = corev1.ProbeHandler{Exec: &corev1.ExecAction{
-		Command: append([]string{probeScript, question, port}, sharedConfAlone()...),
+		Command: append([]string{probeScript, question, strconv.Itoa(int(probe.PeriodSeconds)), port}, sharedConfAlone()...),
 	}}
-	probe.TimeoutSeconds = timeout
+	probe.TimeoutSeconds = probeStay + timeout
 }
 
 // Service renders the Service of the API. Its selector contains the component, so it never selects

@@ -80,19 +80,22 @@ func busEnv(c *v1alpha1.Cinder, f render.Facts) []corev1.EnvVar {
 // probeScript passes the question of a probe to a process that runs in the pod.
 const probeScript = render.ScriptsDir + "/probe"
 
+// probeStay is the number of seconds for which one run of probeScript repeats a check that succeeds.
+const probeStay = 60
+
 // busReady returns a readiness probe. It checks that the process is connected to the message broker
 // and the database, and that its storage works. There is no liveness probe: a restart repairs neither the broker nor
 // the storage, and it interrupts running work.
 func busReady() *corev1.Probe {
 	// After the failures that make the pod unready, the script waits up to 5 minutes for a change.
-	const failures, wait = 3, 300
+	const period, failures, wait = 5, 3, 300
 	return &corev1.Probe{
 		ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{
-			Command: []string{probeScript, "ready", strconv.Itoa(failures), strconv.Itoa(wait)},
+			Command: []string{probeScript, "ready", strconv.Itoa(period), strconv.Itoa(failures), strconv.Itoa(wait)},
 		}},
 		InitialDelaySeconds: 5,
-		PeriodSeconds:       5,
-		TimeoutSeconds:      wait + 30,
+		PeriodSeconds:       period,
+		TimeoutSeconds:      probeStay + wait + 30,
 		FailureThreshold:    failures,
 	}
 }

@@ -93,7 +93,7 @@ func TestBusProcessesProbeTheBroker(t *testing.T) {
 				t.Errorf("%s: probe %v, port %q", name, probe, port)
 			}
 		default:
-			if probe == nil || probe.Exec == nil || !reflect.DeepEqual(probe.Exec.Command, []string{"/etc/cinder/scripts/probe", "ready", "3", "300"}) || port != "5671" {
+			if probe == nil || probe.Exec == nil || !reflect.DeepEqual(probe.Exec.Command, []string{"/etc/cinder/scripts/probe", "ready", "5", "3", "300"}) || port != "5671" {
 				t.Errorf("%s: probe %v, port %q", name, probe, port)
 			}
 		}

@@ -21,7 +21,7 @@
     api, keystone  the probes of the API, and its login
 
 The processes that stay use only Python's own library, except for the tester. Everything that needs
-another one, or that can hang, runs in a helper process. So a pod at rest starts no process but its probe.
+another one, or that can hang, runs in a helper process. So a pod at rest starts no Python.
 
 A service on the message bus has no liveness probe. The kubelet takes a slow probe for one that fails,
 so a busy node would end a running backup.

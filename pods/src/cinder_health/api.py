@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The probes of an API with Keystone.
 
-  probe ready PORT OPTION...   the readiness probe of the API on this port
-  probe alive PORT OPTION...   its liveness probe
+  probe ready PERIOD PORT OPTION...   the readiness probe of the API on this port
+  probe alive PERIOD PORT OPTION...   its liveness probe
 
 The options name the configuration files.
 

@@ -146,7 +146,7 @@ class ReadinessProbe:
         self._earlier: list[str | None] = []
         self._was_ready = False
 
-    def answer(self, probe: Probe, failure_threshold: str, seconds: str) -> str | None:
+    def check(self, probe: Probe, failure_threshold: str, seconds: str) -> str | None:
         # A new container is unready from the beginning.
         failures = int(failure_threshold) if self._was_ready else 1
         end = time.monotonic() + float(seconds)

@@ -79,7 +79,7 @@ class Supervisor:
         for signum in SIGNALS:
             signal.signal(signum, self._forward)
         watcher = watcher_of(self._service)
-        probes.start("ready", readiness.ReadinessProbe().answer)
+        probes.start("ready", readiness.ReadinessProbe().check)
         if watcher:
             watcher.await_storage()
         process = self._start()

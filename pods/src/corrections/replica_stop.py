@@ -27,21 +27,15 @@ LOG = logging.getLogger(__name__)
 CHOICE = 3
 # Seconds that a backup service waits for messages. Running work gets the whole grace period.
 LAST_MESSAGES = 300
-# Seconds in which a listener with a connection runs a task.
-LISTENER = 10
+
+
+def cancel(connection: Any) -> None:
+    for consumer, tag in connection._consumers.items():
+        consumer.cancel(tag)
 
 
 def cancel_consumers(service: Any) -> None:
-    """Only the thread of a listener may use its connection."""
-
-    def cancel(connection: Any, done: threading.Event) -> None:
-        try:
-            for consumer, tag in connection._consumers.items():
-                consumer.cancel(tag)
-        finally:
-            done.set()
-
-    events = []
+    """Only the thread of a listener may use its connection. It runs the task at the latest when it stops."""
     for server in (
         service.rpcserver,
         service.backend_rpcserver,
@@ -49,11 +43,8 @@ def cancel_consumers(service: Any) -> None:
     ):
         if server:
             listener = server.listener._poll_style_listener
-            events.append(threading.Event())
-            task = functools.partial(cancel, listener.conn, events[-1])
+            task = functools.partial(cancel, listener.conn)
             listener._message_operations_handler.do(task)
-    for event in events:
-        event.wait(LISTENER)
 
 
 def migrations() -> set[int]:

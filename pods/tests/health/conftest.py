@@ -134,10 +134,14 @@ class Pod:
         return self
 
     def start_probe(self, *arguments):
-        """Its PATH is empty, because it must start no other program."""
-        command = [self.scripts / "probe", *map(str, arguments or ["ready", 1, 0])]
+        """With a period of 0, a probe answers after one check."""
+        command = [self.scripts / "probe", *map(str, arguments or ["ready", 0, 1, 0])]
         return subprocess.Popen(
-            command, env=self.env | {"PATH": "/none"}, stderr=subprocess.PIPE, text=True
+            command,
+            env=self.env,
+            stderr=subprocess.PIPE,
+            text=True,
+            start_new_session=True,
         )
 
     def probe(self, *arguments):

@@ -52,7 +52,7 @@ def keystone(pod):
 
 
 def question(pod, name, port):
-    return name, port, "--config-file", pod.folder / "etc/api.conf"
+    return name, 0, port, "--config-file", pod.folder / "etc/api.conf"
 
 
 def test_a_pod_is_ready_after_one_login_and_while_its_api_answers(pod, keystone):

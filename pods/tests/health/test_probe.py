@@ -20,7 +20,7 @@ NO_BROKER = "message broker: the service has no connection"
 def idle(pod):
     """The service has no connection, until the test makes one for it."""
     pod.play("import signal; signal.pause()")
-    pod.start().says(NO_BROKER)
+    pod.start(CINDER_HEALTH_INTERVAL="10").says(NO_BROKER)
     return pod
 
 
@@ -28,8 +28,8 @@ def connect(pod):
     return socket.create_connection(("127.0.0.1", pod.broker.port))
 
 
-def waiting(pod):
-    probe = pod.start_probe("ready", 2, PATIENCE)
+def waiting(pod, period=0):
+    probe = pod.start_probe("ready", period, 2, PATIENCE)
     with pytest.raises(subprocess.TimeoutExpired):
         probe.wait(1)
     return probe
@@ -45,16 +45,29 @@ def test_it_waits_for_a_change_when_the_pod_is_unready(idle):
         assert first.wait(PATIENCE) == 0
     # A ready pod needs several failures.
     for _ in range(2):
-        assert NO_BROKER in idle.probe("ready", 2, 2 * PATIENCE)
+        assert NO_BROKER in idle.probe("ready", 0, 2, 2 * PATIENCE)
     later = waiting(idle)
     with connect(idle):
         assert later.wait(PATIENCE) == 0
 
 
+def test_it_stays_while_the_pod_is_ready_and_ends_with_the_first_failure(idle):
+    with connect(idle) as connection:
+        idle.becomes_ready()
+        probe = waiting(idle, period=0.1)
+        connection.shutdown(socket.SHUT_RDWR)
+        assert NO_BROKER in probe.communicate(timeout=30)[1]
+
+
+def test_the_first_probe_of_a_new_kubelet_does_not_stay(idle):
+    with connect(idle):
+        idle.becomes_ready()
+        os.killpg(waiting(idle, period=0.1).pid, signal.SIGKILL)
+        assert idle.start_probe("ready", 0.1, 2, PATIENCE).wait(30) == 0
+
+
 def test_one_that_is_killed_does_not_hold_the_next(idle):
-    probe = waiting(idle)
-    probe.kill()
-    probe.wait()
+    os.killpg(waiting(idle).pid, signal.SIGKILL)
     assert NO_BROKER in idle.probe()
 
 
@@ -65,8 +78,12 @@ def test_it_survives_an_emptied_folder(idle):
 
 
 def test_it_does_not_wait_for_a_stopped_container(idle):
+    probe = waiting(idle)
     os.killpg(idle.process.pid, signal.SIGSTOP)
-    os.waitpid(idle.process.pid, os.WUNTRACED)
+    assert (
+        "the process of the service is stopped"
+        in probe.communicate(timeout=PATIENCE)[1]
+    )
     assert "the process of the service is stopped" in idle.probe()
 
 

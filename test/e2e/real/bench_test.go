@@ -69,25 +69,13 @@ func TestBenchmark(t *testing.T) {
 	nfs, ceph := harness.Backend(f.cinder, modelNFS), harness.Backend(f.cinder, modelCeph)
 	ceph.Spec.Type, ceph.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
-	manifest := []client.Object{f.cinder.DeepCopy(), nfs, ceph, f.modelBackups(t, true)}
+	backups := f.modelBackups(t, true)
+	// Version 0.2.0 refuses the network of IPv6.
+	ceph.Spec.RBD.Networks, backups.Spec.RBD.Networks = ceph.Spec.RBD.Networks[:1], backups.Spec.RBD.Networks[:1]
+	manifest := []client.Object{f.cinder.DeepCopy(), nfs, ceph, backups}
 
-	own := f.lab.UseOperator(base)
 	results := map[string]figures{"base": {}, "tree": {}, "uncorrected": {}}
-	t.Run("base", func(t *testing.T) {
-		f.measurePods(t, manifest, results["base"])
-		for _, obj := range manifest {
-			must(t, f.lab.Hub.Client.Delete(t.Context(), obj))
-		}
-		harness.Eventually(t, timeout, "the Cinder and its pods are gone", harness.Seldom(func(ctx context.Context) error {
-			if pods, err := f.listPods(ctx); err != nil || len(pods) > 0 {
-				return fmt.Errorf("%d pods: %w", len(pods), err)
-			}
-			return f.lab.AreGone(ctx, manifest...)
-		}))
-		f.smallSQL(t, "DROP DATABASE cinder; CREATE DATABASE cinder")
-	})
-	f.lab.UseOperator(own)
-	t.Run("tree", func(t *testing.T) {
+	if !t.Run("tree", func(t *testing.T) {
 		l := f.measurePods(t, manifest, results["tree"])
 		old := f.pods(t)
 		delete(old, f.podsOf(t, render.ComponentReporter)[0].Name)
@@ -95,8 +83,28 @@ func TestBenchmark(t *testing.T) {
 		harness.Eventually(t, timeout, "the pods have no corrections", harness.Seldom(func(ctx context.Context) error { return l.replaced(ctx, old) }))
 		l.waitServices(t)
 		l.client(t, projectOf(t)).measureLoad(t, results["uncorrected"])
-	})
+		f.uninstall(t, manifest)
+	}) {
+		return
+	}
+	f.lab.UseOperator(base)
+	t.Run("base", func(t *testing.T) { f.measurePods(t, manifest, results["base"]) })
 	printFigures(t, results)
+}
+
+// uninstall deletes the Cinder with its backends, and empties its database.
+func (f *fixture) uninstall(t *testing.T, manifest []client.Object) {
+	t.Helper()
+	for _, obj := range manifest {
+		must(t, f.lab.Hub.Client.Delete(t.Context(), obj))
+	}
+	harness.Eventually(t, timeout, "the Cinder and its pods are gone", harness.Seldom(func(ctx context.Context) error {
+		if pods, err := f.listPods(ctx); err != nil || len(pods) > 0 {
+			return errors.Join(err, fmt.Errorf("%d pods are left", len(pods)))
+		}
+		return f.lab.AreGone(ctx, manifest...)
+	}))
+	f.smallSQL(t, "DROP DATABASE cinder; CREATE DATABASE cinder")
 }
 
 // measurePods starts the operator, applies a Cinder, and measures it.
@@ -107,11 +115,12 @@ func (f *fixture) measurePods(t *testing.T, manifest []client.Object, into figur
 	for _, obj := range manifest {
 		must(t, f.lab.Hub.Client.Create(t.Context(), obj.DeepCopyObject().(client.Object)))
 	}
-	f.awaitFirstVolume(t)
+	first := f.awaitFirstVolume(t)
 	into[firstVolume] = time.Since(began).Seconds()
 	f.waitReady(t)
 	into[untilReady] = time.Since(began).Seconds()
 	f.logStarts(t, began)
+	f.delete(t, first)
 
 	l := f.asModelLab(t, modelSetup{replicas: 1})
 	user := l.client(t, projectOf(t))
@@ -131,7 +140,7 @@ func (f *fixture) measurePods(t *testing.T, manifest []client.Object, into figur
 }
 
 // awaitFirstVolume asks for a volume as soon as the API answers, and again if that one fails.
-func (f *fixture) awaitFirstVolume(t *testing.T) {
+func (f *fixture) awaitFirstVolume(t *testing.T) (first resource) {
 	t.Helper()
 	harness.Eventually(t, timeout, "the API creates a type", harness.Seldom(func(ctx context.Context) error {
 		opts := volumetypes.CreateOpts{Name: modelNFS, ExtraSpecs: map[string]string{"volume_backend_name": modelNFS}}
@@ -147,10 +156,13 @@ func (f *fixture) awaitFirstVolume(t *testing.T) {
 		}))
 		if status := f.get(t, v.resource).Status; status != "available" {
 			t.Logf("an early volume is %s", status)
+			must(t, volumes.Delete(t.Context(), f.api, v.id, nil).Err)
 			return fmt.Errorf("%v is %s", v, status)
 		}
+		first = v.resource
 		return nil
 	})
+	return first
 }
 
 // logStarts shows where the time of an installation or a restart goes.
