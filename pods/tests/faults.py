@@ -10,7 +10,7 @@ FIXED_IN = {}
 
 
 class shows_fault:
-    """Adds a test, test_without_NAME, which runs the same method with the correction disabled.
+    """Adds a test, test_without_NAME, which runs the same method of a TestCase with the correction disabled.
 
     The method must then fail with an error that matches symptom. If it passes, this release of Cinder
     does not need the correction: name it in fixed_in, and delete the correction with the last one that does.
@@ -18,13 +18,14 @@ class shows_fault:
 
     def __init__(self, correction, symptom, fixed_in=None):
         self.correction, self.symptom, self.fixed_in = correction, symptom, fixed_in
-        FIXED_IN[correction] = fixed_in
 
     def __call__(self, test):
         self.test = test
         return self
 
     def __set_name__(self, cls, name):
+        FIXED_IN[self.correction] = self.fixed_in
+
         def without(case):
             from cinder import version
 

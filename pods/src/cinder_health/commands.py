@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import importlib
+import importlib.util
 
 # The module and the function of each command. The function returns an exit code, or why it fails.
 COMMANDS = {
@@ -22,9 +23,11 @@ COMMANDS = {
 
 
 def main(command: str = "", *arguments: str) -> object:
-    if command not in COMMANDS:
+    wrong_arguments = {"run": not arguments, "ready": arguments, "api": arguments}
+    if command not in COMMANDS or wrong_arguments.get(command):
         return "usage: health run COMMAND... | api | ready"
     module, function = COMMANDS[command]
-    return getattr(importlib.import_module("cinder_health." + module), function)(
-        *arguments
-    )
+    module = "cinder_health." + module
+    if not importlib.util.find_spec(module):
+        return f"this pod does not run `health {command}`; `kubectl describe pod` shows its failed probes"
+    return getattr(importlib.import_module(module), function)(*arguments)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Answers the script probe, through two named pipes.
 
-A probe writes its arguments as one line. It gets one line back, which is empty for a success. An HTTP
+A probe writes its process ID and its arguments as one line. It gets one line back, which is empty for a success. An HTTP
 probe would need no process at all, but the kubelet does not report the text of its answer.
 
 The container runtime needs about 50 ms of CPU to start a probe, and a check needs less than one. So
@@ -34,15 +34,19 @@ Check = Callable[..., "str | None"]
 class Probe:
     """One run of the script, which waits for its answer."""
 
-    def __init__(self, questions: int, answers: int) -> None:
+    def __init__(self, pid: str, questions: int, answers: int) -> None:
+        # The children of a killed script keep its pipe open for a while.
+        self._process = "/proc/" + pid
         self._end = select.poll()
         self._end.register(questions, select.POLLIN)
         # A pipe without a reader reports an error.
         self._end.register(answers, select.POLLERR)
 
     def pause(self, seconds: float) -> bool:
-        """Sleep, and return False as soon as the script has ended, or the next one asks."""
-        return not self._end.poll(max(seconds, 0) * 1000)
+        """Sleep, and return False if the script has ended, or as soon as the next one asks."""
+        return not self._end.poll(max(seconds, 0) * 1000) and os.path.exists(
+            self._process
+        )
 
 
 class Series:
@@ -50,30 +54,36 @@ class Series:
 
     def __init__(self, check: Check) -> None:
         self._check = check
-        # When the last probe got its answer, and whether that was a success.
-        self._answered, self._succeeded = -math.inf, False
+        # When the last check began.
+        self._checked = -math.inf
+        # A probe that begins before this time is from a kubelet that has got a success.
+        self._expected = -math.inf
 
-    def answer(self, probe: Probe, period_seconds: str, *arguments: str) -> str:
-        period = float(period_seconds)
-        due = self._answered + period
-        # A kubelet that has just started takes the pod for unready, so its first probe must not stay.
-        stays = period > 0 and self._succeeded and time.monotonic() < due + LATE
+    def answer(self, probe: Probe, period: float, arguments: list[str]) -> str:
+        began = time.monotonic()
+        # A kubelet that has just started may take the pod for unready, so its first probe must not stay.
+        stays = period > 0 and began < self._expected
+
+        def await_turn() -> bool:
+            return probe.pause(self._checked + period - time.monotonic())
+
         # After a long probe, the kubelet starts the next at once. A short outage must not fail several.
-        probe.pause(due - time.monotonic())
-        end = time.monotonic() + STAY
+        await_turn()
         problem = self._check_once(probe, arguments)
         while (
             stays
             and not problem
-            and time.monotonic() + period < end
-            and probe.pause(period)
+            and time.monotonic() + period < began + STAY
+            and await_turn()
         ):
             problem = self._check_once(probe, arguments)
-        self._answered = time.monotonic() if probe.pause(0) else -math.inf
-        self._succeeded = not problem
+        self._expected = -math.inf
+        if not problem and probe.pause(0):
+            self._expected = max(began + period, time.monotonic()) + LATE
         return problem
 
-    def _check_once(self, probe: Probe, arguments: tuple[str, ...]) -> str:
+    def _check_once(self, probe: Probe, arguments: list[str]) -> str:
+        self._checked = time.monotonic()
         try:
             return self._check(probe, *arguments) or ""
         except Exception as error:  # noqa: BLE001 - the next probe must get an answer too
@@ -86,7 +96,13 @@ def reply(questions: int, path: str, series: Series, question: str) -> None:
     with contextlib.suppress(OSError):
         answers = os.open(path, os.O_WRONLY | os.O_NONBLOCK)
         try:
-            problem = series.answer(Probe(questions, answers), *question.split())
+            pid, period, *arguments = question.split()
+            problem = series.answer(
+                Probe(pid, questions, answers), float(period), arguments
+            )
+        except ValueError:
+            problem = "usage: probe NAME PERIOD ARGUMENT..."
+        try:
             os.write(
                 answers,
                 " ".join(problem.split()).encode(errors="replace")[:2000] + b"\n",
@@ -110,7 +126,7 @@ def answer_until_removed(pipes: str, series: Series) -> None:
     with open(questions, "r+b", buffering=0) as pipe:
         while os.path.exists(questions) and os.path.exists(answers):
             if select.select([pipe], [], [], INTERVAL)[0]:
-                for line in pipe.read(1 << 16).decode().splitlines():
+                for line in pipe.read(1 << 16).decode(errors="replace").splitlines():
                     reply(pipe.fileno(), answers, series, line)
 
 
@@ -120,8 +136,8 @@ def serve(name: str, check: Check) -> NoReturn:
     while True:
         try:
             answer_until_removed(os.path.join(TMP, "cinder-health-" + name), series)
-        except (OSError, TypeError, ValueError):
-            # The folder is full, or a person has run the script with wrong arguments.
+        except OSError:
+            # The folder may be full.
             time.sleep(INTERVAL / 10)
 
 

@@ -33,4 +33,5 @@ class Correction:
     # The name of a class of Cinder. Each volume driver that derives from it gets the correction.
     driver: str = ""
     # Another correction that this one needs. Its name must come earlier in the alphabet.
+    # A guard can need only a guard.
     needs: str = ""

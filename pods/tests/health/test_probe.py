@@ -62,8 +62,16 @@ def test_it_stays_while_the_pod_is_ready_and_ends_with_the_first_failure(idle):
 def test_the_first_probe_of_a_new_kubelet_does_not_stay(idle):
     with connect(idle):
         idle.becomes_ready()
-        os.killpg(waiting(idle, period=0.1).pid, signal.SIGKILL)
+        # The runtime kills only the script, and not its children.
+        last = waiting(idle, period=0.1)
+        last.kill()
+        last.wait()
         assert idle.start_probe("ready", 0.1, 2, PATIENCE).wait(30) == 0
+
+
+@pytest.mark.parametrize("arguments", [["ready"], ["ready", "soon"]])
+def test_wrong_arguments_get_the_usage(idle, arguments):
+    assert idle.probe(*arguments).startswith("usage: ")
 
 
 def test_one_that_is_killed_does_not_hold_the_next(idle):

@@ -110,6 +110,7 @@ spec:
             command:
             - /etc/cinder/scripts/probe
             - alive
+            - "15"
             - "8776"
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
@@ -117,7 +118,7 @@ spec:
             - /etc/cinder/secret.conf.d
           failureThreshold: 4
           periodSeconds: 15
-          timeoutSeconds: 60
+          timeoutSeconds: 120
         name: cinder-api
         ports:
         - containerPort: 8776
@@ -128,6 +129,7 @@ spec:
             command:
             - /etc/cinder/scripts/probe
             - ready
+            - "10"
             - "8776"
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
@@ -135,7 +137,7 @@ spec:
             - /etc/cinder/secret.conf.d
           failureThreshold: 3
           periodSeconds: 10
-          timeoutSeconds: 180
+          timeoutSeconds: 240
         resources:
           limits:
             memory: 1344Mi

@@ -124,6 +124,7 @@ spec:
             command:
             - /etc/cinder/scripts/probe
             - alive
+            - "15"
             - "8776"
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
@@ -131,7 +132,7 @@ spec:
             - /etc/cinder/secret.conf.d
           failureThreshold: 4
           periodSeconds: 15
-          timeoutSeconds: 60
+          timeoutSeconds: 120
         name: cinder-api
         ports:
         - containerPort: 8776
@@ -142,6 +143,7 @@ spec:
             command:
             - /etc/cinder/scripts/probe
             - ready
+            - "10"
             - "8776"
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
@@ -149,7 +151,7 @@ spec:
             - /etc/cinder/secret.conf.d
           failureThreshold: 3
           periodSeconds: 10
-          timeoutSeconds: 180
+          timeoutSeconds: 240
         resources:
           limits:
             memory: 720Mi

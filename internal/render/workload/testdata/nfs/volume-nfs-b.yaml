@@ -94,12 +94,13 @@ spec:
             command:
             - /etc/cinder/scripts/probe
             - ready
+            - "5"
             - "3"
             - "300"
           failureThreshold: 3
           initialDelaySeconds: 5
           periodSeconds: 5
-          timeoutSeconds: 330
+          timeoutSeconds: 390
         resources:
           limits:
             memory: 368Mi
