@@ -375,7 +375,12 @@ func (f *fixture) awaitCached(child client.Object) {
 		}
 		cached := child.DeepCopyObject().(client.Object)
 		cached.SetResourceVersion("")
-		if err := scope.Get(ctx, child.GetName(), cached); client.IgnoreNotFound(err) != nil {
+		if child.GetName() == scriptFiles {
+			cached, err = scope.Keys(ctx, scriptFiles)
+		} else {
+			err = client.IgnoreNotFound(scope.Get(ctx, child.GetName(), cached))
+		}
+		if err != nil {
 			return err
 		}
 		if cached.GetResourceVersion() != child.GetResourceVersion() {

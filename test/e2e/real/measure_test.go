@@ -134,12 +134,12 @@ func (f *fixture) cpuOfPods(t *testing.T) map[string]cpuTime {
 	times := map[string]cpuTime{}
 	for name, pod := range f.pods(t) {
 		var used cpuTime
-		var microseconds time.Duration
+		var microseconds int64
 		// The two versions of control groups have different files.
 		if _, err := fmt.Sscan(textOf("/sys/fs/cgroup/cpuacct", groupOf(pod), "cpuacct.usage"), &used.pod); err != nil {
 			_, err = fmt.Sscanf(textOf("/sys/fs/cgroup", groupOf(pod), "cpu.stat"), "usage_usec %d", &microseconds)
 			must(t, err)
-			used.pod = microseconds * time.Microsecond
+			used.pod = time.Duration(microseconds) * time.Microsecond
 		}
 		for _, folder := range processes {
 			_, stat, _ := strings.Cut(textOf(folder, "stat"), ") ")
