@@ -36,7 +36,7 @@ func TestDemo_CindersBecomeReadyOnTheirTargets(t *testing.T) {
 // opens, and would otherwise use its cached result after a change.
 func dependOnSources(t *testing.T) {
 	t.Helper()
-	for _, source := range []string{"go.mod", "api", "clusters", "cmd", "config", "controllers", "hack", "internal", "projection", "test/lab"} {
+	for _, source := range []string{"go.mod", "api", "clusters", "cmd", "config", "controllers", "hack", "internal", "pods/src", "projection", "test/lab"} {
 		if err := filepath.WalkDir(filepath.Join("../..", source), func(_ string, _ fs.DirEntry, err error) error { return err }); err != nil {
 			t.Fatal(err)
 		}

@@ -17,6 +17,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -107,6 +108,10 @@ func (u *operatorUpdate) updateAndRollBack() {
 	u.waitForReconciliation()
 	for _, cinder := range u.cinders {
 		u.lab.WaitReported(u, cinder)
+		code := client.ObjectKey{Namespace: cinder.Namespace, Name: cinder.Name + "-reporter"}
+		if err := u.clusterOf(cinder).Client.Get(u.Context(), code, &corev1.ConfigMap{}); !apierrors.IsNotFound(err) {
+			u.Errorf("the old ConfigMap %s is not deleted: %v", code, err)
+		}
 	}
 	u.expectState(before)
 	if !restarts {
@@ -364,7 +369,9 @@ func stableState(o runtime.Object, restarts bool) (key, value string) {
 		return "", ""
 	case *corev1.ConfigMap:
 		// New pods may mount other revisions, and the operator prunes the old ones. Up to f76e17a, the scripts are no revision.
-		if restarts && (obj.Labels[projection.LabelRevisionBase] != "" || strings.HasSuffix(obj.Name, "-scripts")) {
+		// Up to 0.2.0, the reporter has a ConfigMap of its own.
+		old := strings.HasSuffix(obj.Name, "-scripts") || strings.HasSuffix(obj.Name, "-reporter")
+		if restarts && (obj.Labels[projection.LabelRevisionBase] != "" || old) {
 			return "", ""
 		}
 	case *corev1.Pod:
