@@ -330,6 +330,7 @@ func (f *fixture) createdByAnEarlierOperator(deployments ...string) {
 	old := &corev1.ConfigMap{}
 	f.awaitChild(old, scriptFiles)
 	old.Labels[projection.LabelRevisionBase] = "cinder-scripts"
+	delete(old.Labels, projection.LabelMetadataOnly)
 	old = &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-scripts", Labels: old.Labels}, Data: map[string]string{"start": "old"},
 	}
