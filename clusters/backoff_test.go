@@ -14,6 +14,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestCaches_ThatFailRepeatedlyAreRenewedWithBackoff(t *testing.T) {
@@ -34,7 +36,7 @@ func TestCaches_ThatFailRepeatedlyAreRenewedWithBackoff(t *testing.T) {
 	f.register("edge", s.kubeconfig(t))
 	f.connected("edge")
 	start, began := time.Now(), f.probes("edge")
-	eventually(t, 30*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if n := f.probes("edge") - began; n < probes {
 			return fmt.Errorf("%v probes", n)
 		}
@@ -68,7 +70,7 @@ func TestFailingCalls_WakeControllersLessAndLessOften(t *testing.T) {
 	const intervals = 20
 	messages := map[string]int{}
 	handled, first, began := -1, f.changed("edge"), time.Now()
-	eventually(t, time.Minute, func(ctx context.Context) error {
+	testenv.Within(t, time.Minute, "the expected state", func(ctx context.Context) error {
 		if now := f.changed("edge"); now != handled {
 			handled = now
 			err := target.APIReader().Get(ctx, client.ObjectKey{Namespace: "default", Name: "cut"}, &corev1.ConfigMap{})

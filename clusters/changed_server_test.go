@@ -12,9 +12,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"c5c3.io/cinder-operator/test/testutil/servertest"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // A registration changes its server and its token together, while the operator still connects with
@@ -43,7 +43,7 @@ func TestRegistry_AChangedServerGetsNoTokenOfTheFormerOne(t *testing.T) {
 		if i%3 != 0 {
 			continue
 		}
-		eventually(t, 20*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			mu.Lock()
 			defer mu.Unlock()
 			if !received[names[at]][token] {

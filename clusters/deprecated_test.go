@@ -22,13 +22,14 @@ import (
 	"c5c3.io/cinder-operator/clusters/internal/transport"
 	"c5c3.io/cinder-operator/clusters/target"
 	"c5c3.io/cinder-operator/test/testutil/servertest"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestDeprecated_RegistryServesACluster(t *testing.T) {
 	var seen sync.Map
 	await := func(what string) {
 		t.Helper()
-		eventually(t, 20*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			if _, ok := seen.Load(what); !ok {
 				return errors.New("missing: " + what)
 			}

@@ -15,15 +15,10 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"sigs.k8s.io/yaml"
-
 	appsv1 "k8s.io/api/apps/v1"
-
 	corev1 "k8s.io/api/core/v1"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -34,10 +29,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
+	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const secretValue = "hunter2"
@@ -194,7 +190,7 @@ func (f *fleet) listen(ctx context.Context) {
 // awaitChanged waits for a further notification about a cluster. It comes shortly after the new status.
 func (f *fleet) awaitChanged(name string, before int) {
 	f.t.Helper()
-	eventually(f.t, 20*time.Second, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		if f.changed(name) == before {
 			return fmt.Errorf("the controllers were not notified of a change of %q", name)
 		}
@@ -232,7 +228,7 @@ func (f *fleet) forget() {
 // records an event just after the status has changed.
 func (f *fleet) awaitRecorded(part string) []string {
 	f.t.Helper()
-	eventually(f.t, 20*time.Second, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		if len(f.recorded(part)) == 0 {
 			return fmt.Errorf("no event says %q, there are %v: %w", part, f.recorded(""), errNotYet)
 		}
@@ -331,7 +327,7 @@ func (f *fleet) resolve(name, namespace string) (Target, error) {
 func (f *fleet) connected(name string) Target {
 	f.t.Helper()
 	var got Target
-	eventually(f.t, 2*time.Minute, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		var err error
 		got, err = f.resolve(name, "default")
 		return err
@@ -342,7 +338,7 @@ func (f *fleet) connected(name string) Target {
 // hubTarget waits until the hub resolves.
 func (f *fleet) hubTarget() (hub Target) {
 	f.t.Helper()
-	eventually(f.t, 20*time.Second, func(ctx context.Context) (err error) {
+	testenv.Within(f.t, soon, "the expected state", func(ctx context.Context) (err error) {
 		hub, err = f.Resolve(ctx, nil, "default")
 		return err
 	})
@@ -353,7 +349,7 @@ func (f *fleet) hubTarget() (hub Target) {
 func (f *fleet) unavailable(name string, cause UnavailableCause) string {
 	f.t.Helper()
 	message := ""
-	eventually(f.t, 20*time.Second, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		_, err := f.resolve(name, "default")
 		u, ok := AsUnavailable(err)
 		if !ok || u.Cause != cause {
@@ -395,7 +391,7 @@ func (f *fleet) targetCluster(name string) (*v1alpha1.TargetCluster, error) {
 func (f *fleet) shows(name, condition, reason string) *v1alpha1.TargetCluster {
 	f.t.Helper()
 	var tc *v1alpha1.TargetCluster
-	eventually(f.t, time.Minute, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		var err error
 		if tc, err = f.targetCluster(name); err != nil {
 			return err

@@ -18,6 +18,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/servertest"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // holding returns a fleet whose hub does not respond to the requests selected by hold, until
@@ -165,7 +166,7 @@ func TestClusterAPI_SurvivesAHubThatStopsServingClustersForAWhile(t *testing.T) 
 
 	missing.Store(true)
 	proxy.CloseClientConnections() // ends the open watches
-	eventually(t, time.Minute, func(context.Context) error {
+	testenv.Within(t, time.Minute, "the expected state", func(context.Context) error {
 		if n := refused.Load(); n < 3 {
 			return fmt.Errorf("%d requests were refused: %w", n, errNotYet)
 		}

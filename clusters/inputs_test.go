@@ -15,20 +15,17 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/clusters/internal/informers"
-
 	corev1 "k8s.io/api/core/v1"
-
 	rbacv1 "k8s.io/api/rbac/v1"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // tenants holds the namespaces in use on the cluster "edge".
@@ -82,7 +79,7 @@ func contentsOf(in *informers.Cache) int {
 func awaitWatched(t *testing.T, in *informers.Cache, want ...string) {
 	t.Helper()
 	want = slices.Sorted(slices.Values(want))
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if got, synced, _ := in.Watched(); !slices.Equal(got, want) || !synced {
 			return fmt.Errorf("watched are %v, synchronised: %t; want %v", got, synced, want)
 		}
@@ -93,7 +90,7 @@ func awaitWatched(t *testing.T, in *informers.Cache, want ...string) {
 // awaitCached waits until the metric has n objects of the kind on the cluster "edge".
 func (f *fleet) awaitCached(kind string, n float64) {
 	f.t.Helper()
-	eventually(f.t, 10*time.Second, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		if got := f.cachedObjects("edge", kind); got != n {
 			return fmt.Errorf("%v objects %s are cached, want %v", got, kind, n)
 		}
@@ -132,7 +129,7 @@ func TestInputs_AreWatchedOnlyInNamespacesInUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	secretIn(t, elsewhere, "late", "x")
-	eventually(t, 5*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.saw("edge", "password", true) != 1 {
 			return errNotYet
 		}
@@ -184,7 +181,7 @@ func TestInputs_UnusedNamespacesLeakNothing(t *testing.T) {
 	open := func(want int) {
 		t.Helper()
 		f.NamespacesChanged("edge")
-		eventually(t, 10*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			if names, _, _ := inputsOf(t, f.connected("edge")).Watched(); len(names) != want {
 				return fmt.Errorf("watched are %v, want %d", names, want)
 			}
@@ -210,7 +207,7 @@ func TestInputs_UnusedNamespacesLeakNothing(t *testing.T) {
 	}
 	use.set()
 	open(0)
-	eventually(t, 15*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if now := runtime.NumGoroutine(); now > before+2 {
 			return fmt.Errorf("%d goroutines, before %d", now, before)
 		}
@@ -269,7 +266,7 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 	code.Store(http.StatusForbidden)
 	s.CloseClientConnections()
 	awaitAnswers := func(n int64, meanwhile func()) {
-		eventually(t, 30*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			if meanwhile(); answered.Load() < n {
 				return errNotYet
 			}
@@ -277,7 +274,7 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 		})
 	}
 	awaitAnswers(1, func() {})
-	eventually(t, 30*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if _, synced, _ := in.Watched(); synced {
 			return errNotYet
 		}
@@ -288,7 +285,7 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 	code.Store(http.StatusInternalServerError)
 	// A second answer may never come: after this failure, the operator renews the caches.
 	awaitAnswers(refusals+1, target.(*remote.Connection).RequestDiscovery)
-	eventually(t, 30*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if conn := target.(*remote.Connection); !conn.AnyFailed() && conn.Check() == nil {
 			conn.RequestDiscovery()
 			return errNotYet
@@ -325,7 +322,7 @@ func TestInputs_NamespacedOperatorWatchesOneNamespace(t *testing.T) {
 	awaitWatched(t, inputsOf(t, target), ns)
 	child(t, ns, "seen")
 	hidden := child(t, other, "hidden")
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		return target.Client().Get(ctx, types.NamespacedName{Namespace: ns, Name: "seen"}, &corev1.ConfigMap{})
 	})
 	if err := target.Client().Get(t.Context(), client.ObjectKeyFromObject(hidden), &corev1.ConfigMap{}); err == nil {

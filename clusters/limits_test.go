@@ -15,23 +15,22 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
 	"c5c3.io/cinder-operator/clusters/internal/retry"
 	"c5c3.io/cinder-operator/clusters/internal/transport"
 	"c5c3.io/cinder-operator/test/testutil/servertest"
-
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/soak"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // configMapEvent returns a watch event with a child of about the given size.
@@ -84,12 +83,12 @@ func TestLimits_AllowALargeFleet(t *testing.T) {
 	})
 	f.register("edge", s.kubeconfig(t))
 	var target Target
-	eventually(t, 5*time.Minute, func(context.Context) error {
+	testenv.Within(t, 5*time.Minute, "the expected state", func(context.Context) error {
 		var err error
 		target, err = f.resolve("edge", "default")
 		return err
 	})
-	eventually(t, 5*time.Minute, func(ctx context.Context) error {
+	testenv.Within(t, 5*time.Minute, "the expected state", func(ctx context.Context) error {
 		list := &corev1.ConfigMapList{}
 		if err := target.Client().List(ctx, list, client.InNamespace("default")); err != nil || len(list.Items) != children {
 			return errors.Join(fmt.Errorf("%d children are cached", len(list.Items)), err)
@@ -113,6 +112,7 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 		limits      Limits
 		act         func(http.ResponseWriter, *http.Request) bool
 		servesFirst bool // the cluster exceeds the limit only after it was connected
+		slowEvents  bool // it does so with events
 		message     string
 	}{
 		{
@@ -181,7 +181,7 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: informers.TooManyObjects(1000).Error(),
 		},
 		{
-			name: "deletions that claim to be larger than their objects", limits: Limits{Objects: 1024}, servesFirst: true,
+			name: "deletions that claim to be larger than their objects", limits: Limits{Objects: 1024}, servesFirst: true, slowEvents: true,
 			act: watchConfigMaps(func(i int) string {
 				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(2*i, 1) + strings.Replace(configMapEvent(2*i, 128<<10), "ADDED", "DELETED", 1) + configMapEvent(2*i+1, 64<<10)
@@ -199,7 +199,7 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: informers.TooManyObjects(1024).Error(),
 		},
 		{
-			name: "slow events without end", limits: Limits{Objects: 1024}, servesFirst: true,
+			name: "slow events without end", limits: Limits{Objects: 1024}, servesFirst: true, slowEvents: true,
 			act: watchConfigMaps(func(i int) string {
 				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(i, 64<<10)
@@ -236,7 +236,11 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 					return []string{inUse}, nil
 				}
 			})
-			s := newStage(t, targetConfig, tt.act)
+			act := tt.act
+			if tt.slowEvents {
+				act = withoutEventsUntil(&connected, act)
+			}
+			s := newStage(t, targetConfig, act)
 			f.register("edge", s.kubeconfig(t))
 			if tt.servesFirst {
 				f.connected("edge")
@@ -257,6 +261,19 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			f.connected("edge")
 			f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 		})
+	}
+}
+
+// withoutEventsUntil opens the watch of ConfigMaps, and holds its events back. On a busy machine they would otherwise exceed
+// the limit before the other kinds are listed, in each attempt to connect.
+func withoutEventsUntil(connected *atomic.Bool, act func(http.ResponseWriter, *http.Request) bool) func(http.ResponseWriter, *http.Request) bool {
+	return func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path == "/api/v1/configmaps" && r.URL.Query().Has("watch") {
+			w.Header().Set("Content-Type", "application/json")
+			_ = http.NewResponseController(w).Flush()
+			_ = wait.PollUntilContextCancel(r.Context(), 20*time.Millisecond, true, func(context.Context) (bool, error) { return connected.Load(), nil })
+		}
+		return act(w, r)
 	}
 }
 
@@ -293,7 +310,7 @@ func TestSlowListWithoutEnd_IsAFailure(t *testing.T) {
 		return pages(w, r)
 	}
 	s.act.Store(&slow)
-	eventually(t, 30*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		_, _ = first.Inputs().Secret(ctx, types.NamespacedName{Namespace: ns, Name: "absent"}) // starts the informer
 		if now, _ := f.resolve("edge", "default"); now == first || !continued.Load() {
 			return errors.New("the caches were not renewed")
@@ -320,7 +337,7 @@ func TestInputs_DoNotKeepHugeContent(t *testing.T) {
 	})
 	f.register("edge", s.kubeconfig(t))
 	in := inputsOf(t, f.connected("edge"))
-	eventually(t, time.Minute, func(ctx context.Context) error {
+	testenv.Within(t, time.Minute, "the expected state", func(ctx context.Context) error {
 		namespaces, synced, _ := in.Watched()
 		secret, err := in.Secret(ctx, name)
 		if err != nil {
@@ -374,7 +391,7 @@ func TestThrottledWatches_DoNotDelayTheEnd(t *testing.T) {
 			// From the third watch on, the pause is longer than three seconds.
 			paused := func() {
 				watches.Store(0)
-				eventually(t, 30*time.Second, func(context.Context) error {
+				testenv.Within(t, soon, "the expected state", func(context.Context) error {
 					if n := watches.Load(); n < 3 {
 						return fmt.Errorf("%d watches", n)
 					}
@@ -433,7 +450,7 @@ func TestWatchesThatEndAtOnce_AreOpenedOnceASecond(t *testing.T) {
 	f := newFleet(t, longTimeouts)
 	f.register("edge", s.kubeconfig(t))
 	conn := f.connected("edge")
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if n := watches.Load(); n < informers.WatchBurst {
 			return fmt.Errorf("%d watches", n)
 		}

@@ -23,6 +23,7 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // TestManager_DeliversEventsOfHubAndTargets runs the registry as the operator does: as the provider
@@ -78,7 +79,7 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 	if err := hubAdmin.Create(t.Context(), onHub); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 15*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		mu.Lock()
 		defer mu.Unlock()
 		for _, want := range []string{"changed-edge", "changed-", "edge-remote-child", "-local-child"} {
@@ -108,7 +109,7 @@ func TestManager_RestartCausesNoWrites(t *testing.T) {
 	second.namespace, second.described["edge"] = first.namespace, before
 	var seen []error
 	second.start()
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		_, err := second.resolve("edge", "default")
 		if err != nil {
 			seen = append(seen, err)
@@ -139,7 +140,7 @@ func TestManager_ReconnectsANameRegisteredAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		secret = f.register("edge", kubeconfig(t, targetConfig, ""))
-		eventually(t, 10*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			now, err := f.resolve("edge", "default")
 			if err != nil {
 				return err
@@ -152,7 +153,7 @@ func TestManager_ReconnectsANameRegisteredAgain(t *testing.T) {
 		})
 	}
 	tc := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		var err error
 		if tc, err = f.targetCluster("edge"); err != nil {
 			return err

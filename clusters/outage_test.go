@@ -10,21 +10,19 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/clusters/internal/remote"
-	"c5c3.io/cinder-operator/clusters/internal/transport"
-	"c5c3.io/cinder-operator/test/testutil/servertest"
-
 	corev1 "k8s.io/api/core/v1"
-
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters/internal/remote"
+	"c5c3.io/cinder-operator/clusters/internal/transport"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
 	"c5c3.io/cinder-operator/test/testutil/soak"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {
@@ -51,7 +49,7 @@ func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {
 				t.Errorf("given up: %q, at first %q", message, first.Message)
 			}
 			before := f.requests("edge", "error")
-			eventually(t, 10*time.Second, func(context.Context) error {
+			testenv.Within(t, soon, "the expected state", func(context.Context) error {
 				if f.requests("edge", "error") < before+2 {
 					return errNotYet
 				}
@@ -78,7 +76,7 @@ func TestOutage_ReachesCustomResourceAndTargetClusterTogether(t *testing.T) {
 	if u, ok := AsUnavailable(err); !ok || u.Cause != CauseUnreachable {
 		t.Fatalf("a call for a custom resource: %v", err)
 	}
-	eventually(t, interval, func(ctx context.Context) error {
+	testenv.Within(t, interval, "the expected state", func(ctx context.Context) error {
 		tc, err := f.targetCluster("edge")
 		if err != nil {
 			return err
@@ -90,7 +88,7 @@ func TestOutage_ReachesCustomResourceAndTargetClusterTogether(t *testing.T) {
 	})
 	// Custom resources that made no call are reconciled and get the same error.
 	f.unavailable("edge", CauseUnreachable)
-	eventually(t, interval, func(context.Context) error {
+	testenv.Within(t, interval, "the expected state", func(context.Context) error {
 		if f.changed("edge") == notified {
 			return fmt.Errorf("the other custom resources were not notified: %w", errNotYet)
 		}
@@ -142,7 +140,7 @@ func TestResolve_ReportsUnreadableRegistrationsAfterTheGracePeriod(t *testing.T)
 	if !strings.HasPrefix(message, `target cluster "nobody" is connecting: the registrations are being read`) {
 		t.Errorf("message %q", message)
 	}
-	eventually(t, 5*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.changed("nobody") == 0 {
 			return fmt.Errorf("waiting controllers were not notified of the end of the grace period: %w", errNotYet)
 		}
@@ -153,7 +151,7 @@ func TestResolve_ReportsUnreadableRegistrationsAfterTheGracePeriod(t *testing.T)
 	}
 	notified := f.changed("nobody")
 	grant()
-	eventually(t, 40*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		_, err := f.resolve("nobody", "default")
 		if u, ok := AsUnavailable(err); !ok || u.Cause != CauseNotRegistered || f.changed("nobody") == notified {
 			return fmt.Errorf("%d notifications: %w", f.changed("nobody")-notified, err)
@@ -231,7 +229,7 @@ func TestOutage_IsNoticedAndEndsWhenTheServerReturns(t *testing.T) {
 		t.Errorf("events: %v", got)
 	}
 	attempts := f.requests("edge", "error")
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.requests("edge", "error") < attempts+3 {
 			return errNotYet
 		}
@@ -248,11 +246,11 @@ func TestOutage_IsNoticedAndEndsWhenTheServerReturns(t *testing.T) {
 	f.forget()
 	r.start()
 	again := f.connected("edge")
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		return again.Client().Get(ctx, client.ObjectKey{Namespace: ns, Name: "made-meanwhile"}, &corev1.ConfigMap{})
 	})
 	child(t, ns, "made-afterwards")
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		for _, name := range []string{"there", "made-meanwhile", "made-afterwards"} {
 			if f.saw("edge", name, false) == 0 {
 				return fmt.Errorf("no event of %s", name)
@@ -294,7 +292,7 @@ func TestOutage_FreshCachesServeARestoredConnection(t *testing.T) {
 	f.connected("edge")
 	r.stop()
 	// By then the reflectors wait several seconds between retries.
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.requests("edge", "error") < 40 {
 			return errNotYet
 		}
@@ -303,7 +301,7 @@ func TestOutage_FreshCachesServeARestoredConnection(t *testing.T) {
 	child(t, ns, "made-meanwhile")
 	r.start()
 	returned := time.Now()
-	eventually(t, 5*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		target, err := f.resolve("edge", "default")
 		if err != nil {
 			return err
@@ -342,7 +340,7 @@ func TestUnresponsiveCluster_BlocksOnlyTheFirstCall(t *testing.T) {
 	r.setHanging(false)
 	r.cut()
 	f.connected("edge")
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.changed("edge") == notified {
 			return fmt.Errorf("controllers were not notified of the recovery: %w", errNotYet)
 		}
@@ -377,7 +375,7 @@ func TestUnresponsiveCluster_DelaysNoOtherCluster(t *testing.T) {
 					c["certificate-authority-data"] = encode(servertest.CA(t).CertPEM)
 				}))
 			}
-			eventually(t, 10*time.Second, func(context.Context) error {
+			testenv.Within(t, soon, "the expected state", func(context.Context) error {
 				_, err := f.resolve("hole-9", "default")
 				if u, ok := AsUnavailable(err); !ok || u.Cause == CauseNotRegistered {
 					return fmt.Errorf("got %w", err)
@@ -391,7 +389,7 @@ func TestUnresponsiveCluster_DelaysNoOtherCluster(t *testing.T) {
 			f.unavailable("hole-9", CauseUnreachable)
 			ns := newNamespace(t, targetAdmin)
 			child(t, ns, "quick")
-			eventually(t, 20*time.Second, func(ctx context.Context) error {
+			testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 				return target.Client().Get(ctx, client.ObjectKey{Namespace: ns, Name: "quick"}, &corev1.ConfigMap{})
 			})
 			began = time.Now()
@@ -418,7 +416,7 @@ func TestResolve_ReportsStartingDuringTheGracePeriod(t *testing.T) {
 func (f *fleet) waitForProbes(target Target) {
 	f.t.Helper()
 	n := f.probes(target.Name())
-	eventually(f.t, 10*time.Second, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		if f.probes(target.Name()) < n+3 {
 			return errNotYet
 		}

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestProbe_ReadsTheVersionWhereReadyzIsForbidden(t *testing.T) {
@@ -49,7 +50,7 @@ func TestProbe_ReadsTheVersionWhereReadyzIsForbidden(t *testing.T) {
 			s.act.Store(&answer)
 			before := asked.Load()
 			if tt.lost == "" {
-				eventually(t, 20*time.Second, func(context.Context) error {
+				testenv.Within(t, soon, "the expected state", func(context.Context) error {
 					if asked.Load() < before+int32(2*f.opts.ProbeFailures) {
 						return errNotYet
 					}

@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -18,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // Built-in kinds replace those of other operators: one with a namespace, one without.
@@ -38,7 +39,7 @@ func TestReferences_CacheOnlyTheStatus(t *testing.T) {
 		}
 		ns := newNamespace(t, admin)
 		var got *unstructured.Unstructured
-		eventually(t, 10*time.Second, func(ctx context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 			var err error
 			if got, err = target.Inputs().Reference(ctx, gvkNamespace, types.NamespacedName{Name: ns}); err != nil {
 				return err
@@ -89,7 +90,7 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 		}
 	}
 	// Kinds that may be read but not watched are read live.
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		_, err := target.Inputs().Reference(ctx, gvkNamespace, key)
 		return err
 	})
@@ -97,7 +98,7 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 15*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		if f.saw("edge", ns, false) == 0 {
 			return errNotYet
 		}
@@ -129,7 +130,7 @@ func TestReferences_UnchangedStatusCausesNoEvent(t *testing.T) {
 	}
 	wantEvents := func(name string, want int) {
 		t.Helper()
-		eventually(t, 10*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			if n := f.saw("edge", name, false); n != want {
 				return fmt.Errorf("%s has %d events, want %d", name, n, want)
 			}

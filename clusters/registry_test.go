@@ -13,19 +13,17 @@ import (
 	"testing"
 	"time"
 
-	"c5c3.io/cinder-operator/test/testutil/servertest"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/servertest"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestRegistry_ConnectsClustersRegisteredBeforeOrAfterTheStart(t *testing.T) {
@@ -101,7 +99,7 @@ func TestRegistry_DeregistersByLabelOrDeletion(t *testing.T) {
 			if want := fmt.Sprintf("target cluster %q is not registered in namespace %q", "edge", f.namespace); !strings.HasPrefix(message, want) {
 				t.Errorf("message %q", message)
 			}
-			eventually(t, 10*time.Second, func(ctx context.Context) error {
+			testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 				if _, err := f.targetCluster("edge"); !apierrors.IsNotFound(err) {
 					return fmt.Errorf("the TargetCluster is still there: %w", errNotYet)
 				}
@@ -129,7 +127,7 @@ func TestRegistry_ReportsADisconnectOnlyAfterAConnection(t *testing.T) {
 	f := newFleet(t)
 	for name, config := range map[string][]byte{"refused": []byte("{}"), "hole": kubeconfig(t, targetConfig, servertest.BlackHole(t, true))} {
 		secret := f.register(name, config)
-		eventually(t, 20*time.Second, func(ctx context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 			_, err := f.targetCluster(name)
 			return err
 		})
@@ -191,7 +189,7 @@ func (f *fleet) upBySource(cluster string) map[string]float64 {
 // awaitUp waits until the metric has only this series for a cluster. It changes shortly after the status.
 func (f *fleet) awaitUp(cluster string, source v1alpha1.TargetClusterSource, want float64) {
 	f.t.Helper()
-	eventually(f.t, 20*time.Second, func(context.Context) error {
+	testenv.Within(f.t, soon, "the expected state", func(context.Context) error {
 		if up := f.upBySource(cluster); !maps.Equal(up, map[string]float64{string(source): want}) {
 			return fmt.Errorf("up is %v, want %v from %s", up, want, source)
 		}
@@ -259,11 +257,11 @@ func TestResolve_ChecksAllowedNamespacesExceptForDeletion(t *testing.T) {
 	notified := f.changed("edge")
 	before := f.connected("edge")
 	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{"allowedNamespaces": "*"})
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		_, err := f.resolve("edge", "other")
 		return err
 	})
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.changed("edge") == notified {
 			return errNotYet
 		}
@@ -299,7 +297,7 @@ func TestResolve_ServesOnlyTheNamespacesOfTheRegistration(t *testing.T) {
 	inside, outside := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
 	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{"namespaces": inside})
 	var target Target
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		var err error
 		target, err = f.resolve("edge", inside)
 		return err
@@ -313,7 +311,7 @@ func TestResolve_ServesOnlyTheNamespacesOfTheRegistration(t *testing.T) {
 	}
 	child(t, outside, "beyond")
 	child(t, inside, "within")
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		return target.Client().Get(ctx, client.ObjectKey{Namespace: inside, Name: "within"}, &corev1.ConfigMap{})
 	})
 	var list corev1.ConfigMapList
@@ -336,7 +334,7 @@ func TestRegistry_IsEmptyWithoutAClustersNamespace(t *testing.T) {
 	if !ok || u.Cause != CauseNotRegistered || !strings.Contains(u.Message, "--clusters-namespace") {
 		t.Errorf("got %v", err)
 	}
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		_, err := f.Resolve(ctx, nil, "default")
 		return err
 	})
@@ -350,7 +348,7 @@ func TestResolve_ReportsStartingUntilRegistrationsAreRead(t *testing.T) {
 	}
 	f.start()
 	f.unavailable("nobody", CauseNotRegistered)
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.changed("nobody") == 0 {
 			return fmt.Errorf("waiting controllers were not notified: %w", errNotYet)
 		}
@@ -364,7 +362,7 @@ func TestRegistry_SendsNoEventsWhileNothingChanges(t *testing.T) {
 	f.waitForProbes(f.connected("edge"))
 	before := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	changes, probes := f.changed("edge"), f.probes("edge")
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if f.probes("edge") < probes+10 {
 			return errNotYet
 		}
@@ -408,7 +406,7 @@ func TestDescribe_NamesAnotherRegistrationOfTheSameCluster(t *testing.T) {
 		"edge": `the same cluster as "edge-again"`, "edge-again": `the same cluster as "edge"`, "hub-by-mistake": "the same cluster as the hub",
 	} {
 		f.connected(name)
-		eventually(t, 10*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			tc, err := f.targetCluster(name)
 			if err != nil {
 				return err
@@ -439,7 +437,7 @@ func TestDeregister_NotifiesTheControllersOfItsDuplicate(t *testing.T) {
 	if err := hubAdmin.Delete(t.Context(), twin); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if !notified.Load() {
 			return fmt.Errorf("the controllers were not notified of the remaining cluster: %w", errNotYet)
 		}

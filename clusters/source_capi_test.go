@@ -11,24 +11,20 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	corev1 "k8s.io/api/core/v1"
-
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	kwait "k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 var gvkCluster = schema.GroupVersionKind{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: "Cluster"}
@@ -151,7 +147,7 @@ func TestClusterAPI_NamesTheMissingKeyOfTheSecret(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.initialize(f.cluster("edge", nil))
-	eventually(t, 20*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		const want = `Secret edge-kubeconfig has no data under the key "value"`
 		if message := f.unavailable("edge", CauseRefused); !strings.Contains(message, want) {
 			return fmt.Errorf("message %q, want %q", message, want)
@@ -169,7 +165,7 @@ func TestClusterAPI_SecretOfTheSameNameTakesPrecedence(t *testing.T) {
 	f.connected("edge")
 
 	secret := f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{"allowedNamespaces": "default"})
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		tc, err := f.targetCluster("edge")
 		if err != nil {
 			return err
@@ -188,7 +184,7 @@ func TestClusterAPI_SecretOfTheSameNameTakesPrecedence(t *testing.T) {
 	if err := hubAdmin.Delete(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		tc, err := f.targetCluster("edge")
 		if err != nil {
 			return err

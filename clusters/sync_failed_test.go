@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters/internal/remote"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestSyncFailed_IsReportedWithAStableMessage(t *testing.T) {
@@ -40,7 +41,7 @@ func TestSyncFailed_IsReportedWithAStableMessage(t *testing.T) {
 	if want := " cannot be listed and watched: answered 500 InternalError"; !strings.HasSuffix(message, want) {
 		t.Errorf("the condition says %q, want a kind and %q", message, want)
 	}
-	eventually(t, time.Minute, func(context.Context) error {
+	testenv.Within(t, time.Minute, "the expected state", func(context.Context) error {
 		if n := attempts.Load(); n < 8 {
 			return fmt.Errorf("%d attempts", n)
 		}

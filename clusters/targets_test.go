@@ -25,6 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // widgetCRD installs the CRD of the optional kind. The returned function removes it.
@@ -81,7 +83,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	before := f.changed("edge")
 	remove := widgetCRD(t, targetConfig)
 	defer remove()
-	eventually(t, 15*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if ok, err := target.Serves(widget); !ok {
 			return fmt.Errorf("not served (%w)", errors.Join(err, errNotYet))
 		}
@@ -90,7 +92,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	if err := targetAdmin.Create(t.Context(), newWidget(ns, "first")); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		if f.saw("edge", "first", false) == 0 {
 			return errNotYet
 		}
@@ -101,7 +103,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	}
 
 	remove()
-	eventually(t, 15*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		if ok, err := target.Serves(widget); ok || err != nil {
 			return fmt.Errorf("still served (%w)", errors.Join(err, errNotYet))
 		}
@@ -141,7 +143,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 		t.Fatal(err)
 	}
 	var seen client.Object // the cached copy
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		for _, ev := range f.objects {
@@ -164,7 +166,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 		if err := targetAdmin.Update(t.Context(), mine); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, 10*time.Second, func(context.Context) error {
+		testenv.Within(t, soon, "the expected state", func(context.Context) error {
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			for _, ev := range f.objects {
@@ -216,7 +218,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 				t.Fatal(err)
 			}
 			f.reads(t, on.Target, key, "two")
-			eventually(t, 5*time.Second, func(context.Context) error {
+			testenv.Within(t, soon, "the expected state", func(context.Context) error {
 				if f.saw(on.Name(), "password", true) == 0 {
 					return errNotYet
 				}
@@ -225,7 +227,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 			if err := on.admin.Delete(t.Context(), secret); err != nil {
 				t.Fatal(err)
 			}
-			eventually(t, 5*time.Second, func(ctx context.Context) error {
+			testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 				if _, err := on.Inputs().Secret(ctx, key); !apierrors.IsNotFound(err) {
 					return fmt.Errorf("%w: %w", errNotYet, err)
 				}
@@ -241,7 +243,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 func (f *fleet) reads(t *testing.T, from Target, key types.NamespacedName, want string) *corev1.Secret {
 	t.Helper()
 	var got *corev1.Secret
-	eventually(t, 5*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		var err error
 		if got, err = from.Inputs().Secret(ctx, key); err != nil {
 			return err
@@ -277,7 +279,7 @@ func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
 		t.Errorf("identity of a cluster whose kube-system may not be read: %s", target.UID())
 	}
 	child(t, ns, "seen")
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		return target.Client().Get(ctx, client.ObjectKey{Namespace: ns, Name: "seen"}, &corev1.ConfigMap{})
 	})
 	err := target.Client().Get(t.Context(), client.ObjectKey{Namespace: ns, Name: "seen"}, &appsv1.Deployment{})
@@ -289,7 +291,7 @@ func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 15*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		err := target.Client().Get(ctx, client.ObjectKey{Namespace: ns, Name: "seen"}, &appsv1.Deployment{})
 		if !apierrors.IsNotFound(err) {
 			return fmt.Errorf("the right that was given is not noticed: %w", err)
@@ -334,7 +336,7 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 		children = append(children, large)
 	}
 	// With the race detector, each of these events takes seconds on a busy machine.
-	eventually(t, 2*time.Minute, func(context.Context) error {
+	testenv.Eventually(t, "the expected state", func(context.Context) error {
 		if u, ok := AsUnavailable(target.CheckSpace(full)); !ok || u.Cause != CauseNamespaceFull {
 			return errors.New("the namespace has space")
 		}
@@ -348,7 +350,7 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, 2*time.Minute, func(context.Context) error { return target.CheckSpace(full) })
+	testenv.Eventually(t, "the expected state", func(context.Context) error { return target.CheckSpace(full) })
 }
 
 // Each Cinder has the same scripts. Together, the copies here are larger than the limit.
@@ -374,7 +376,7 @@ func TestCheckSpace_CountsEqualScriptsOnce(t *testing.T) {
 	}
 	last := client.ObjectKeyFromObject(child(t, ns, "last"))
 	for source, target := range map[string]Target{"a watch": watching, "a list": connect()} {
-		eventually(t, time.Minute, func(ctx context.Context) error {
+		testenv.Within(t, time.Minute, "the expected state", func(ctx context.Context) error {
 			return target.Client().Get(ctx, last, &corev1.ConfigMap{})
 		})
 		if err := target.CheckSpace(ns); err != nil {
@@ -403,7 +405,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	if _, err := target.Inputs().ConfigMap(t.Context(), client.ObjectKeyFromObject(cm)); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, 10*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		if f.saw("", "local", false) == 0 || f.saw("", "local", true) == 0 {
 			return errNotYet
 		}
@@ -412,7 +414,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	f.awaitChanged("", 0)
 	before := f.changed("")
 	defer widgetCRD(t, hubConfig)()
-	eventually(t, 10*time.Second, func(context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(context.Context) error {
 		if ok, err := target.Serves(widget); !ok || f.changed("") == before {
 			return fmt.Errorf("a CRD that appeared on the hub is not noticed: %w", errors.Join(errNotYet, err))
 		}
@@ -442,7 +444,7 @@ func TestServiceProxy_DistinguishesAPIServerFromService(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, 5*time.Second, func(ctx context.Context) error {
+	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
 		resp, err := target.ServiceProxy(ctx, request)
 		if err != nil || resp.StatusCode != http.StatusServiceUnavailable || !resp.FromProxy || !strings.Contains(string(resp.Body), "no endpoints available") {
 			return fmt.Errorf("of a Service without endpoints: %d, from the API server %t, %s, %w", resp.StatusCode, resp.FromProxy, resp.Body, err)

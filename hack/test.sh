@@ -9,8 +9,6 @@
 
 set -euo pipefail
 
-# On a busy machine an API server needs more than envtest's 20 seconds.
-export KUBEBUILDER_CONTROLPLANE_START_TIMEOUT=2m KUBEBUILDER_CONTROLPLANE_STOP_TIMEOUT=1m
 
 read -ra packages <<<"$1"
 shift

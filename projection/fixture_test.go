@@ -17,11 +17,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
@@ -123,7 +123,7 @@ func (f *fixture) keyOf(obj client.Object) types.NamespacedName {
 // must be absent from the cache.
 func (f *fixture) awaitCached(obj client.Object) {
 	f.Helper()
-	f.eventually("the cache shows "+obj.GetName(), func() (bool, error) {
+	f.await("the cache shows "+obj.GetName(), func() (bool, error) {
 		live, cached := blank(obj), blank(obj)
 		liveErr := f.admin.Get(f.ctx, f.keyOf(obj), live)
 		cachedErr := f.target.client.Get(f.ctx, f.keyOf(obj), cached)
@@ -140,20 +140,23 @@ func (f *fixture) awaitCached(obj client.Object) {
 	})
 }
 
-func (f *fixture) eventually(what string, condition func() (bool, error)) {
+// await fails at the first error.
+func (f *fixture) await(what string, condition func() (bool, error)) {
 	f.Helper()
-	err := wait.PollUntilContextTimeout(f.ctx, 5*time.Millisecond, 30*time.Second, true,
-		func(context.Context) (bool, error) { return condition() })
-	if err != nil {
-		f.Fatalf("%s: %v", what, err)
-	}
+	testenv.Until(f, what, func() bool {
+		holds, err := condition()
+		if err != nil {
+			f.Fatalf("%s: %v", what, err)
+		}
+		return holds
+	})
 }
 
 // edit changes an object as somebody other than the operator, and waits until the cache shows the
 // change.
 func (f *fixture) edit(obj client.Object, change func(client.Object)) {
 	f.Helper()
-	f.eventually("edit "+obj.GetName(), func() (bool, error) {
+	f.await("edit "+obj.GetName(), func() (bool, error) {
 		live := f.live(obj)
 		change(live)
 		err := f.admin.Update(f.ctx, live)

@@ -71,7 +71,7 @@ func TestHubID_NeedsOnlyMetadataOfKubeSystem(t *testing.T) {
 		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: f.ns}}}
 	f.create(role)
 	f.create(binding)
-	f.eventually("the role takes effect", func() (bool, error) {
+	f.await("the role takes effect", func() (bool, error) {
 		id, err := projection.HubID(f.ctx, clientAs(t, f.ns), "")
 		return err == nil && id != "", nil
 	})

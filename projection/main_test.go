@@ -4,17 +4,12 @@
 package projection_test
 
 import (
-	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	// The tests load this module's CRDs from its directory. Without this import `go mod tidy` would
-	// drop the module.
 	_ "github.com/mariadb-operator/mariadb-operator/api/v1alpha1"
 	"go.uber.org/goleak"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -26,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 var (
@@ -36,46 +31,21 @@ var (
 	apiServer *rest.Config
 )
 
-func TestMain(m *testing.M) {
-	os.Exit(run(m))
-}
+func TestMain(m *testing.M) { testenv.Main(m, setUp) }
 
-func run(m *testing.M) int {
+func setUp(suite *testenv.Suite) error {
 	log.SetLogger(zap.New())
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
 	utilruntime.Must(gatewayv1.Install(scheme))
+	suite.Cleanup(func() error { return goleak.Find() })
 	crds, err := optionalCRDs()
 	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		return 1
+		return err
 	}
-	if err := apiservers.Frugal(); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		return 1
-	}
-	env := &envtest.Environment{
-		CRDInstallOptions:        envtest.CRDInstallOptions{Paths: crds, ErrorIfPathMissing: true},
-		ControlPlaneStartTimeout: time.Minute,
-		ControlPlaneStopTimeout:  time.Minute,
-	}
-	apiServer, err = env.Start()
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "start an API server (KUBEBUILDER_ASSETS=%q): %v\n", os.Getenv("KUBEBUILDER_ASSETS"),
-			errors.Join(err, env.Stop()))
-		return 1
-	}
-	code := m.Run()
-	if err := env.Stop(); err != nil {
-		fmt.Fprintf(os.Stderr, "stop the API server: %v\n", err)
-		return 1
-	}
-	if code == 0 {
-		if err := goleak.Find(); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			return 1
-		}
-	}
-	return code
+	server := &testenv.Server{Environment: envtest.Environment{CRDDirectoryPaths: crds}}
+	err = suite.Start(server)
+	apiServer = server.Config
+	return err
 }
 
 // optionalCRDs returns the CRD files of the optional kinds from their modules. It leaves out the

@@ -52,7 +52,7 @@ func (f *fixture) prune(base, current string) {
 // awaitAllCached waits until the cache holds as many of the owner's Secrets as the API server.
 func (f *fixture) awaitAllCached() {
 	f.Helper()
-	f.eventually("the cache shows the deletions", func() (bool, error) {
+	f.await("the cache shows the deletions", func() (bool, error) {
 		live, cached := &corev1.SecretList{}, &corev1.SecretList{}
 		if err := f.admin.List(f.ctx, live, client.InNamespace(f.ns), client.MatchingLabels(f.ownershipLabels())); err != nil {
 			return false, err

@@ -6,8 +6,10 @@ package admission
 import (
 	"encoding/json"
 	"errors"
+	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -94,8 +96,20 @@ var mapKey = regexp.MustCompile(`\[([^\]0-9][^\]]*)\]`)
 
 func schemaPath(path string) string { return mapKey.ReplaceAllString(path, ".$1") }
 
-func TestCorpus_WebhooksRepeatTheRulesOfTheSchemas(t *testing.T) {
+// lastRepeated has the number of the last case of each kind whose rule admission repeats. Do not raise it.
+var lastRepeated = map[string]int{"cinder": 232, "cinderbackend": 93, "cinderbackupbackend": 64}
+
+func isRepeated(r corpus.Request) bool {
+	prefix, _, _ := strings.Cut(filepath.Base(r.File), "-")
+	number, err := strconv.Atoi(prefix)
+	return err == nil && number <= lastRepeated[r.Kind()]
+}
+
+func TestCorpus_WebhooksRepeatTheOlderRulesOfTheSchemas(t *testing.T) {
 	for _, r := range ofTheSpec(corpus.Rejections(t, schemaCorpora)) {
+		if !isRepeated(r) {
+			continue
+		}
 		t.Run(r.Name(), func(t *testing.T) {
 			errs, err := validateRequest(t, r)
 			if err != nil {

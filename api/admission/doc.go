@@ -6,9 +6,10 @@
 // The caller reads all other input of a rule and passes it as facts. Package webhooks connects
 // these functions to the API server.
 //
-// The package repeats every rule of the schemas, with the same messages, because the cluster may
-// still have the CustomResourceDefinitions of an older chart. It adds the rules that a schema
-// cannot express. Input that an earlier version accepted is never rejected: if it is harmful, or if
+// The package has the rules that a schema cannot express. It also repeats the rules of the older
+// fields, because programs that call it rely on them. That set is closed: a new rule of a schema
+// gets no copy here, but a rule that is loosened there must be loosened here too.
+// Input that an earlier version accepted is never rejected: if it is harmful, or if
 // the controller will not act on it, the user gets a warning.
 //
 // A rule about the object alone runs on every create and update. A rule with other input, such as

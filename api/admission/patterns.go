@@ -19,8 +19,7 @@ func newPattern(expression, words string) *pattern {
 	return &pattern{regexp.MustCompile(expression), words}
 }
 
-// These patterns and messages are copies of those in the schemas. A test compares them with the
-// generated schemas.
+// These patterns and messages are copies of those in the schemas, and a test compares them. A new pattern needs no copy.
 var (
 	patternRelease = newPattern(`^\d{4}\.[12]$`,
 		"must be an OpenStack release in the form YYYY.1 or YYYY.2, such as 2026.1")

@@ -67,7 +67,7 @@ func schemaNodes(t *testing.T) []schemaNode {
 	return nodes
 }
 
-// The API server checks the schema before it calls the webhook, so the words must be in both.
+// The API server checks the schema before it calls the webhook, so the words of a copied pattern must be in both.
 func TestPatterns_AreSaidInTheSameWordsBySchemasAndWebhooks(t *testing.T) {
 	unused := map[string]bool{}
 	words := map[string]string{}
@@ -88,12 +88,13 @@ func TestPatterns_AreSaidInTheSameWordsBySchemasAndWebhooks(t *testing.T) {
 				// A webhook cannot decode an invalid quantity, so it has no message for it.
 				return strings.Contains(rule.Rule, "isQuantity(") && strings.Contains(rule.Message, "such as")
 			}
-			return rule.Rule == "self.matches(r'"+node.Pattern+"')" && rule.Message == words[node.Pattern]
+			copied, hasCopy := words[node.Pattern]
+			return rule.Rule == "self.matches(r'"+node.Pattern+"')" && strings.HasPrefix(rule.Message, "must ") && (!hasCopy || rule.Message == copied)
 		}
 		// Only the operator writes times and capacities.
 		generated := node.Format == "date-time" || strings.HasSuffix(node.path, ".capacity.size")
 		if node.Pattern != "" && !generated && !slices.ContainsFunc(node.rules, explains) {
-			t.Errorf("%s has the pattern %s, but no CEL rule that repeats it with the message of patterns.go", node.path, node.Pattern)
+			t.Errorf("%s has the pattern %s, but no CEL rule that repeats it with a message that begins with \"must\", and equals that of patterns.go if it has a copy", node.path, node.Pattern)
 		}
 		delete(unused, node.Pattern)
 	}

@@ -19,6 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // runMainEnv makes the test binary run the operator, in its own process with its own signals,
@@ -43,42 +45,20 @@ func TestMain(m *testing.M) {
 		}
 		main()
 	}
-	os.Exit(suite(m))
+	testenv.Main(m, setUp)
 }
 
-func suite(m *testing.M) int {
-	environment := &envtest.Environment{
-		CRDDirectoryPaths:     []string{filepath.Join("..", "..", "config", "crd")},
-		ErrorIfCRDPathMissing: true,
-	}
+func setUp(suite *testenv.Suite) error {
 	folder, err := os.MkdirTemp("", "cinder-operator-")
-	if err == nil {
-		err = startHub(environment, folder)
-	}
-	defer func() {
-		if err := errors.Join(environment.Stop(), os.RemoveAll(folder)); err != nil {
-			fmt.Fprintf(os.Stderr, "clean up: %v\n", err)
-		}
-	}()
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "these tests need a real API server, from the binaries in KUBEBUILDER_ASSETS: %v\n", err)
-		return 1
-	}
-	return m.Run()
-}
-
-func startHub(environment *envtest.Environment, folder string) error {
-	config, err := environment.Start()
 	if err != nil {
 		return err
 	}
-	scheme, err := newScheme()
-	if err != nil {
+	suite.Cleanup(func() error { return os.RemoveAll(folder) })
+	environment := testenv.Hub()
+	if err := suite.Start(environment); err != nil {
 		return err
 	}
-	if admin, err = client.New(config, client.Options{Scheme: scheme}); err != nil {
-		return err
-	}
+	admin = environment.Client
 	for _, pattern := range []string{"rbac/*.yaml", "target-access/20-roles.yaml", "webhook/role.yaml"} {
 		files, err := filepath.Glob(filepath.Join("..", "..", "config", pattern))
 		if err != nil {

@@ -82,7 +82,7 @@ func TestMemory_ContainsNoUnreferencedSecret(t *testing.T) {
 			t.Fatalf("Cinder %s: %v; conditions %+v", cr.Name, err, cr.Status.Conditions)
 		}
 	}
-	p.eventually("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
+	p.awaitResponse("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
 		return strings.Contains(body, `cinder_operator_target_cluster_cached_objects{cluster="edge",kind="SecretMetadata"}`)
 	})
 

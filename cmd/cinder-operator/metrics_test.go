@@ -79,8 +79,8 @@ func TestTheReferenceNamesEveryMetric(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "metrics")
 	t.Setenv(listMetricsEnv, file)
 	p := start(t, "--kubeconfig="+account, "--webhook-bind-address="+freeAddress(t), "--webhook-namespace=c5c3-system")
-	p.eventually("http://"+p.health+"/readyz", isOK)
-	p.eventually("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
+	p.awaitResponse("http://"+p.health+"/readyz", isOK)
+	p.awaitResponse("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
 		return strings.Contains(body, "\ncinder_operator_build_info{version=") && strings.Contains(body, "\ncinder_operator_webhook_certificate_expiry_timestamp_seconds ")
 	})
 

@@ -20,7 +20,7 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/wait"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // process is an operator that runs in a copy of this test binary.
@@ -125,23 +125,23 @@ func (p *process) wait(limit time.Duration) int {
 	}
 }
 
-// eventually polls url until ok accepts the response.
-func (p *process) eventually(url string, ok func(status int, body string) bool) string {
+// awaitResponse polls url until ok accepts the response.
+func (p *process) awaitResponse(url string, ok func(status int, body string) bool) string {
 	p.t.Helper()
 	var last string
-	err := wait.PollUntilContextTimeout(p.t.Context(), 200*time.Millisecond, 60*time.Second, true, func(ctx context.Context) (bool, error) {
+	testenv.Eventually(p.t, url, func(ctx context.Context) error {
 		select {
 		case <-p.exited:
-			return false, errors.New("the operator ended")
+			p.t.Fatalf("%s: the operator ended; the last answer: %.2000s", url, last)
 		default:
 		}
 		status, body, err := get(ctx, url)
 		last = fmt.Sprintf("%d %v %s", status, err, body)
-		return err == nil && ok(status, body), nil
+		if err != nil || !ok(status, body) {
+			return fmt.Errorf("the last answer: %.2000s", last)
+		}
+		return nil
 	})
-	if err != nil {
-		p.t.Fatalf("%s: %v; the last answer: %.2000s", url, err, last)
-	}
 	return last
 }
 

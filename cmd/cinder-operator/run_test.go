@@ -34,8 +34,8 @@ func isOK(status int, _ string) bool { return status == http.StatusOK }
 func TestRun_ServesAndEndsOnSIGTERM(t *testing.T) {
 	namespace := newNamespace(t)
 	p := start(t, "--kubeconfig="+account, "--leader-elect", "--leader-election-namespace=c5c3-system")
-	p.eventually("http://"+p.health+"/healthz", isOK)
-	p.eventually("http://"+p.health+"/readyz", isOK)
+	p.awaitResponse("http://"+p.health+"/healthz", isOK)
+	p.awaitResponse("http://"+p.health+"/readyz", isOK)
 
 	cinder := &v1alpha1.Cinder{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cinder"},
@@ -50,7 +50,7 @@ func TestRun_ServesAndEndsOnSIGTERM(t *testing.T) {
 	if err := admin.Create(t.Context(), cinder); err != nil {
 		t.Fatal(err)
 	}
-	p.eventually("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
+	p.awaitResponse("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
 		for _, series := range []string{
 			`cinder_operator_reconcile_duration_seconds_count{sub_reconciler="Secrets"}`,
 			`cinder_operator_cinder_condition{cinder="cinder",namespace="` + namespace + `",target_cluster="",type="SecretsReady"} 0`,
@@ -184,7 +184,7 @@ func TestRun_LeavesNoGoroutines(t *testing.T) {
 		ended <- command(ctx, []string{"--kubeconfig=" + account, "--metrics-bind-address=0", "--health-probe-bind-address=" + health}, &stdout, stderr)
 	}()
 	p := &process{t: t, exited: make(chan struct{})}
-	p.eventually("http://"+health+"/readyz", isOK)
+	p.awaitResponse("http://"+health+"/readyz", isOK)
 	// After the first registration is handled, everything has started. If a cache stops while it
 	// synchronises, controller-runtime leaks a goroutine.
 	register(t, "no-kubeconfig")
@@ -226,7 +226,7 @@ func TestRun_LeavesNoGoroutines(t *testing.T) {
 func TestMemoryLimit_LeavesATenthForOtherMemory(t *testing.T) {
 	t.Setenv("MEMORY_LIMIT", "2000000000")
 	p := start(t, "--kubeconfig="+account)
-	p.eventually("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
+	p.awaitResponse("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
 		return strings.Contains(body, "\ngo_gc_gomemlimit_bytes 1.8e+09\n")
 	})
 }

@@ -43,8 +43,8 @@ func TestTargetsOnly_NeedsNoWorkloadPermissionsOnTheHub(t *testing.T) {
 		bind(&within.Items[i], &within.Items[i].Subjects)
 	}
 	p := start(t, "--kubeconfig="+targetsOnly, "--hub-workloads=false")
-	p.eventually("http://"+p.health+"/readyz", isOK)
-	p.eventually("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
+	p.awaitResponse("http://"+p.health+"/readyz", isOK)
+	p.awaitResponse("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
 		return strings.Contains(body, "\ncinder_operator_build_info{version=")
 	})
 	if strings.Contains(p.out.String(), "forbidden") {

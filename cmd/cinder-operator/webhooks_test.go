@@ -26,7 +26,7 @@ import (
 func TestWebhooks_AreServedWithTheOperatorsCertificate(t *testing.T) {
 	address := freeAddress(t)
 	p := start(t, "--kubeconfig="+account, "--webhook-bind-address="+address, "--webhook-namespace=c5c3-system")
-	p.eventually("http://"+p.health+"/readyz", isOK)
+	p.awaitResponse("http://"+p.health+"/readyz", isOK)
 
 	secret := &corev1.Secret{}
 	if err := admin.Get(t.Context(), client.ObjectKey{Namespace: "c5c3-system", Name: "cinder-operator-webhook-certificate"}, secret); err != nil {

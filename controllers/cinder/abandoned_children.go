@@ -108,7 +108,7 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	add("Secret", render.AppliedName(cr.Name), cr.Status.AppliedRevision != "")
 	add("ConfigMap", render.ScriptFilesName(cr.Name), true)
 	update := cr.Status.OperatorUpdate
-	add("the revisions of ConfigMap", render.ScriptsName(cr.Name), update != nil && update.State != v1alpha1.ChangeApplied)
+	add("the revisions of ConfigMap", render.OldScriptsName(cr.Name), update != nil && update.State != v1alpha1.ChangeApplied)
 	add("ConfigMap", render.ReleaseStateName(cr.Name), cr.Status.InstalledRelease != "")
 	add("the revisions of ConfigMap", render.ConfigBase(cr.Name), true)
 	for _, kind := range []string{"Deployment", "Service"} {

@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/test/testutil/servertest"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func (f *fixture) apiService() *corev1.Service {
@@ -51,7 +52,7 @@ func TestLoadBalancer_ReachesNoPodWithoutAuthentication(t *testing.T) {
 	f.awaitSays(v1alpha1.ConditionDeploymentReady, metav1.ConditionTrue, v1alpha1.ReasonDeploymentReady, "has no address yet")
 
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.KeystoneEndpoint, cr.Spec.ServiceUser, cr.Spec.API = "", nil, nil })
-	f.eventually("an API without authentication", func(context.Context) error {
+	testenv.Eventually(f, "an API without authentication", func(context.Context) error {
 		if workload.AsksKeystone(f.deployment(cinderName).Spec.Template) {
 			return errors.New("it still asks Keystone")
 		}

@@ -22,6 +22,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const usageJob = "cinder-nfs-a-usage"
@@ -49,7 +50,7 @@ func (f *fixture) failJob(name, reason, message string, at time.Time) *batchv1.J
 // another waits for a new Job with the name of than.
 func (f *fixture) another(than *batchv1.Job) {
 	f.Helper()
-	f.eventually("another Job "+than.Name, func(ctx context.Context) error {
+	testenv.Eventually(f, "another Job "+than.Name, func(ctx context.Context) error {
 		var job batchv1.Job
 		err := f.children.Get(ctx, client.ObjectKeyFromObject(than), &job)
 		if err == nil && job.UID == than.UID {
@@ -62,7 +63,7 @@ func (f *fixture) another(than *batchv1.Job) {
 // awaitDetaching waits until the Cinder's message about backend nfs-a contains all parts.
 func (f *fixture) awaitDetaching(parts ...string) {
 	f.Helper()
-	f.eventually("what is said of nfs-a", func(context.Context) error {
+	testenv.Eventually(f, "what is said of nfs-a", func(context.Context) error {
 		services := f.get().Status.VolumeServices
 		i := slices.IndexFunc(services, func(s v1alpha1.VolumeServiceStatus) bool { return s.Backend == "nfs-a" })
 		if i < 0 {
@@ -103,7 +104,7 @@ func TestDetach_IgnoresTheCountOfAnotherOwner(t *testing.T) {
 	f.endJob(usageJob, true)
 
 	f.deleteInUse(b)
-	f.eventually("a problem of the volume services", func(context.Context) error {
+	testenv.Eventually(f, "a problem of the volume services", func(context.Context) error {
 		if meta.IsStatusConditionTrue(f.get().Status.Conditions, v1alpha1.ConditionVolumeServicesReady) {
 			return errors.New("they are ready")
 		}

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestCauses_FollowTheProblemsOfACinder(t *testing.T) {
@@ -84,7 +85,7 @@ func TestCauses_AreReportedDuringAPause(t *testing.T) {
 
 func (f *fixture) awaitCauses(want ...v1alpha1.ConditionCause) {
 	f.Helper()
-	f.eventually(fmt.Sprint("the causes ", want), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprint("the causes ", want), func(context.Context) error {
 		if status := f.get().Status; !slices.Equal(status.Causes, want) {
 			return fmt.Errorf("they are %v: %s", status.Causes, conditionsText(status.Conditions))
 		}

@@ -26,6 +26,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const appliedRecord = "cinder-applied"
@@ -92,7 +93,7 @@ func (f *fixture) applyNow(id string) {
 
 func (f *fixture) awaitPodLabel(deployment, want string) {
 	f.Helper()
-	f.eventually("the label in "+deployment, func(context.Context) error {
+	testenv.Eventually(f, "the label in "+deployment, func(context.Context) error {
 		if got := f.deployment(deployment).Spec.Template.Labels["change"]; got != want {
 			return fmt.Errorf("it is %q; conditions are %s", got, conditionsText(f.get().Status.Conditions))
 		}
@@ -365,7 +366,7 @@ func (f *fixture) updateAsAnEarlierOperator(child client.Object) {
 // awaitCached waits until the operator's cache has this version of a child. Without a version, the child must be absent.
 func (f *fixture) awaitCached(child client.Object) {
 	f.Helper()
-	f.eventually("the cache to have "+child.GetName(), func(ctx context.Context) error {
+	testenv.Eventually(f, "the cache to have "+child.GetName(), func(ctx context.Context) error {
 		target, err := suite.deps.Registry.Resolve(ctx, f.get().Spec.TargetClusterRef, f.ns)
 		if err != nil {
 			return err
@@ -417,7 +418,7 @@ func TestOperatorUpdate_KeepsPodsUntilTheyMustRestart(t *testing.T) {
 	}
 
 	// Drift is repaired with the new template.
-	f.eventually("drift", func(ctx context.Context) error {
+	testenv.Eventually(f, "drift", func(ctx context.Context) error {
 		d := f.deployment("cinder-volume-nfs-a")
 		d.Spec.Template.Spec.Containers[0].Image = "registry.example.org/other"
 		return f.children.Update(ctx, d)
@@ -462,7 +463,7 @@ func TestOperatorUpdate_HoldsNoCredential(t *testing.T) {
 			if rotateFirst {
 				f.resume()
 			}
-			f.eventually("the new password", func(context.Context) error {
+			testenv.Eventually(f, "the new password", func(context.Context) error {
 				if f.dbPasswordOf("cinder-backup") == was {
 					return errors.New(conditionsText(f.get().Status.Conditions))
 				}
@@ -497,7 +498,7 @@ func TestOperatorUpdate_WaitsBesideAChangeThatNeverEnds(t *testing.T) {
 	f.pause()
 	f.createdByAnEarlierOperator("cinder-backup")
 	f.resume()
-	f.eventually("the update to wait", func(context.Context) error {
+	testenv.Eventually(f, "the update to wait", func(context.Context) error {
 		if s := f.get().Status; !s.OperatorUpdate.Waits() || s.Change.State != v1alpha1.ChangeInProgress {
 			return fmt.Errorf("the change is %+v, and the update %+v", s.Change, s.OperatorUpdate)
 		}

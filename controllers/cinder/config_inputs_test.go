@@ -20,6 +20,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // certificate returns a PEM block. The operator checks only its length.
@@ -30,7 +31,7 @@ func certificate(base64 string) string {
 // awaitSecretConf waits until the API mounts a secret.conf that contains all parts.
 func (f *fixture) awaitSecretConf(parts ...string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("secret.conf with %q", parts), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("secret.conf with %q", parts), func(ctx context.Context) error {
 		api, secret := &appsv1.Deployment{}, &corev1.Secret{}
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: cinderName}, api); err != nil {
 			return err
@@ -102,7 +103,7 @@ func TestPods_LoseTheirServiceAccountWithTheField(t *testing.T) {
 	s.cinder()
 	for _, account := range []string{"storage", ""} {
 		s.changeAndWait(func(cr *v1alpha1.Cinder) { cr.Spec.ServiceAccountName = account })
-		s.eventually("the account "+account, func(ctx context.Context) error {
+		testenv.Eventually(s, "the account "+account, func(ctx context.Context) error {
 			s.endJobs()
 			var api appsv1.Deployment
 			if err := s.children.Get(ctx, client.ObjectKey{Namespace: s.ns, Name: cinderName}, &api); err != nil {

@@ -20,13 +20,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/configuration"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const scriptFiles = "cinder-script-files"
@@ -80,7 +81,7 @@ func (f scriptsFixture) updateScheduler() {
 // expectOld applies the scripts, and compares the paths of the old files that the ConfigMap then has.
 func (f scriptsFixture) expectOld(when string, p *pass.Pass, want ...string) *corev1.ConfigMap {
 	f.Helper()
-	if err := cinder.ApplyScripts(f.Context(), p); err != nil {
+	if err := configuration.ApplyScripts(f.Context(), p); err != nil {
 		f.Fatalf("%s: %v", when, err)
 	}
 	live := &corev1.ConfigMap{}
@@ -251,7 +252,7 @@ func TestScripts_DriftIsRepaired(t *testing.T) {
 			if err := f.children.Update(f.Context(), live); err != nil {
 				f.Fatal(err)
 			}
-			f.eventually("the repair of "+name, func(ctx context.Context) error {
+			testenv.Eventually(f, "the repair of "+name, func(ctx context.Context) error {
 				now := &corev1.ConfigMap{}
 				if err := f.children.Get(ctx, client.ObjectKeyFromObject(live), now); err != nil {
 					return err

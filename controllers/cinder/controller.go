@@ -27,13 +27,14 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/applied"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/changes"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/credentials"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/metrics"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/setup"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 	"c5c3.io/cinder-operator/controllers/orphans"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 	"c5c3.io/cinder-operator/controllers/rollout"
@@ -109,17 +110,16 @@ type Reconciler struct {
 
 	env        *pass.Env
 	cinders    *pipeline.Store
-	steps      *pipeline.Engine[*pass.Pass]
+	applied    *applied.Reconciler
 	backends   *backends.Reconciler
-	changes    *changes.Reconciler
 	database   *database.Reconciler
 	probes     *probes.Prober
+	reports    *probes.Reports
 	setup      *setup.Reconciler
-	state      *state.Reconciler
-	conditions conditionMetric
+	conditions metrics.Conditions
 
 	unregistered  *unregisteredSince
-	brokerSecrets *brokerSecrets
+	brokerSecrets *credentials.BrokerSecrets
 	// protectedAt has the time at which a probe found the deletion protection of a Cinder, by UID.
 	protectedAt *lru.Cache
 	// backupTargets is listBackupTargets; tests replace it.
@@ -155,7 +155,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		WatchesRawSource(r.Registry.ClusterSource(r.cindersOfCluster)).
 		WatchesRawSource(r.Registry.ObjectSource(r.cindersOfObject)).
 		WatchesRawSource(r.probes.Changes()).
-		WatchesRawSource(r.state.Reports.Changes()).
+		WatchesRawSource(r.reports.Changes()).
 		// By default the builder drops errors that wrap ErrClusterNotFound.
 		WithClusterNotFoundWrapper(false).
 		WithOptions(controller.TypedOptions[mcreconcile.Request]{
@@ -170,10 +170,10 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the Cinder controller: %w", err)
 	}
-	if err := errors.Join(local.Add(r.probes), local.Add(r.state.Reports)); err != nil {
+	if err := errors.Join(local.Add(r.probes), local.Add(r.reports)); err != nil {
 		return fmt.Errorf("set up the health probes: %w", err)
 	}
-	if err := registerStateMetrics(r.Registerer, r.env.Hub, r.state, local.Elected(), !r.WithoutTargetClusters); err != nil {
+	if err := metrics.RegisterState(r.Registerer, r.env.Hub, r.reports, local.Elected(), !r.WithoutTargetClusters); err != nil {
 		return err
 	}
 	if r.WithoutTargetClusters {
@@ -212,19 +212,19 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		},
 		cinders:       pipeline.NewStore(local.GetClient(), local.GetAPIReader()),
 		probes:        probes.New(pass.Intervals(opts.Intervals), opts.InCluster),
-		conditions:    newConditionMetric(),
+		conditions:    metrics.NewConditions(),
 		unregistered:  newUnregisteredSince(),
-		brokerSecrets: newBrokerSecrets(),
+		brokerSecrets: credentials.NewBrokerSecrets(),
 		protectedAt:   lru.New(maxCached),
 	}
-	r.state = &state.Reconciler{Reports: probes.NewReports(r.probes)}
-	r.setup = setup.New(r.state.Reports.Last, maxCached)
+	r.reports = probes.NewReports(r.probes)
+	r.setup = setup.New(r.reports.Last, maxCached)
 	version := opts.Version
 	if version != "" {
 		// Like a new build, this option changes the pods of all Cinders.
 		version += " " + string(opts.DefaultImagePullPolicy)
 	}
-	r.changes = changes.New(changes.Options{Rollouts: opts.Rollouts, Version: strings.TrimSpace(version), LastReport: r.state.Reports.Last}, maxCached)
+	r.applied = applied.New(applied.Options{Rollouts: opts.Rollouts, Version: strings.TrimSpace(version), LastReport: r.reports.Last}, maxCached)
 	var backendsErr, databaseErr, pipelineErr error
 	r.backends, backendsErr = backends.New(opts.Registerer)
 	r.database, databaseErr = database.New(opts.Registerer)
@@ -234,6 +234,6 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 	if err := errors.Join(backendsErr, databaseErr, pipelineErr, opts.Registerer.Register(r.conditions)); err != nil {
 		return nil, fmt.Errorf("register the Cinder metrics: %w", err)
 	}
-	r.steps, r.backupTargets = r.newEngine(r.Pipeline), r.listBackupTargets
+	r.backupTargets = r.listBackupTargets
 	return r, nil
 }

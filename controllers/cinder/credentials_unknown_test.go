@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // The migration runs after the Secrets of the satellites exist and before their Deployments do. If
@@ -28,7 +29,7 @@ func TestUnknownCredentials_KeepSatelliteSecretsDuringTheInstall(t *testing.T) {
 	backend, backup := f.backend("nfs-a"), f.backupBackend("nfs-b")
 	prefixes := []string{"cinder-backend-nfs-a-", "cinder-backup-nfs-b-"}
 	before := map[string]types.UID{}
-	f.eventually("the satellites' Secrets", func(ctx context.Context) (err error) {
+	testenv.Eventually(f, "the satellites' Secrets", func(ctx context.Context) (err error) {
 		before, err = f.satelliteSecrets(ctx, prefixes)
 		return err
 	})
@@ -85,7 +86,7 @@ func TestUnknownCredentials_ReplaceAnEarlierError(t *testing.T) {
 	f.awaitCondition(v1alpha1.ConditionBackendsReady, metav1.ConditionTrue, v1alpha1.ReasonAllBackendsProjected)
 	f.awaitCondition(v1alpha1.ConditionBackupBackendReady, metav1.ConditionTrue, v1alpha1.ReasonBackupBackendProjected)
 
-	f.eventually("write what a pass that failed left", func(ctx context.Context) error {
+	testenv.Eventually(f, "write what a pass that failed left", func(ctx context.Context) error {
 		cr := f.get()
 		for _, typ := range []string{v1alpha1.ConditionBackendsReady, v1alpha1.ConditionBackupBackendReady} {
 			meta.SetStatusCondition(&cr.Status.Conditions, metav1.Condition{

@@ -164,10 +164,10 @@ func (r *Reconciler) removeFinalizers(ctx context.Context, p *pass.Pass) (held b
 
 // forget deletes the metrics and all state that this process keeps for a Cinder.
 func (r *Reconciler) forget(key types.NamespacedName) {
-	r.conditions.forget(key)
+	r.conditions.Forget(key)
 	r.probes.Forget(key)
-	r.state.Reports.Forget(key)
-	r.brokerSecrets.forget(key)
+	r.reports.Forget(key)
+	r.brokerSecrets.Forget(key)
 	r.database.Forget(key)
 	r.backends.Forget(key)
 }

@@ -25,6 +25,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // detaching is a backend that is being deleted. Only the test runs its Job, on the hub.
@@ -55,7 +56,7 @@ func newDetaching(t *testing.T) *detaching {
 // ended.
 func (f *fixture) removeBackend(b *v1alpha1.CinderBackend) {
 	f.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), waitFor)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 	for _, err := range []error{
 		suite.hub.Delete(ctx, b.DeepCopy(), client.Preconditions{UID: &b.UID}),

@@ -23,6 +23,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const backendUIDAnnotation = "cinder.c5c3.io/backend-uid"
@@ -38,7 +39,7 @@ func (f *fixture) heldBackend(name string) *v1alpha1.CinderBackend {
 // edit changes an object of the hub and retries after a conflict.
 func (f *fixture) edit(obj client.Object, change func()) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("edit %T %s", obj, obj.GetName()), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("edit %T %s", obj, obj.GetName()), func(ctx context.Context) error {
 		if err := suite.hub.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 			return err
 		}
@@ -65,7 +66,7 @@ func (f *fixture) deleteInUse(b *v1alpha1.CinderBackend) {
 // awaitReleased waits until a backend is gone from the hub.
 func (f *fixture) awaitReleased(b *v1alpha1.CinderBackend) {
 	f.Helper()
-	f.eventually("CinderBackend "+b.Name+" to be released", func(ctx context.Context) error {
+	testenv.Eventually(f, "CinderBackend "+b.Name+" to be released", func(ctx context.Context) error {
 		err := suite.hub.Get(ctx, client.ObjectKeyFromObject(b), b)
 		if err == nil {
 			return fmt.Errorf("it has the finalizers %v", b.Finalizers)
@@ -77,7 +78,7 @@ func (f *fixture) awaitReleased(b *v1alpha1.CinderBackend) {
 // awaitForeground waits until a Deployment is being deleted with its pods first.
 func (f *fixture) awaitForeground(name string) {
 	f.Helper()
-	f.eventually("Deployment "+name+" to be deleted in the foreground", func(ctx context.Context) error {
+	testenv.Eventually(f, "Deployment "+name+" to be deleted in the foreground", func(ctx context.Context) error {
 		var d appsv1.Deployment
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: name}, &d); err != nil {
 			return err
@@ -93,7 +94,7 @@ func (f *fixture) awaitForeground(name string) {
 func (f *fixture) collect(name string) {
 	f.Helper()
 	f.awaitForeground(name)
-	f.eventually("collect Deployment "+name, func(ctx context.Context) error {
+	testenv.Eventually(f, "collect Deployment "+name, func(ctx context.Context) error {
 		var d appsv1.Deployment
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: name}, &d); err != nil {
 			return client.IgnoreNotFound(err)
@@ -109,7 +110,7 @@ func (f *fixture) runPass(replicas int32) {
 	f.update(func(cr *v1alpha1.Cinder) {
 		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To(replicas)}}
 	})
-	f.eventually("a pass over the new spec", func(ctx context.Context) error {
+	testenv.Eventually(f, "a pass over the new spec", func(ctx context.Context) error {
 		var d appsv1.Deployment
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: "cinder-scheduler"}, &d); err != nil {
 			return err
@@ -179,7 +180,7 @@ func TestDetach_RunsStageByStage(t *testing.T) {
 	}
 	// After a failed Job the finalizer and the children remain, and the pass continues.
 	f.runPass(3)
-	f.eventually("the backup pods to leave the export", func(context.Context) error {
+	testenv.Eventually(f, "the backup pods to leave the export", func(context.Context) error {
 		if mounted, err := f.mountedByBackup("/nfs-a"); err != nil || mounted {
 			return fmt.Errorf("mounted %t, %w", mounted, err)
 		}
@@ -200,7 +201,7 @@ func TestDetach_RunsStageByStage(t *testing.T) {
 	if err := f.children.Delete(t.Context(), failed, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("another Job", func(context.Context) error {
+	testenv.Eventually(f, "another Job", func(context.Context) error {
 		f.awaitChild(&job, jobName)
 		if job.UID == failed.UID {
 			return errors.New("it is still the failed one")
@@ -241,7 +242,7 @@ func (f *fixture) revisions(prefix string) int {
 // awaitForgotten waits until no annotation records a detach.
 func (f *fixture) awaitForgotten() {
 	f.Helper()
-	f.eventually("no annotation of a detach", func(context.Context) error {
+	testenv.Eventually(f, "no annotation of a detach", func(context.Context) error {
 		for key := range f.get().Annotations {
 			if strings.Contains(key, "service-remove") {
 				return fmt.Errorf("%s is left", key)

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const vendorRepository = "registry.example.org/vendor/cinder"
@@ -40,7 +41,7 @@ func (f *fixture) driverBackend(name string) *v1alpha1.CinderBackend {
 // awaitNetworks waits until the egress rules of a NetworkPolicy name exactly these networks.
 func (f *fixture) awaitNetworks(name, want string) {
 	f.Helper()
-	f.eventually("the networks of NetworkPolicy "+name, func(context.Context) error {
+	testenv.Eventually(f, "the networks of NetworkPolicy "+name, func(context.Context) error {
 		var policy networkingv1.NetworkPolicy
 		f.awaitChild(&policy, name)
 		var networks []string

@@ -14,13 +14,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // expectEvents waits for one warning per text and fails if there are others with the reason.
 func (f *fixture) expectEvents(reason string, texts ...string) {
 	f.Helper()
 	var notes []string
-	f.eventually(fmt.Sprintf("%d events %s", len(texts), reason), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%d events %s", len(texts), reason), func(context.Context) error {
 		notes = nil
 		for _, e := range f.events(reason) {
 			times := 1
@@ -99,7 +100,7 @@ func TestEventDedup_SharedExportIsNotRepeatedAfterAFailedRead(t *testing.T) {
 	f.expectEvents(reason, "CinderBackend nfs-b: the mount options of nfs-c")
 
 	f.sayCredentials(backups, &backups.Status.Conditions, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable)
-	f.eventually("a message without the export", func(context.Context) error {
+	testenv.Eventually(f, "a message without the export", func(context.Context) error {
 		if message := f.awaitCondition(typ, metav1.ConditionTrue, v1alpha1.ReasonBackupServiceReady); contains(message, "export") == nil {
 			return fmt.Errorf("it is %q", message)
 		}
@@ -202,7 +203,7 @@ func TestEventDedup_EachSkippedBackendIsReported(t *testing.T) {
 
 	f.setSecret("key-a", "userKey", "not a key")
 	f.awaitSays(v1alpha1.ConditionBackendsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackends, "rbd-a (skipped", "rbd-b (skipped")
-	f.eventually("an event for each", func(context.Context) error {
+	testenv.Eventually(f, "an event for each", func(context.Context) error {
 		notes := map[string]string{}
 		for _, e := range f.events("CinderBackendSkipped") {
 			if e.Related != nil {

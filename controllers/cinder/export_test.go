@@ -18,9 +18,10 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/credentials"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/metrics"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
 )
 
 // RunPass runs a pass over cr in memory, without storing its status. It returns the requeue
@@ -35,19 +36,16 @@ func RunPass(ctx context.Context, mgr mcmanager.Manager, opts Options, cr *v1alp
 	delete(cr.Annotations, v1alpha1.AnnotationPaused)
 	p := r.env.NewPass(cr, nil)
 	p.Target, err = r.resolveTarget(ctx, cr)
-	res, err := r.reconcileNormal(ctx, p, err)
+	res, err := r.reconcileNormal(ctx, p, r.newSteps(), err)
 	return res.RequeueAfter, err
 }
-
-// ApplyScripts applies and removes the scripts of the pods.
-var ApplyScripts = applyScripts
 
 // AddIndexes registers the field indexes with a cache.
 var AddIndexes = addIndexes
 
 // CindersOfObject maps an event to the Cinders on the hub.
 func CindersOfObject(ctx context.Context, hub client.Client, ev clusters.Event) []reconcile.Request {
-	return (&Reconciler{env: &pass.Env{Hub: hub}, brokerSecrets: newBrokerSecrets()}).cindersOfObject(ctx, ev)
+	return (&Reconciler{env: &pass.Env{Hub: hub}, brokerSecrets: credentials.NewBrokerSecrets()}).cindersOfObject(ctx, ev)
 }
 
 // ConcernsOwner reports whether an event of a child starts a pass over its Cinder.
@@ -69,5 +67,5 @@ func WakeSharingAfterUpdate(ctx context.Context, hub client.Client, q workqueue.
 // RegisterStateMetrics registers the metrics of conditions that are not True.
 func RegisterStateMetrics(to prometheus.Registerer, hub client.Reader, elected <-chan struct{}, targetClusters bool) error {
 	reports := probes.NewReports(probes.New(pass.Intervals{}, false))
-	return registerStateMetrics(to, hub, &state.Reconciler{Reports: reports}, elected, targetClusters)
+	return metrics.RegisterState(to, hub, reports, elected, targetClusters)
 }

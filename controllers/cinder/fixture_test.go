@@ -25,12 +25,11 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
 	cinderName = "cinder"
-	waitFor    = 90 * time.Second
-	waitStep   = 100 * time.Millisecond
 )
 
 var namespaces atomic.Int64
@@ -152,7 +151,7 @@ func sampleCinder(ns, target string) *v1alpha1.Cinder {
 // removeCinder deletes the Cinder. If its cluster is unreachable, it abandons the children.
 func (f *fixture) removeCinder() {
 	f.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), waitFor)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: cinderName, Namespace: f.ns}}
 	if err := f.hub.Delete(ctx, cr); err != nil {
@@ -165,7 +164,7 @@ func (f *fixture) removeCinder() {
 	if err := client.IgnoreNotFound(f.hub.Patch(ctx, cr, patch)); err != nil {
 		f.Error(err)
 	}
-	err := wait.PollUntilContextCancel(ctx, waitStep, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		return apierrors.IsNotFound(f.hub.Get(ctx, client.ObjectKeyFromObject(cr), cr)), nil
 	})
 	if err != nil {
@@ -220,23 +219,6 @@ func (f *fixture) sayCredentials(obj client.Object, conds *[]metav1.Condition, s
 	}
 }
 
-// eventually polls until check returns nil, and fails with the last error.
-func (f *fixture) eventually(what string, check func(ctx context.Context) error) {
-	f.Helper()
-	var last error
-	err := wait.PollUntilContextTimeout(f.Context(), waitStep, waitFor, true, func(ctx context.Context) (bool, error) {
-		err := check(ctx)
-		// An error caused by the deadline itself explains nothing, so the last real error is kept.
-		if last == nil || err == nil || !strings.Contains(err.Error(), "context deadline") {
-			last = err
-		}
-		return err == nil, nil
-	})
-	if err != nil {
-		f.Fatalf("%s: %v", what, last)
-	}
-}
-
 func (f *fixture) get() *v1alpha1.Cinder {
 	f.Helper()
 	var cr v1alpha1.Cinder
@@ -250,7 +232,7 @@ func (f *fixture) get() *v1alpha1.Cinder {
 func (f *fixture) awaitCondition(typ string, status metav1.ConditionStatus, reason string) string {
 	f.Helper()
 	message := ""
-	f.eventually(fmt.Sprintf("%s=%s/%s", typ, status, reason), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%s=%s/%s", typ, status, reason), func(context.Context) error {
 		cr := f.get()
 		c := meta.FindStatusCondition(cr.Status.Conditions, typ)
 		if c == nil || c.Status != status || c.Reason != reason {
@@ -273,7 +255,7 @@ func conditionsText(conds []metav1.Condition) string {
 // awaitChild waits until a child of that name exists.
 func (f *fixture) awaitChild(obj client.Object, name string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%T %s", obj, name), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%T %s", obj, name), func(ctx context.Context) error {
 		return f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: name}, obj)
 	})
 }
@@ -293,7 +275,7 @@ func (f *fixture) awaitReady() {
 // rollUntil plays the Deployment controller until done returns nil. Every pod is available at once.
 func (f *fixture) rollUntil(done func(*v1alpha1.Cinder) error) {
 	f.Helper()
-	f.eventually("the Deployments to roll", func(ctx context.Context) error {
+	testenv.Eventually(f, "the Deployments to roll", func(ctx context.Context) error {
 		var list appsv1.DeploymentList
 		if err := f.children.List(ctx, &list, client.InNamespace(f.ns)); err != nil {
 			return err
@@ -365,7 +347,7 @@ func (f *fixture) install() {
 func (f *fixture) awaitEvent(reason string) string {
 	f.Helper()
 	note := ""
-	f.eventually("event "+reason, func(ctx context.Context) error {
+	testenv.Eventually(f, "event "+reason, func(ctx context.Context) error {
 		var list eventsv1.EventList
 		if err := f.hub.List(ctx, &list, client.InNamespace(f.ns)); err != nil {
 			return err

@@ -15,11 +15,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func (f *fixture) awaitPrivileged(deployment string, want bool) {
 	f.Helper()
-	f.eventually("the privileges of Deployment "+deployment, func(ctx context.Context) error {
+	testenv.Eventually(f, "the privileges of Deployment "+deployment, func(ctx context.Context) error {
 		var d appsv1.Deployment
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: deployment}, &d); err != nil {
 			return err

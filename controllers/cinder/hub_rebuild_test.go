@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // pause returns when the operator has seen the pause.
@@ -24,7 +25,7 @@ func (f *fixture) pause() {
 	f.update(func(cr *v1alpha1.Cinder) {
 		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationPaused, "true")
 	})
-	f.eventually("the pause", func(context.Context) error {
+	testenv.Eventually(f, "the pause", func(context.Context) error {
 		conds := f.get().Status.Conditions
 		if c := meta.FindStatusCondition(conds, v1alpha1.ConditionReady); c == nil || c.Reason != v1alpha1.ReasonPaused {
 			return errors.New(conditionsText(conds))
@@ -46,7 +47,7 @@ func (f *fixture) loseHub(objects ...client.Object) {
 		if err := f.hub.Delete(f.Context(), obj); err != nil {
 			f.Fatal(err)
 		}
-		f.eventually("the resource to go", func(ctx context.Context) error {
+		testenv.Eventually(f, "the resource to go", func(ctx context.Context) error {
 			err := f.hub.Patch(ctx, obj, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
 			switch {
 			case apierrors.IsNotFound(err):

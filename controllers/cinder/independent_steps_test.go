@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // With its old maximum the autoscaler would reverse the new replica count, and the rollout would
@@ -42,7 +43,7 @@ func TestAutoscaler_FollowsTheSpecDuringARollout(t *testing.T) {
 
 	// From here on no pod of the API becomes available.
 	f.update(bounds(8, 12))
-	f.eventually("the new bounds", func(ctx context.Context) error {
+	testenv.Eventually(f, "the new bounds", func(ctx context.Context) error {
 		var hpa autoscalingv2.HorizontalPodAutoscaler
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: cinderName}, &hpa); err != nil {
 			return err
@@ -59,7 +60,7 @@ func TestAutoscaler_FollowsTheSpecDuringARollout(t *testing.T) {
 // awaitDatabasePorts waits until the pods may connect to exactly these ports between 3000 and 3999.
 func (f *fixture) awaitDatabasePorts(want ...int32) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("egress to the database ports %v", want), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("egress to the database ports %v", want), func(ctx context.Context) error {
 		var policy networkingv1.NetworkPolicy
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: cinderName}, &policy); err != nil {
 			return err
@@ -133,7 +134,7 @@ func (f *fixture) awaitNewPassword(names ...string) {
 	}
 	f.setSecret("db", "password", "rotated")
 	for _, name := range names {
-		f.eventually("the new password in "+name, func(context.Context) error {
+		testenv.Eventually(f, "the new password in "+name, func(context.Context) error {
 			if f.dbPasswordOf(name) == was[name] {
 				return fmt.Errorf("conditions are %s", conditionsText(f.get().Status.Conditions))
 			}
@@ -227,7 +228,7 @@ func TestBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 	}
 
 	allow()
-	f.eventually("the new Secret in use", func(context.Context) error {
+	testenv.Eventually(f, "the new Secret in use", func(context.Context) error {
 		if f.deployment(was.Name).Generation == was.Generation {
 			return errors.New("the Deployment is as it was")
 		}

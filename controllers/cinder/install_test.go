@@ -19,6 +19,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // listed returns lists of the kinds that a Cinder without options creates.
@@ -120,7 +121,7 @@ func TestInstall_OnATargetCreatesAndDeletesChildrenThere(t *testing.T) {
 
 	f.removeCinder()
 	f.awaitEvent("DatabaseFinalized")
-	f.eventually("an empty target", func(ctx context.Context) error {
+	testenv.Eventually(f, "an empty target", func(ctx context.Context) error {
 		left, err := f.ownedIn(ctx, suite.edge)
 		if err != nil {
 			return err
@@ -195,7 +196,7 @@ func TestReplacedCluster_IsUsedOnlyAfterItIsAccepted(t *testing.T) {
 	f.secrets()
 	f.cinder()
 	f.awaitChild(&batchv1.Job{}, "cinder-db-sync")
-	f.eventually("the identity of the cluster", func(context.Context) error {
+	testenv.Eventually(f, "the identity of the cluster", func(context.Context) error {
 		if f.get().Status.TargetCluster == nil {
 			return fmt.Errorf("status is %+v", f.get().Status)
 		}
@@ -214,7 +215,7 @@ func TestReplacedCluster_IsUsedOnlyAfterItIsAccepted(t *testing.T) {
 	if err := suite.hub.Get(t.Context(), client.ObjectKey{Name: metav1.NamespaceSystem}, &system); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("both UIDs in the message", func(context.Context) error {
+	testenv.Eventually(f, "both UIDs in the message", func(context.Context) error {
 		message := f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable)
 		return contains(message, former, string(system.UID))
 	})
@@ -222,11 +223,9 @@ func TestReplacedCluster_IsUsedOnlyAfterItIsAccepted(t *testing.T) {
 		t.Errorf("the other cluster got %d children, error %v", len(children), err)
 	}
 
-	cr := f.get()
-	cr.Annotations = map[string]string{v1alpha1.AnnotationAcceptCluster: string(system.UID)}
-	if err := suite.hub.Update(t.Context(), cr); err != nil {
-		t.Fatal(err)
-	}
+	f.update(func(cr *v1alpha1.Cinder) {
+		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationAcceptCluster, string(system.UID))
+	})
 	message := f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)
 	if err := contains(message, "db"); err != nil {
 		t.Error(err)
@@ -253,7 +252,7 @@ func TestDeletion_WaitsForTheClusterOrTheAbandonAnnotation(t *testing.T) {
 	if err := suite.hub.Delete(t.Context(), cr); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("the condition to say that the deletion waits", func(context.Context) error {
+	testenv.Eventually(f, "the condition to say that the deletion waits", func(context.Context) error {
 		c := meta.FindStatusCondition(f.get().Status.Conditions, v1alpha1.ConditionSecretsReady)
 		return contains(c.Message, "deletion waits", v1alpha1.AnnotationAbandonChildren)
 	})

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func withKeystone(cr *v1alpha1.Cinder) {
@@ -55,7 +56,7 @@ func TestInvalidInputs_AreReportedAndRecoverByEvents(t *testing.T) {
 			func() { f.setSecret("bus", "transport_url", "rabbit://cinder:hunter$2@rabbit:5671/") }},
 	}
 	for _, step := range steps {
-		f.eventually(step.says, func(context.Context) error {
+		testenv.Eventually(f, step.says, func(context.Context) error {
 			message := f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, step.reason)
 			if err := contains(message, step.parts...); err != nil {
 				return err
@@ -189,7 +190,7 @@ func TestInvalidName_IsRefusedBeforeAnythingIsCreated(t *testing.T) {
 			cr := sampleCinder(f.ns, "")
 			cr.Name = name
 			f.create(suite.hub, cr)
-			f.eventually("the refusal", func(ctx context.Context) error {
+			testenv.Eventually(f, "the refusal", func(ctx context.Context) error {
 				if err := suite.hub.Get(ctx, client.ObjectKeyFromObject(cr), cr); err != nil {
 					return err
 				}
@@ -214,7 +215,7 @@ func TestPasswordRotation_RollsTheWorkloads(t *testing.T) {
 	var before appsv1.Deployment
 	f.awaitChild(&before, "cinder-scheduler")
 	f.setSecret("db", "password", "another")
-	f.eventually("another digest in the pod template", func(context.Context) error {
+	testenv.Eventually(f, "another digest in the pod template", func(context.Context) error {
 		var after appsv1.Deployment
 		f.awaitChild(&after, "cinder-scheduler")
 		if was, is := before.Spec.Template.Annotations[hash], after.Spec.Template.Annotations[hash]; was == "" || was == is {
@@ -236,7 +237,7 @@ func TestInvalidConfiguration_KeepsTheLastValidOne(t *testing.T) {
 	}
 	// The pass continued with the current configuration.
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.1-p2" })
-	f.eventually("a db-sync Job of the new image", func(context.Context) error {
+	testenv.Eventually(f, "a db-sync Job of the new image", func(context.Context) error {
 		var job batchv1.Job
 		f.awaitChild(&job, "cinder-db-sync")
 		return contains(job.Spec.Template.Spec.Containers[0].Image, "2026.1-p2")
@@ -254,7 +255,7 @@ func TestInvalidConfiguration_KeepsTheLastValidOne(t *testing.T) {
 // update changes the spec of the test's Cinder.
 func (f *fixture) update(change func(*v1alpha1.Cinder)) {
 	f.Helper()
-	f.eventually("update the Cinder", func(ctx context.Context) error {
+	testenv.Eventually(f, "update the Cinder", func(ctx context.Context) error {
 		cr := f.get()
 		change(cr)
 		return f.hub.Update(ctx, cr)

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // refuse makes the hub refuse writes to a resource in the test's namespace if the expression is
@@ -48,7 +49,7 @@ func (f *fixture) refuse(what string, rule admissionv1.RuleWithOperations, expre
 		}
 	}
 	f.Cleanup(end)
-	f.eventually("a refusal that says "+what, func(ctx context.Context) error {
+	testenv.Eventually(f, "a refusal that says "+what, func(ctx context.Context) error {
 		err := attempt(ctx)
 		if err == nil {
 			return errors.New("the write is admitted")

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 var (
@@ -49,7 +50,7 @@ func (f *fixture) labelJobs(value string) {
 // awaitJobGone waits until a Job is deleted or replaced.
 func (f *fixture) awaitJobGone(job *batchv1.Job) {
 	f.Helper()
-	f.eventually("the end of Job "+job.Name, func(ctx context.Context) error {
+	testenv.Eventually(f, "the end of Job "+job.Name, func(ctx context.Context) error {
 		var live batchv1.Job
 		if err := f.children.Get(ctx, client.ObjectKeyFromObject(job), &live); err != nil || live.UID != job.UID {
 			return client.IgnoreNotFound(err)

@@ -17,6 +17,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // withTimeToLive returns a Cinder with a volume type, on a cluster that gives each Job five seconds to live.
@@ -39,7 +40,7 @@ func withTimeToLive(t *testing.T, at ...admissionv1.OperationType) *fixture {
 
 func TestJobs_GetALongerLifeIfThePolicyAllowsIt(t *testing.T) {
 	f := withTimeToLive(t, admissionv1.Create)
-	f.eventually("a Job that stays", func(context.Context) error {
+	testenv.Eventually(f, "a Job that stays", func(context.Context) error {
 		job := &batchv1.Job{}
 		if f.awaitChild(job, syncJob); ptr.Deref(job.Spec.TTLSecondsAfterFinished, 0) != math.MaxInt32 {
 			return fmt.Errorf("its time to live is %d", ptr.Deref(job.Spec.TTLSecondsAfterFinished, 0))

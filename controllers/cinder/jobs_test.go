@@ -23,6 +23,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // lagging is the hub with a cache that still shows an old copy of a Job.
@@ -207,7 +208,7 @@ func TestEnsureJob_WaitsForAJobMissingFromTheCache(t *testing.T) {
 
 // letJobGo removes the finalizers of a Job. It also works after the test's context has ended.
 func (f *fixture) letJobGo(job *batchv1.Job) {
-	ctx, cancel := context.WithTimeout(context.Background(), waitFor)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
 	if err := suite.hub.Patch(ctx, job.DeepCopy(), patch); err != nil && !apierrors.IsNotFound(err) {

@@ -17,6 +17,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 var (
@@ -61,7 +62,7 @@ func (f *fixture) awaitObject(gvk schema.GroupVersionKind, name string) *unstruc
 // status sets the status of an object, as its own operator does.
 func (f *fixture) status(gvk schema.GroupVersionKind, name string, status fields) {
 	f.Helper()
-	f.eventually("the status of "+gvk.Kind+" "+name, func(ctx context.Context) error {
+	testenv.Eventually(f, "the status of "+gvk.Kind+" "+name, func(ctx context.Context) error {
 		u := f.objectOf(gvk, name)
 		if err := f.children.Get(ctx, client.ObjectKeyFromObject(u), u); err != nil {
 			return err
@@ -91,7 +92,7 @@ func (f *fixture) readySQL(kinds ...schema.GroupVersionKind) {
 // awaitSays waits for a condition whose message contains all parts.
 func (f *fixture) awaitSays(typ string, status metav1.ConditionStatus, reason string, parts ...string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%s=%s/%s to say %q", typ, status, reason, parts), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%s=%s/%s to say %q", typ, status, reason, parts), func(context.Context) error {
 		return contains(f.awaitCondition(typ, status, reason), parts...)
 	})
 }
@@ -99,7 +100,7 @@ func (f *fixture) awaitSays(typ string, status metav1.ConditionStatus, reason st
 // awaitField waits until a field of an object has the value; nil means that the field is not set.
 func (f *fixture) awaitField(gvk schema.GroupVersionKind, name string, want any, path ...string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%v of %s to be %v", path, gvk.Kind, want), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%v of %s to be %v", path, gvk.Kind, want), func(ctx context.Context) error {
 		u := f.objectOf(gvk, name)
 		if err := f.children.Get(ctx, client.ObjectKeyFromObject(u), u); err != nil {
 			return err
@@ -123,7 +124,7 @@ func (f *fixture) absent(obj client.Object, name string) {
 // release removes the finalizers of an object, as its operator or the garbage collector does.
 func (f *fixture) release(obj client.Object, name string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%T %s to be released", obj, name), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%T %s to be released", obj, name), func(ctx context.Context) error {
 		obj.SetNamespace(f.ns)
 		obj.SetName(name)
 		patch := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`))

@@ -22,6 +22,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // Nothing polls in this test. Each change by mariadb-operator must update the condition through its
@@ -210,7 +211,7 @@ func TestManagedDatabase_StuckDeletionEndsByAnnotation(t *testing.T) {
 // awaitGoneFromHub waits until a deleted Cinder has left the hub.
 func (f *fixture) awaitGoneFromHub(cr *v1alpha1.Cinder) {
 	f.Helper()
-	f.eventually("the Cinder to be gone", func(ctx context.Context) error {
+	testenv.Eventually(f, "the Cinder to be gone", func(ctx context.Context) error {
 		err := suite.hub.Get(ctx, client.ObjectKeyFromObject(cr), cr)
 		if err == nil {
 			err = fmt.Errorf("it has the finalizers %v", cr.Finalizers)
@@ -222,7 +223,7 @@ func (f *fixture) awaitGoneFromHub(cr *v1alpha1.Cinder) {
 // detachedRelease removes the finalizers of an object. It also works after the test's context has
 // ended.
 func (f *fixture) detachedRelease(gvk schema.GroupVersionKind) {
-	ctx, cancel := context.WithTimeout(context.Background(), waitFor)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 	patch := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`))
 	if err := f.children.Patch(ctx, f.objectOf(gvk, cinderName), patch); client.IgnoreNotFound(err) != nil {
@@ -270,7 +271,7 @@ func TestManagedDatabase_SwitchKeepsTheFormerDatabase(t *testing.T) {
 		t.Errorf("the services are on %s before its schema is migrated", got)
 	}
 	f.endNextJob("cinder-db-sync")
-	f.eventually("the new connection", func(context.Context) error {
+	testenv.Eventually(f, "the new connection", func(context.Context) error {
 		return contains(f.secretValue("cinder-db-connection", "connection"), "@mariadb-2.")
 	})
 	for _, gvk := range sqlKinds {
@@ -329,7 +330,7 @@ func TestManagedDatabase_IsKeptAfterASwitchToAHost(t *testing.T) {
 			leave(f)
 			// The order in which a deletion removes them.
 			for _, gvk := range []schema.GroupVersionKind{projection.MariaDBGrant, projection.MariaDBUser, projection.MariaDBDatabase} {
-				f.eventually("the "+gvk.Kind+" to be deleted", func(context.Context) error {
+				testenv.Eventually(f, "the "+gvk.Kind+" to be deleted", func(context.Context) error {
 					live := f.awaitObject(gvk, cinderName)
 					if policy, _, _ := unstructured.NestedString(live.Object, "spec", "cleanupPolicy"); live.GetDeletionTimestamp() != nil && policy != "Skip" {
 						t.Fatalf("the %s takes what it made with it: its policy is %q", gvk.Kind, policy)

@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // memcachedDefinition is a CRD with the fields of a Memcached that a Cinder reads.
@@ -41,7 +42,7 @@ func managedMemcached(cr *v1alpha1.Cinder) {
 // awaitEgress waits until the NetworkPolicy allows egress to a port.
 func (f *fixture) awaitEgress(port int) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("egress to port %d", port), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("egress to port %d", port), func(context.Context) error {
 		var policy networkingv1.NetworkPolicy
 		f.awaitChild(&policy, cinderName)
 		for _, rule := range policy.Spec.Egress {

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func managedBus(cr *v1alpha1.Cinder) {
@@ -107,10 +108,10 @@ func TestManagedRabbitMQ_IsUsedOnceAllObjectsExist(t *testing.T) {
 		const digest = "cinder.c5c3.io/transport-url-hash"
 		before := scheduler.Spec.Template.Annotations[digest]
 		f.setSecret(secret, "password", "rotated")
-		f.eventually("the rotated password", func(context.Context) error {
+		testenv.Eventually(f, "the rotated password", func(context.Context) error {
 			return contains(f.secretValue("cinder-transport-url", "transport_url"), url("rotated"))
 		})
-		f.eventually("the scheduler to roll", func(ctx context.Context) error {
+		testenv.Eventually(f, "the scheduler to roll", func(ctx context.Context) error {
 			f.awaitChild(&scheduler, "cinder-scheduler")
 			if scheduler.Spec.Template.Annotations[digest] == before {
 				return fmt.Errorf("its digest is still %s", before)
@@ -136,7 +137,7 @@ func TestManagedRabbitMQ_SwitchOfTLSIsHeld(t *testing.T) {
 	typ, waiting := v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForMessagingCredentials
 	host := "rabbit." + f.ns + ".svc"
 	awaitURL := func(password, port string) {
-		f.eventually("the transport URL", func(context.Context) error {
+		testenv.Eventually(f, "the transport URL", func(context.Context) error {
 			return contains(f.secretValue("cinder-transport-url", "transport_url"), "rabbit://u:"+password+"@"+host+":"+port+"/")
 		})
 	}
@@ -214,7 +215,7 @@ func TestSharedVirtualHost_IsReportedToEachCinder(t *testing.T) {
 
 			other.setSecret("bus", "transport_url", "rabbit://other:secret@rabbit.openstack.svc/"+other.ns+"-own")
 			for _, f := range []*fixture{one, other} {
-				f.eventually("the message to go", func(context.Context) error {
+				testenv.Eventually(f, "the message to go", func(context.Context) error {
 					message := f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionTrue, v1alpha1.ReasonSecretsAvailable)
 					if strings.Contains(message, "virtual host") {
 						return fmt.Errorf("it is %q", message)
@@ -242,7 +243,7 @@ func TestSharedVirtualHost_IsReportedToEachCinder(t *testing.T) {
 			other.setSecret("bus", "transport_url", "rabbit://other:secret@rabbit.openstack.svc/"+vhost)
 			one.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionTrue, v1alpha1.ReasonSecretsAvailable, "virtual host")
 			other.removeCinder()
-			one.eventually("the message to go", func(context.Context) error {
+			testenv.Eventually(one, "the message to go", func(context.Context) error {
 				message := one.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionTrue, v1alpha1.ReasonSecretsAvailable)
 				if strings.Contains(message, "virtual host") {
 					return fmt.Errorf("it is %q", message)

@@ -15,6 +15,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func retain(cr *v1alpha1.Cinder) {
@@ -24,7 +25,7 @@ func retain(cr *v1alpha1.Cinder) {
 // awaitCleanup waits until a held MariaDB object is being deleted, and returns its cleanup policy.
 func (f *fixture) awaitCleanup(gvk schema.GroupVersionKind) (policy string) {
 	f.Helper()
-	f.eventually("the "+gvk.Kind+" to be deleted", func(context.Context) error {
+	testenv.Eventually(f, "the "+gvk.Kind+" to be deleted", func(context.Context) error {
 		live := f.awaitObject(gvk, cinderName)
 		if live.GetDeletionTimestamp() == nil {
 			return errors.New("it is not")

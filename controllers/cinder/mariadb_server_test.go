@@ -18,12 +18,13 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // awaitConnection waits until the URL of the services contains a text.
 func (f *fixture) awaitConnection(part string) {
 	f.Helper()
-	f.eventually("the connection to contain "+part, func(context.Context) error {
+	testenv.Eventually(f, "the connection to contain "+part, func(context.Context) error {
 		return contains(f.secretValue("cinder-db-connection", "connection"), part)
 	})
 }
@@ -82,7 +83,7 @@ func TestMariaDB_InstalledCinderGoesOnWhileItIsNotReady(t *testing.T) {
 		awaitNew := func(annotation string) {
 			f.Helper()
 			was := scheduler.Spec.Template.Annotations[annotation]
-			f.eventually("a new "+annotation, func(context.Context) error {
+			testenv.Eventually(f, "a new "+annotation, func(context.Context) error {
 				if f.awaitChild(&scheduler, "cinder-scheduler"); scheduler.Spec.Template.Annotations[annotation] == was {
 					return fmt.Errorf("it is %q", was)
 				}
@@ -113,7 +114,7 @@ func TestMariaDB_InstalledCinderGoesOnWhileItIsNotReady(t *testing.T) {
 		// Another image needs a migration first.
 		image := scheduler.Spec.Template.Spec.Containers[0].Image
 		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.1-p1" })
-		f.eventually("a pass over the new image", func(context.Context) error {
+		testenv.Eventually(f, "a pass over the new image", func(context.Context) error {
 			if cr := f.get(); cr.Status.ObservedGeneration != cr.Generation {
 				return fmt.Errorf("the status is of generation %d", cr.Status.ObservedGeneration)
 			}
@@ -143,7 +144,7 @@ func TestMariaDB_TooFewConnectionsAreReported(t *testing.T) {
 	}
 	saysNothing := func() {
 		t.Helper()
-		f.eventually("the note to go", func(context.Context) error {
+		testenv.Eventually(f, "the note to go", func(context.Context) error {
 			if text := f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionTrue, v1alpha1.ReasonDatabaseSynced); strings.Contains(text, "connections") {
 				return fmt.Errorf("the message is %q", text)
 			}

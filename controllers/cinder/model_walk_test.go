@@ -69,7 +69,7 @@ func runPass(killed bool) func(w *world) (bool, error) {
 	}
 }
 
-func steps() []step {
+func walkSteps() []step {
 	return []step{
 		happens("register A", register(clusterA)),
 		happens("register B", register(clusterB)),
@@ -201,7 +201,7 @@ func TestDeletion_IsSafeInEveryOrderOfEvents(t *testing.T) {
 	for len(queue) > 0 {
 		w := queue[0]
 		queue = queue[1:]
-		for _, s := range steps() {
+		for _, s := range walkSteps() {
 			next := w
 			happened, err := s.do(&next)
 			if !happened {

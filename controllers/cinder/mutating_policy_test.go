@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // The mutations of a target. The first one leaves neither the registry nor the tag of an image.
@@ -60,7 +61,7 @@ func (f *fixture) mutate(rules []admissionv1.NamedRuleWithOperations, isMutated 
 	f.create(f.children, &admissionv1.MutatingAdmissionPolicyBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: f.ns}, Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{PolicyName: f.ns},
 	})
-	f.eventually("the policy to act", func(ctx context.Context) error {
+	testenv.Eventually(f, "the policy to act", func(ctx context.Context) error {
 		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "probe"}}
 		job.Spec.Template.Spec = corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "c", Image: oldImage}}}
 		if err := f.children.Create(ctx, job, client.DryRunAll); err != nil {

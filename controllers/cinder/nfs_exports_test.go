@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func (f *fixture) exporting(name, options string) {
@@ -50,7 +51,7 @@ func TestANodeMountsNothingButExports(t *testing.T) {
 	mounted(map[string]string{"server": f.nfsServer(), "share": "/shared", "mountOptions": "hard"})
 
 	// The mount command would read this server name as an option.
-	f.eventually("another server", func(ctx context.Context) error {
+	testenv.Eventually(f, "another server", func(ctx context.Context) error {
 		b := &v1alpha1.CinderBackend{}
 		if err := f.hub.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: "nfs-a"}, b); err != nil {
 			return err
@@ -116,7 +117,7 @@ func TestSharedExport_IsReportedUntilOneCinderLeaves(t *testing.T) {
 	other.edit(b, func() { b.Spec.NFS.Path = "/nfs-b" })
 	other.sayCredentials(b, &b.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired)
 	for _, f := range []*fixture{one, other} {
-		f.eventually("the warning ends", func(context.Context) error {
+		testenv.Eventually(f, "the warning ends", func(context.Context) error {
 			if status := f.get().Status; status.HasWarning(v1alpha1.EventSharedExport) {
 				return fmt.Errorf("the warnings are %v", status.Warnings)
 			}
@@ -128,7 +129,7 @@ func TestSharedExport_IsReportedUntilOneCinderLeaves(t *testing.T) {
 
 func (f *fixture) awaitSharedExportSeries(want int) {
 	f.Helper()
-	f.eventually("the series of a shared export", func(context.Context) error {
+	testenv.Eventually(f, "the series of a shared export", func(context.Context) error {
 		families, err := suite.metrics.Gather()
 		if err != nil {
 			return err

@@ -21,12 +21,13 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // losePods plays the Deployment controller: no pod is available.
 func (f *fixture) losePods(name string) {
 	f.Helper()
-	f.eventually("write the status of Deployment "+name, func(ctx context.Context) error {
+	testenv.Eventually(f, "write the status of Deployment "+name, func(ctx context.Context) error {
 		d := f.deployment(name)
 		d.Status.AvailableReplicas, d.Status.ReadyReplicas = 0, 0
 		return f.children.Status().Update(ctx, d)
@@ -65,7 +66,7 @@ func TestConditions_FollowTheWorkloadsWhereverThePassEnds(t *testing.T) {
 		f.awaitCondition(v1alpha1.ConditionCinderAPIReady, metav1.ConditionTrue, v1alpha1.ReasonAPIHealthy)
 		for _, w := range rollOrder {
 			// A pass may have read the first Deployments before their rollout, and the API after it.
-			f.eventually(w.condition, func(context.Context) error {
+			testenv.Eventually(f, w.condition, func(context.Context) error {
 				if conditions := f.get().Status.Conditions; !meta.IsStatusConditionTrue(conditions, w.condition) {
 					return errors.New(conditionsText(conditions))
 				}

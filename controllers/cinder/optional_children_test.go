@@ -23,6 +23,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func apiServersAt(cidrs string) func(*corev1.Secret) {
@@ -50,7 +51,7 @@ func (f *fixture) verticals() ([]string, error) {
 
 func (f *fixture) awaitVerticals(want ...string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("VerticalPodAutoscalers %v", want), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("VerticalPodAutoscalers %v", want), func(context.Context) error {
 		have, err := f.verticals()
 		if err == nil && !slices.Equal(have, want) {
 			err = fmt.Errorf("there are %v", have)
@@ -155,7 +156,7 @@ func (f *fixture) ingress() ([]string, error) {
 
 func (f *fixture) awaitIngress(want ...string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("ingress from %v", want), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("ingress from %v", want), func(context.Context) error {
 		have, err := f.ingress()
 		if err == nil && !slices.Equal(have, want) {
 			err = fmt.Errorf("it is from %v", have)
@@ -234,7 +235,7 @@ func TestHTTPRoute_IsPublishedAndWithdrawn(t *testing.T) {
 	var route gatewayv1.HTTPRoute
 	answer := func(parent string, generation int64, status metav1.ConditionStatus) {
 		t.Helper()
-		f.eventually("answer to the route", func(ctx context.Context) error {
+		testenv.Eventually(f, "answer to the route", func(ctx context.Context) error {
 			f.awaitChild(&route, "cinder")
 			route.Status.Parents = []gatewayv1.RouteParentStatus{{
 				ParentRef:      gatewayv1.ParentReference{Name: gatewayv1.ObjectName(parent), Namespace: ptr.To[gatewayv1.Namespace]("gateways")},
@@ -248,7 +249,7 @@ func TestHTTPRoute_IsPublishedAndWithdrawn(t *testing.T) {
 	}
 	f.awaitChild(&route, "cinder")
 	answer("gw", route.Generation, metav1.ConditionFalse)
-	f.eventually("the Gateway's refusal", func(context.Context) error {
+	testenv.Eventually(f, "the Gateway's refusal", func(context.Context) error {
 		return contains(f.awaitCondition(v1alpha1.ConditionHTTPRouteReady, metav1.ConditionFalse, v1alpha1.ReasonHTTPRouteNotAccepted), "ByTheTest")
 	})
 	answer("gw", route.Generation, metav1.ConditionTrue)

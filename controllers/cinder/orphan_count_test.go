@@ -14,6 +14,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const orphansMetric = "cinder_operator_orphaned_children"
@@ -40,7 +41,7 @@ func (f *fixture) orphans() (int, bool) {
 
 func (f *fixture) awaitOrphans(want int) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%d orphans", want), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%d orphans", want), func(context.Context) error {
 		if got, counted := f.orphans(); !counted || got != want {
 			return fmt.Errorf("%d, counted is %v", got, counted)
 		}
@@ -86,7 +87,7 @@ func TestOrphans_AreCountedOnConnectAndNeverDeleted(t *testing.T) {
 	if err := suite.hub.Delete(t.Context(), registration); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("no count of a cluster that is not registered", func(context.Context) error {
+	testenv.Eventually(f, "no count of a cluster that is not registered", func(context.Context) error {
 		if n, counted := f.orphans(); counted {
 			return fmt.Errorf("it is %d", n)
 		}

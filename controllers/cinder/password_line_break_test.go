@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestPassword_WithALineBreakIsUsedAndReported(t *testing.T) {
@@ -36,7 +37,7 @@ func TestPassword_WithALineBreakIsUsedAndReported(t *testing.T) {
 	f.setSecret("user", "pw", "hunter2")
 	f.setSecret("bus", "transport_url", "rabbit://cinder:hunter3@rabbit/"+f.ns)
 	f.awaitMessage(typ, "credentials and configuration are in place")
-	f.eventually("one warning for each password", func(context.Context) error {
+	testenv.Eventually(f, "one warning for each password", func(context.Context) error {
 		list := f.events("PasswordEndsWithLineBreak")
 		for _, e := range list {
 			if e.Type != corev1.EventTypeWarning || e.Series != nil || strings.Contains(e.Note, "hunter") {
@@ -54,7 +55,7 @@ func TestPassword_WarningEndsWithTheServiceUser(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
 	awaitWarning := func(want bool) {
-		f.eventually(fmt.Sprint("a warning: ", want), func(context.Context) error {
+		testenv.Eventually(f, fmt.Sprint("a warning: ", want), func(context.Context) error {
 			if status := f.get().Status; status.HasWarning(v1alpha1.EventPasswordEndsWithLineBreak) != want {
 				return fmt.Errorf("the warnings are %v", status.Warnings)
 			}

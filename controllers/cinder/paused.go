@@ -18,19 +18,17 @@ import (
 
 // checkCredentials runs the steps of the credentials for a paused Cinder. They write nothing then.
 // The later steps cannot run, because each depends on what the step before it wrote.
-func (r *Reconciler) checkCredentials(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (r *Reconciler) checkCredentials(ctx context.Context, p *pass.Pass, s *steps) (ctrl.Result, error) {
 	const typ = v1alpha1.ConditionSecretsReady
 	if p.HadReason(typ, v1alpha1.ReasonConfigError, v1alpha1.ReasonReconcileError) {
 		return ctrl.Result{}, nil // only the step Config can end these
 	}
-	for _, step := range r.steps.Sequential[:credentialSteps] {
+	for _, step := range r.table(s).Sequential[:credentialSteps] {
 		if res, err := step.Run(ctx, p); err != nil || !res.IsZero() {
 			return r.endPass(ctx, p, err)
 		}
 	}
-	if p.Facts.HeldBrokerChange != "" || !p.HadReason(typ, v1alpha1.ReasonSecretsAvailable) {
-		reportSecrets(p, "the credentials are in place")
-	}
+	s.credentials.ReportPaused(p)
 	return ctrl.Result{}, nil
 }
 

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // The test creates the pods and events that the cluster's controllers would create.
@@ -50,7 +51,7 @@ func TestConditions_ReportWhyPodsDoNotRun(t *testing.T) {
 	if err := f.children.Delete(t.Context(), &job, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("another Job", func(ctx context.Context) error {
+	testenv.Eventually(f, "another Job", func(ctx context.Context) error {
 		next := batchv1.Job{}
 		if err := f.children.Get(ctx, client.ObjectKeyFromObject(&job), &next); err != nil || next.UID != job.UID {
 			return err
@@ -98,7 +99,7 @@ func TestRollout_WithACrashingPodIsNotReady(t *testing.T) {
 
 func (f *fixture) awaitMessage(typ, want string) {
 	f.Helper()
-	f.eventually("the message of "+typ, func(context.Context) error {
+	testenv.Eventually(f, "the message of "+typ, func(context.Context) error {
 		c := meta.FindStatusCondition(f.get().Status.Conditions, typ)
 		if c == nil || c.Message != want {
 			return fmt.Errorf("it is %+v, want %q", c, want)

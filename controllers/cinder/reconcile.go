@@ -52,9 +52,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	status := pipeline.NewStatusWriter(cr, conditionsOf)
 	p := r.env.NewPass(cr, target)
 	p.Facts.PullPolicy = r.DefaultImagePullPolicy
+	s := r.newSteps()
 	var res ctrl.Result
 	if cr.DeletionTimestamp.IsZero() || cr.Paused() {
-		res, err = r.reconcileNormal(ctx, p, err)
+		res, err = r.reconcileNormal(ctx, p, s, err)
 	} else {
 		var released bool
 		if released, res, err = r.reconcileDelete(ctx, p, err); released {
@@ -62,15 +63,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 		}
 	}
 	res, err = r.observeAfter(ctx, p, res, err)
-	r.state.Update(ctx, p)
-	p.EndServe()
-	r.changes.Observe(ctx, p)
+	s.state.Update(ctx, p)
+	p.RestoreSpec()
+	r.applied.ReportBlocked(ctx, p)
 	return r.finish(ctx, p, status, res, err)
 }
 
 // reconcileNormal runs a pass over a Cinder that is paused or not being deleted. resolveErr is the
 // error of the registry, or nil.
-func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveErr error) (ctrl.Result, error) {
+func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, s *steps, resolveErr error) (ctrl.Result, error) {
 	isNew := len(ownFinalizers(p.Cinder)) == 0
 	if isNew && p.Cinder.Paused() {
 		return ctrl.Result{}, nil // it has no children
@@ -88,7 +89,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveE
 	}
 	p.Scope = scope
 	if p.Cinder.Paused() {
-		return r.checkCredentials(ctx, p)
+		return r.checkCredentials(ctx, p, s)
 	}
 	if isNew {
 		if errs := validation.IsDNS1035Label(p.Cinder.Name); len(errs) > 0 {
@@ -116,7 +117,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, resolveE
 	if err := p.Cinder.DecodeErrors.Spec(); err != nil {
 		return r.holdUndecodable(ctx, p, err)
 	}
-	return r.runSteps(ctx, p)
+	return r.runSteps(ctx, p, s)
 }
 
 // finish writes the status, and then records the events and metrics of the pass.
@@ -152,7 +153,7 @@ func (r *Reconciler) finish(ctx context.Context, p *pass.Pass, status *pipeline.
 		return ctrl.Result{}, errors.Join(err, writeErr)
 	}
 	p.FlushEvents(true)
-	r.conditions.observe(cr)
+	r.conditions.Observe(cr)
 	if pass.IsStale(err) {
 		pipeline.LogEarlyEnd(ctx, "", err.Error())
 		return ctrl.Result{RequeueAfter: r.Intervals.NextPass}, nil

@@ -21,6 +21,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestDBSync_FailureStopsThePassUntilTheJobIsDeleted(t *testing.T) {
@@ -57,7 +58,7 @@ func TestDBSync_FailureStopsThePassUntilTheJobIsDeleted(t *testing.T) {
 		}
 	}
 	f.removeCinder()
-	f.eventually("no series of the Cinder", func(context.Context) error {
+	testenv.Eventually(f, "no series of the Cinder", func(context.Context) error {
 		if got := f.counter("cinder_operator_db_sync_total", "result", "succeeded"); got != 0 {
 			return fmt.Errorf("db_sync_total is still %v", got)
 		}
@@ -67,7 +68,7 @@ func TestDBSync_FailureStopsThePassUntilTheJobIsDeleted(t *testing.T) {
 
 func (f *fixture) awaitNewJob(name string, former types.UID) {
 	f.Helper()
-	f.eventually("a new Job "+name, func(ctx context.Context) error {
+	testenv.Eventually(f, "a new Job "+name, func(ctx context.Context) error {
 		var job batchv1.Job
 		if err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: name}, &job); err != nil {
 			return err
@@ -172,7 +173,7 @@ func TestChildren_DriftIsRepairedAndForeignObjectsAreRefused(t *testing.T) {
 	if err := f.children.Delete(t.Context(), &scheduler); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("another scheduler Deployment", func(context.Context) error {
+	testenv.Eventually(f, "another scheduler Deployment", func(context.Context) error {
 		var d appsv1.Deployment
 		f.awaitChild(&d, "cinder-scheduler")
 		if d.UID == scheduler.UID || d.DeletionTimestamp != nil {
@@ -231,7 +232,7 @@ func (f *fixture) awaitCurrent(typ string) {
 // endNextJob ends a Job that is still running.
 func (f *fixture) endNextJob(name string) {
 	f.Helper()
-	f.eventually("a running Job "+name, func(context.Context) error {
+	testenv.Eventually(f, "a running Job "+name, func(context.Context) error {
 		var job batchv1.Job
 		f.awaitChild(&job, name)
 		if len(job.Status.Conditions) > 0 {
@@ -246,7 +247,7 @@ func (f *fixture) endNextJob(name string) {
 // collector runs here.
 func (f *fixture) awaitGone(obj client.Object, name string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%T %s to go", obj, name), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%T %s to go", obj, name), func(ctx context.Context) error {
 		err := f.children.Get(ctx, client.ObjectKey{Namespace: f.ns, Name: name}, obj)
 		if err == nil && obj.GetDeletionTimestamp() == nil {
 			return errors.New("it is still there")
@@ -257,7 +258,7 @@ func (f *fixture) awaitGone(obj client.Object, name string) {
 
 func (f *fixture) awaitNoRevision(prefix string) {
 	f.Helper()
-	f.eventually("no Secret "+prefix, func(ctx context.Context) error {
+	testenv.Eventually(f, "no Secret "+prefix, func(ctx context.Context) error {
 		var list corev1.SecretList
 		if err := f.children.List(ctx, &list, client.InNamespace(f.ns)); err != nil {
 			return err
@@ -275,7 +276,7 @@ func (f *fixture) awaitNoRevision(prefix string) {
 func (f *fixture) passes() {
 	f.Helper()
 	before := suite.health.begun(f.ns)
-	f.eventually("three more passes", func(context.Context) error {
+	testenv.Eventually(f, "three more passes", func(context.Context) error {
 		if more := suite.health.begun(f.ns) - before; more < 4 {
 			return fmt.Errorf("%d passes have begun", more)
 		}

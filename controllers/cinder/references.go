@@ -7,16 +7,16 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 )
 
 // References lists the kinds that a Cinder can name and whose status the controller watches. Pass
 // it to clusters.Options.References. An operator that serves one namespace does not read
 // cluster-scoped kinds.
 func References(namespace string) []schema.GroupVersionKind {
-	kinds := []schema.GroupVersionKind{pass.MariaDBKind, pass.MemcachedKind, pass.RabbitMQKind, pass.ExternalSecretKind, pass.SecretStoreKind}
+	kinds := []schema.GroupVersionKind{inputs.MariaDBKind, inputs.MemcachedKind, inputs.RabbitMQKind, inputs.ExternalSecretKind, inputs.SecretStoreKind}
 	if namespace == "" {
-		kinds = append(kinds, pass.ClusterSecretStoreKind)
+		kinds = append(kinds, inputs.ClusterSecretStoreKind)
 	}
 	return kinds
 }
@@ -25,20 +25,20 @@ func References(namespace string) []schema.GroupVersionKind {
 func refersTo(cr *v1alpha1.Cinder, gvk schema.GroupVersionKind, name string) bool {
 	spec := &cr.Spec
 	switch gvk {
-	case pass.MariaDBKind:
+	case inputs.MariaDBKind:
 		return spec.Database.ClusterRef != nil && spec.Database.ClusterRef.Name == name
-	case pass.MemcachedKind:
+	case inputs.MemcachedKind:
 		return spec.Cache.ClusterRef != nil && spec.Cache.ClusterRef.Name == name
-	case pass.RabbitMQKind:
+	case inputs.RabbitMQKind:
 		return spec.Messaging.ClusterRef != nil && spec.Messaging.ClusterRef.Name == name
-	case pass.ExternalSecretKind:
+	case inputs.ExternalSecretKind:
 		for _, secret := range secretsOfCinder(cr) {
 			if secret == name {
 				return true
 			}
 		}
 		return false
-	case pass.SecretStoreKind, pass.ClusterSecretStoreKind:
+	case inputs.SecretStoreKind, inputs.ClusterSecretStoreKind:
 		store, _ := spec.EffectiveSecretStore()
 		return string(store.Kind) == gvk.Kind && store.Name == name
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const releaseRecord = "cinder-release-state"
@@ -48,7 +49,7 @@ func (f *fixture) deleteChild(obj client.Object, name string) {
 func (f *fixture) restoreStatus(status v1alpha1.CinderStatus) {
 	f.Helper()
 	f.pause()
-	f.eventually("write the status", func(ctx context.Context) error {
+	testenv.Eventually(f, "write the status", func(ctx context.Context) error {
 		cr := f.get()
 		status.DeepCopyInto(&cr.Status)
 		return f.hub.Status().Update(ctx, cr)
@@ -174,7 +175,7 @@ func TestReleaseRecord_IsRepairedAndPrecedesAnUpgrade(t *testing.T) {
 	if err := damage(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("the repair of the record", func(context.Context) error {
+	testenv.Eventually(f, "the repair of the record", func(context.Context) error {
 		if f.awaitChild(&record, releaseRecord); record.Data["state.json"] != want {
 			return fmt.Errorf("it has %v", record.Data)
 		}

@@ -19,6 +19,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const firstVolume, secondVolume, secondBackup = "cinder-volume-ceph", "cinder-volume2-ceph", "cinder-backup2"
@@ -55,7 +56,7 @@ func withReplicas(t *testing.T) (*fixture, *v1alpha1.CinderBackend) {
 func (f *fixture) endPods(names ...string) {
 	f.Helper()
 	for _, name := range names {
-		f.eventually("the deletion of "+name, func(ctx context.Context) error {
+		testenv.Eventually(f, "the deletion of "+name, func(ctx context.Context) error {
 			d := f.deployment(name)
 			if d.DeletionTimestamp.IsZero() {
 				return errors.New("it has not begun")
@@ -68,7 +69,7 @@ func (f *fixture) endPods(names ...string) {
 
 func (f *fixture) awaitGeneration(name string, want int64) {
 	f.Helper()
-	f.eventually("a change of "+name, func(context.Context) error {
+	testenv.Eventually(f, "a change of "+name, func(context.Context) error {
 		if got := f.generations()[name]; got != want {
 			return fmt.Errorf("its generation is %d, want %d", got, want)
 		}

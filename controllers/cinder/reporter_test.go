@@ -22,6 +22,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/report"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // report plays the reporter of an installed Cinder, because no pod runs here. All services are up.
@@ -55,7 +56,7 @@ func tooOld(r *report.Report) { r.Services.AgeSeconds = new(1000.0) }
 
 func (f *fixture) awaitServices(want string) {
 	f.Helper()
-	f.eventually("status.services", func(context.Context) error {
+	testenv.Eventually(f, "status.services", func(context.Context) error {
 		got := ""
 		for _, s := range f.get().Status.Services {
 			if got += string(s.State) + " "; s.Capacity != nil {
@@ -111,7 +112,7 @@ func TestReporter_ShowsAMissingGuardOutsideReady(t *testing.T) {
 	f.awaitServices("Up Up (100Gi 40) Up")
 	await := func(want []v1alpha1.CorrectionsStatus) {
 		t.Helper()
-		f.eventually("status.corrections", func(context.Context) error {
+		testenv.Eventually(f, "status.corrections", func(context.Context) error {
 			if got := f.get().Status.Corrections; !reflect.DeepEqual(got, want) {
 				return fmt.Errorf("got %+v, want %+v", got, want)
 			}
@@ -176,7 +177,7 @@ func TestUpgrade_WaitsForStaleServices(t *testing.T) {
 		"until they are gone": func(f *fixture) { f.report() },
 		"until the annotation is set, also without a report": func(f *fixture) {
 			f.report(tooOld)
-			f.eventually("the hold without a report", func(context.Context) error {
+			testenv.Eventually(f, "the hold without a report", func(context.Context) error {
 				return contains(f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonStaleServices), "no report")
 			})
 			f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: new(false)} })
@@ -204,7 +205,7 @@ func TestUpgrade_WaitsForStaleServices(t *testing.T) {
 			var before, after appsv1.Deployment
 			f.awaitChild(&before, cinderName)
 			(&storage{fixture: f}).setKey("db", "password", "rotated")
-			f.eventually("the new password in the pods", func(context.Context) error {
+			testenv.Eventually(f, "the new password in the pods", func(context.Context) error {
 				if f.awaitChild(&after, cinderName); after.Generation == before.Generation {
 					return errors.New("the Deployment is unchanged")
 				}
@@ -227,7 +228,7 @@ func TestReporter_KnowsTheBackendsBeforeTheirStepHasRun(t *testing.T) {
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.2" })
 	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonImageReleaseMismatch)
 	// A rebuilt hub has no status, and here each pass ends before the step VolumeServices.
-	f.eventually("an empty status", func(ctx context.Context) error {
+	testenv.Eventually(f, "an empty status", func(ctx context.Context) error {
 		cr := f.get()
 		cr.Status = v1alpha1.CinderStatus{}
 		return f.hub.Status().Update(ctx, cr)

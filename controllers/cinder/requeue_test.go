@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // apart has a different interval for each wait, so that the interval identifies the wait.
@@ -31,7 +32,7 @@ func (f *fixture) comesBack(what string, want time.Duration, change ...func(*v1a
 	f.Helper()
 	deps := suite.deps
 	deps.Intervals = apart
-	f.eventually(fmt.Sprintf("a pass that comes back after %s for %s", want, what), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("a pass that comes back after %s for %s", want, what), func(ctx context.Context) error {
 		cr := f.get()
 		for _, c := range change {
 			c(cr)

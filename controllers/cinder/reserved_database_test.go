@@ -14,6 +14,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // mariadb-operator would set the password of root to that of the Cinder, and delete the system
@@ -39,7 +40,7 @@ func TestACinderTakesNothingOfTheServersOwn(t *testing.T) {
 					f.Error(err)
 				}
 			})
-			f.eventually("the Cinder to be refused", func(ctx context.Context) error {
+			testenv.Eventually(f, "the Cinder to be refused", func(ctx context.Context) error {
 				if err := f.hub.Get(ctx, client.ObjectKeyFromObject(cr), cr); err != nil {
 					return err
 				}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 var s3Restarts = []restart{
@@ -35,7 +36,7 @@ func TestRestarts_OfObjectStorage(t *testing.T) {
 	days := int32(100)
 	// settle waits until the backup service has a new template, and then for one more complete pass.
 	settle := func(done func(template string) bool) {
-		s.eventually("a new template of the backup service", func(context.Context) error {
+		testenv.Eventually(s, "a new template of the backup service", func(context.Context) error {
 			if !done(s.templates()["cinder-backup"]) {
 				return errors.New("it has another one")
 			}

@@ -29,6 +29,7 @@ import (
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // restart is a row of the table of restarts: a change and the processes that it restarts.
@@ -277,7 +278,7 @@ func (s *storage) check(rows []restart, volumes func(restart) []string) {
 		if line.restarts == "" {
 			s.passes()
 		} else {
-			s.eventually("a restart for "+line.field, func(context.Context) error {
+			testenv.Eventually(s, "a restart for "+line.field, func(context.Context) error {
 				if reflect.DeepEqual(before, s.templates()) {
 					return fmt.Errorf("nothing is restarted")
 				}
@@ -313,7 +314,7 @@ func withStorage(t *testing.T) *storage {
 		c.Spec.Database.TLS = &v1alpha1.DatabaseTLSSpec{Mode: "verify-ca", CABundleSecretRef: &v1alpha1.SecretRefSpec{Name: "ca"}}
 	})
 	s.nfs, s.rbd, s.target = s.backend("nfs-a"), s.rbdBackend("rbd-a", "cinder", "ceph"), s.backupBackend("nfs-b")
-	s.eventually("the backup service mounts what the backends need", func(context.Context) error {
+	testenv.Eventually(s, "the backup service mounts what the backends need", func(context.Context) error {
 		s.endJobs()
 		files, err := s.cephFiles("cinder-backup")
 		if err == nil && len(files) != 1 {
@@ -330,7 +331,7 @@ func (s *storage) changeAndWait(change func(*v1alpha1.Cinder)) {
 	s.Helper()
 	cr := s.get()
 	s.edit(cr, func() { change(cr) })
-	s.eventually("a whole pass", func(context.Context) error {
+	testenv.Eventually(s, "a whole pass", func(context.Context) error {
 		s.endJobs()
 		now := s.get()
 		c := meta.FindStatusCondition(now.Status.Conditions, v1alpha1.ConditionDeploymentReady)

@@ -14,6 +14,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // installPublished installs a Cinder with spec.gateway, until its route exists.
@@ -29,7 +30,7 @@ func (f *fixture) installPublished() {
 // playGateway waits until the route has a timeout or has none, and writes these conditions.
 func (f *fixture) playGateway(withTimeout bool, conditions ...metav1.Condition) {
 	f.Helper()
-	f.eventually("answer to the route", func(ctx context.Context) error {
+	testenv.Eventually(f, "answer to the route", func(ctx context.Context) error {
 		var route gatewayv1.HTTPRoute
 		f.awaitChild(&route, cinderName)
 		if (route.Spec.Rules[0].Timeouts != nil) != withTimeout {

@@ -13,6 +13,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
@@ -23,11 +24,11 @@ type outcome struct {
 }
 
 // runSteps protects the data and the nodes first, because that waits for no decision.
-func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass, s *steps) (ctrl.Result, error) {
 	database.Retain(ctx, p)
 	withdrawErr := backends.WithdrawHostAccess(ctx, p)
 	out := &outcome{}
-	r.runPlan(ctx, p, out)
+	r.runPlan(ctx, p, s, out)
 	r.failed(ctx, p, out, v1alpha1.ConditionBackendsReady, withdrawErr)
 	if out.err != nil {
 		return ctrl.Result{}, out.err
@@ -39,12 +40,12 @@ func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass) (ctrl.Result, e
 }
 
 // runPlan reads, decides, stores, applies and reports.
-func (r *Reconciler) runPlan(ctx context.Context, p *pass.Pass, out *outcome) {
+func (r *Reconciler) runPlan(ctx context.Context, p *pass.Pass, s *steps, out *outcome) {
 	release, err := database.LoadRelease(ctx, p)
 	if r.failed(ctx, p, out, v1alpha1.ConditionDatabaseReady, err) {
 		return
 	}
-	run, err := r.changes.Read(ctx, p)
+	run, err := r.applied.Read(ctx, p)
 	if r.failed(ctx, p, out, v1alpha1.ConditionUpToDate, err) {
 		return
 	}
@@ -52,8 +53,8 @@ func (r *Reconciler) runPlan(ctx context.Context, p *pass.Pass, out *outcome) {
 	if r.failed(ctx, p, out, v1alpha1.ConditionUpToDate, run.Store(ctx)) {
 		return
 	}
-	if run.Serve() {
-		out.res, out.err = r.steps.Run(ctx, p)
+	if run.UseSpecs() {
+		out.res, out.err = r.table(s).Run(ctx, p)
 	}
 	r.failed(ctx, p, out, v1alpha1.ConditionUpToDate, run.Report(ctx))
 	r.failed(ctx, p, out, v1alpha1.ConditionDatabaseReady, release.Store(ctx, p))
@@ -72,4 +73,36 @@ func (r *Reconciler) failed(ctx context.Context, p *pass.Pass, out *outcome, con
 	p.SetUnknown(condition, v1alpha1.ReasonReconcileError, err.Error())
 	out.err = errors.Join(out.err, err)
 	return true
+}
+
+// observeAfter ends a pass with the observers. res and err are the outcome of the pass so far.
+func (r *Reconciler) observeAfter(ctx context.Context, p *pass.Pass, res ctrl.Result, err error) (ctrl.Result, error) {
+	if p.Scope == nil {
+		// The cluster is unavailable, so the state of the children is unknown.
+		return res, err
+	}
+	observeErr := readiness.Observe(ctx, p, r.observers())
+	if observeErr == nil {
+		return res, err
+	}
+	if pass.EndsPass(observeErr) && (err != nil || !res.IsZero()) {
+		// Another pass follows, and reports the cluster if it is still unavailable.
+		return res, err
+	}
+	if retry, handled := r.handleStepError(p, "", observeErr); handled {
+		return retry, nil
+	}
+	return ctrl.Result{}, errors.Join(err, observeErr)
+}
+
+// holdUndecodable replaces the steps for a Cinder whose spec lacks a value that could not be decoded. The steps
+// would apply the default instead. Only the protection of the database and of the nodes goes on.
+func (r *Reconciler) holdUndecodable(ctx context.Context, p *pass.Pass, why error) (ctrl.Result, error) {
+	pipeline.LogEarlyEnd(ctx, "", why.Error())
+	p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "the operator cannot read the spec, and leaves the services as they are: %v", why)
+	database.Retain(ctx, p)
+	if err := backends.WithdrawHostAccess(ctx, p); err != nil {
+		return r.endPass(ctx, p, err)
+	}
+	return ctrl.Result{RequeueAfter: r.Intervals.Resync}, nil
 }

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const syncJob = "cinder-db-sync"
@@ -191,7 +192,7 @@ func TestDBSync_OfAnEarlierOperatorIsNotRepeated(t *testing.T) {
 	if err := f.hub.Status().Patch(t.Context(), f.get(), forget); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("the schema to be remembered", func(context.Context) error {
+	testenv.Eventually(f, "the schema to be remembered", func(context.Context) error {
 		cr := f.get()
 		if c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionDatabaseReady); c == nil || c.Status != metav1.ConditionTrue {
 			t.Fatalf("conditions are %s", conditionsText(cr.Status.Conditions))

@@ -19,6 +19,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const typesJob = "cinder-volume-types"
@@ -97,7 +98,7 @@ func TestDefaultVolumeType_ChangesOnlyWhenTheTypeExists(t *testing.T) {
 	}
 	f.another(job)
 	f.endTypesJob("second")
-	f.eventually("the next default", hasDefault("next"))
+	testenv.Eventually(f, "the next default", hasDefault("next"))
 }
 
 func TestVolumeTypes_WaitForTheWindowButNotForARepair(t *testing.T) {
@@ -152,10 +153,10 @@ func TestVolumeTypes_ShowAWarningUntilALaterJobHasNone(t *testing.T) {
 	f.pod("pod-of-"+string(job.UID), job.UID, corev1.PodSucceeded, `[{"value":"first","warning":"add a project"}]`)
 	job = f.endJobAt(typesJob, true, metav1.NewTime(time.Now().Add(-2*time.Hour)))
 	f.another(job)
-	f.eventually("the warning", hasMessage("add a project"))
+	testenv.Eventually(f, "the warning", hasMessage("add a project"))
 	f.awaitCondition(v1alpha1.ConditionVolumeTypesReady, metav1.ConditionTrue, v1alpha1.ReasonSetupComplete)
 	f.endTypesJob("first")
-	f.eventually("no warning", hasMessage(""))
+	testenv.Eventually(f, "no warning", hasMessage(""))
 }
 
 func TestVolumeTypes_ARefusalLetsTheServicesStart(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // Two Cinders on one database are a mistake. A user may correct it by deleting one of them. The
@@ -29,7 +30,7 @@ func TestSharedDatabase_IsKeptWhenOneCinderIsDeleted(t *testing.T) {
 					f.Error(err)
 				}
 			})
-			f.eventually("the other Cinder to use the database", func(ctx context.Context) error {
+			testenv.Eventually(f, "the other Cinder to use the database", func(ctx context.Context) error {
 				if err := f.hub.Get(ctx, client.ObjectKeyFromObject(other), other); err != nil {
 					return err
 				}
@@ -63,7 +64,7 @@ func TestSharedDatabase_IsKeptWhenOneCinderIsDeleted(t *testing.T) {
 			if err := f.hub.Delete(t.Context(), cr); err != nil {
 				t.Fatal(err)
 			}
-			f.eventually("the Database to be deleted", func(context.Context) error {
+			testenv.Eventually(f, "the Database to be deleted", func(context.Context) error {
 				live := f.awaitObject(projection.MariaDBDatabase, cinderName)
 				if live.GetDeletionTimestamp() == nil {
 					return errors.New("it is not")

@@ -19,6 +19,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // state returns the state metrics of the test's Cinder, backends and cluster.
@@ -58,7 +59,7 @@ func TestStateMetrics_ReportReasonAndTimeUntilTheObjectIsGone(t *testing.T) {
 	f.deleteInUse(b)
 	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable)
 
-	f.eventually("the series say what the statuses say", func(ctx context.Context) error {
+	testenv.Eventually(f, "the series say what the statuses say", func(ctx context.Context) error {
 		cr, tc := f.get(), &v1alpha1.TargetCluster{}
 		if err := suite.hub.Get(ctx, client.ObjectKey{Namespace: clustersNamespace, Name: f.target}, tc); err != nil {
 			return err
@@ -95,7 +96,7 @@ func TestStateMetrics_ReportReasonAndTimeUntilTheObjectIsGone(t *testing.T) {
 	if err := suite.hub.Delete(t.Context(), registration); err != nil {
 		t.Fatal(err)
 	}
-	f.eventually("no series of what is gone", func(context.Context) error {
+	testenv.Eventually(f, "no series of what is gone", func(context.Context) error {
 		if left := f.state(); len(left) > 0 {
 			return errors.New(strings.Join(left, "\n"))
 		}
@@ -108,7 +109,7 @@ func TestStateMetrics_AreAbsentForAReadyCinder(t *testing.T) {
 	f := onHub(t)
 	f.report()
 	f.install()
-	f.eventually("no series", func(context.Context) error {
+	testenv.Eventually(f, "no series", func(context.Context) error {
 		if left := f.state(); len(left) > 0 {
 			return errors.New(strings.Join(left, "\n"))
 		}

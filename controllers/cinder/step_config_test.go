@@ -17,6 +17,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/scripts"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // mountedConfig returns the ConfigMap that the migration Job mounts.
@@ -39,7 +40,7 @@ func (f *fixture) mountedConfig(ctx context.Context) (map[string]string, error) 
 // awaitConfig waits until a mounted file contains all parts, and returns the file.
 func (f *fixture) awaitConfig(file string, parts ...string) (text string) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("%s with %q", file, parts), func(ctx context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("%s with %q", file, parts), func(ctx context.Context) error {
 		data, err := f.mountedConfig(ctx)
 		if err != nil {
 			return err
@@ -117,7 +118,7 @@ func TestConfig_OverriddenOptionsAreReportedOncePerChange(t *testing.T) {
 		}
 		return n, nil
 	}
-	f.eventually("two events", func(ctx context.Context) error {
+	testenv.Eventually(f, "two events", func(ctx context.Context) error {
 		if n, err := given(ctx); err != nil || n < 2 {
 			return fmt.Errorf("%d events, error %w", n, err)
 		}

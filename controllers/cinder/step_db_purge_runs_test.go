@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // purge creates a finished run of the CronJob.
@@ -66,7 +67,7 @@ func TestDBPurge_OlderRunIsNotReportedAgain(t *testing.T) {
 
 	// Later runs are reported again.
 	f.purge("purge-3", false, first.Add(2*time.Minute))
-	f.eventually("the third run to be counted", func(context.Context) error {
+	testenv.Eventually(f, "the third run to be counted", func(context.Context) error {
 		if got := f.counter(series, "result", "failed"); got != 2 {
 			return fmt.Errorf("%v failed runs are counted, want two", got)
 		}

@@ -17,6 +17,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func published(cr *v1alpha1.Cinder) {
@@ -27,7 +28,7 @@ func published(cr *v1alpha1.Cinder) {
 // notPublished waits until a condition reports why the API is not published.
 func (f *fixture) notPublished() {
 	f.Helper()
-	f.eventually("the API is not published", func(context.Context) error {
+	testenv.Eventually(f, "the API is not published", func(context.Context) error {
 		return contains(f.awaitCondition(v1alpha1.ConditionHTTPRouteReady, metav1.ConditionFalse, v1alpha1.ReasonHTTPRouteNotAccepted), "until the rollout of the API is complete")
 	})
 	f.noChild(&gatewayv1.HTTPRoute{}, cinderName)
@@ -92,7 +93,7 @@ func TestAPI_KeepsAuthenticationUntilTheRouteIsGone(t *testing.T) {
 		t.Error("the API runs without authentication while the route is there")
 	}
 	allow()
-	f.eventually("an API that asks nobody", func(ctx context.Context) error {
+	testenv.Eventually(f, "an API that asks nobody", func(ctx context.Context) error {
 		f.awaitChild(&api, cinderName)
 		if workload.AsksKeystone(api.Spec.Template) {
 			return errors.New("it still asks Keystone")

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const noWorkloadWithoutPolicy = "no workload until the NetworkPolicy exists"
@@ -73,7 +74,7 @@ func TestNetworkPolicy_InvalidPolicyOfARunningCinder(t *testing.T) {
 	f.awaitChild(&before, cinderName)
 	f.update(withRefusedPolicy)
 	f.runPass(2)
-	f.eventually("the refusal", func(context.Context) error {
+	testenv.Eventually(f, "the refusal", func(context.Context) error {
 		message := f.awaitCondition(v1alpha1.ConditionNetworkPolicyReady, metav1.ConditionUnknown, v1alpha1.ReasonReconcileError)
 		if contains(message, noWorkloadWithoutPolicy) == nil {
 			return fmt.Errorf("the message is %q", message)

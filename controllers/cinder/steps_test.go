@@ -16,7 +16,7 @@ import (
 func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 	t.Parallel()
 	r := &Reconciler{}
-	e := r.newEngine(nil)
+	e := r.table(r.newSteps())
 	type row struct{ name, condition string }
 	rows := func(steps []pipeline.Step[*pass.Pass]) (out []row) {
 		for _, s := range steps {

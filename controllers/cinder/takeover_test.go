@@ -18,13 +18,14 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // awaitCheck waits until the db-sync Job looks for the heartbeats of all hosts but the given ones. The
 // text "none" stands for a Job without that check.
 func (f *fixture) awaitCheck(ownHosts string) {
 	f.Helper()
-	f.eventually("the check of the db-sync Job", func(context.Context) error {
+	testenv.Eventually(f, "the check of the db-sync Job", func(context.Context) error {
 		var job batchv1.Job
 		f.awaitChild(&job, "cinder-db-sync")
 		got := "none"

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // hold deletes a Deployment that has a foreign finalizer. The returned function removes the
@@ -28,12 +29,12 @@ func (f *fixture) hold(name string) func() {
 		d.Finalizers = finalizers
 		return f.children.Update(ctx, &d)
 	}
-	f.eventually("hold Deployment "+name, func(ctx context.Context) error { return finalize(ctx, []string{"example.org/held"}) })
+	testenv.Eventually(f, "hold Deployment "+name, func(ctx context.Context) error { return finalize(ctx, []string{"example.org/held"}) })
 	if err := f.children.Delete(f.Context(), &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}); err != nil {
 		f.Fatal(err)
 	}
 	return func() {
-		f.eventually("let Deployment "+name+" go", func(ctx context.Context) error { return finalize(ctx, nil) })
+		testenv.Eventually(f, "let Deployment "+name+" go", func(ctx context.Context) error { return finalize(ctx, nil) })
 	}
 }
 
@@ -43,7 +44,7 @@ func (f *fixture) scaleAPI(replicas int32) {
 	f.update(func(cr *v1alpha1.Cinder) {
 		cr.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To(replicas)}}
 	})
-	f.eventually("the API to be scaled", func(context.Context) error {
+	testenv.Eventually(f, "the API to be scaled", func(context.Context) error {
 		if got := *f.deployment(cinderName).Spec.Replicas; got != replicas {
 			return fmt.Errorf("it has %d replicas", got)
 		}

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 var phases = []v1alpha1.UpgradePhase{
@@ -179,7 +180,7 @@ func TestUpgrade_RefusesToSkipAReleaseOrGoBack(t *testing.T) {
 		f.awaitOneEvent(c.reason, corev1.EventTypeWarning)
 		// Repeated passes update only the condition and send no new event.
 		f.update(func(cr *v1alpha1.Cinder) { cr.Annotations = map[string]string{"test/again": c.reason} })
-		f.eventually("a pass over the annotated Cinder", func(context.Context) error {
+		testenv.Eventually(f, "a pass over the annotated Cinder", func(context.Context) error {
 			if cr := f.get(); cr.Status.ObservedGeneration != cr.Generation || cr.Status.UpgradePhase != "" {
 				return fmt.Errorf("status is %+v", cr.Status)
 			}
@@ -201,7 +202,7 @@ func TestUpgrade_RefusesToSkipAReleaseOrGoBack(t *testing.T) {
 // restored backup may have done.
 func (f *fixture) setInstalled(release string) {
 	f.Helper()
-	f.eventually("write the installed release", func(ctx context.Context) error {
+	testenv.Eventually(f, "write the installed release", func(ctx context.Context) error {
 		cr := f.get()
 		cr.Status.InstalledRelease = release
 		return suite.hub.Status().Update(ctx, cr)
@@ -232,7 +233,7 @@ func TestUpgrade_MigrationWaitsForImageAndConfiguration(t *testing.T) {
 	} {
 		f.update(func(cr *v1alpha1.Cinder) { change(&cr.Spec.Image) })
 		want := f.get().Spec.Image.Reference()
-		f.eventually("a migration with "+want, func(context.Context) error {
+		testenv.Eventually(f, "a migration with "+want, func(context.Context) error {
 			var job batchv1.Job
 			f.awaitChild(&job, "cinder-db-sync")
 			if got := job.Spec.Template.Spec.Containers[0].Image; got != want {

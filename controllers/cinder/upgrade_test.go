@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
@@ -66,7 +67,7 @@ func (f *fixture) toPhase(phase v1alpha1.UpgradePhase) {
 
 func (f *fixture) awaitPhase(phase v1alpha1.UpgradePhase) {
 	f.Helper()
-	f.eventually(fmt.Sprintf("upgrade phase %q", phase), func(context.Context) error {
+	testenv.Eventually(f, fmt.Sprintf("upgrade phase %q", phase), func(context.Context) error {
 		if cr := f.get(); cr.Status.UpgradePhase != phase {
 			return fmt.Errorf("the phase is %q: %s", cr.Status.UpgradePhase, conditionsText(cr.Status.Conditions))
 		}
@@ -90,7 +91,7 @@ func (f *fixture) imageOf(name string) string {
 
 func (f *fixture) awaitImage(name, image string) {
 	f.Helper()
-	f.eventually(name+" on "+image, func(context.Context) error {
+	testenv.Eventually(f, name+" on "+image, func(context.Context) error {
 		if got := f.imageOf(name); got != image {
 			return fmt.Errorf("it is on %s", got)
 		}
@@ -102,7 +103,7 @@ func (f *fixture) awaitImage(name, image string) {
 // earlier template remain.
 func (f *fixture) setRollout(name string, former int32) {
 	f.Helper()
-	f.eventually("write the status of Deployment "+name, func(ctx context.Context) error {
+	testenv.Eventually(f, "write the status of Deployment "+name, func(ctx context.Context) error {
 		d := f.deployment(name)
 		n := *d.Spec.Replicas
 		d.Status = appsv1.DeploymentStatus{
@@ -246,7 +247,7 @@ func (f *fixture) holdEachWorkload() {
 		f.awaitImage(w.name, newImage)
 		f.awaitCondition(w.condition, metav1.ConditionFalse, w.waiting)
 		f.setRollout(w.name, 1)
-		f.eventually(w.name+" to be held", func(context.Context) error {
+		testenv.Eventually(f, w.name+" to be held", func(context.Context) error {
 			return contains(f.awaitCondition(w.condition, metav1.ConditionFalse, w.waiting), w.name+" still has pods of an earlier template")
 		})
 		f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonUpgradeRollingUpdate)

@@ -28,6 +28,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const brokerSecret = "rabbit-default-user"
@@ -207,7 +208,7 @@ func (s *watchFixture) store() *v1alpha1.SecretStoreRefSpec {
 // answerRoute plays the controller of the Gateway.
 func (s *watchFixture) answerRoute(status metav1.ConditionStatus) {
 	s.Helper()
-	s.eventually("answer to the route", func(ctx context.Context) error {
+	testenv.Eventually(s, "answer to the route", func(ctx context.Context) error {
 		var route gatewayv1.HTTPRoute
 		if err := s.children.Get(ctx, client.ObjectKey{Namespace: s.ns, Name: cinderName}, &route); err != nil {
 			return err
@@ -248,7 +249,7 @@ func (s *watchFixture) passes() uint64 {
 func (s *watchFixture) rest() {
 	s.Helper()
 	last, since := s.passes(), time.Now()
-	s.eventually("the Cinder to rest", func(context.Context) error {
+	testenv.Eventually(s, "the Cinder to rest", func(context.Context) error {
 		if now := s.passes(); now != last {
 			last, since = now, time.Now()
 		}
@@ -262,7 +263,7 @@ func (s *watchFixture) rest() {
 // credentials updates the condition that the controller of a satellite sets for its key.
 func (s *watchFixture) credentials(obj client.Object, conds *[]metav1.Condition, status metav1.ConditionStatus, reason string) {
 	s.Helper()
-	s.eventually("say the credentials of "+obj.GetName(), func(ctx context.Context) error {
+	testenv.Eventually(s, "say the credentials of "+obj.GetName(), func(ctx context.Context) error {
 		if err := s.hub.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 			return err
 		}

@@ -26,6 +26,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/projection"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // watchCase tests one watch: an object changes, and its event alone must cause the expected result.
@@ -151,7 +152,7 @@ func (s *watchFixture) remade(obj client.Object, name string) watchCase {
 			s.remove(s.children, obj)
 		},
 		then: func() {
-			s.eventually(fmt.Sprintf("another %s %s", gvk.Kind, name), func(ctx context.Context) error {
+			testenv.Eventually(s, fmt.Sprintf("another %s %s", gvk.Kind, name), func(ctx context.Context) error {
 				if err := s.children.Get(ctx, client.ObjectKey{Namespace: s.ns, Name: name}, obj); err != nil {
 					return err
 				}
@@ -188,7 +189,7 @@ func (s *watchFixture) rotated(secret, deployment string) watchCase {
 	return watchCase{kind: "Secret", what: "read, " + secret,
 		happens: func() { s.setSecret(secret, "userKey", cephKey(secret+" rotated")) },
 		then: func() {
-			s.eventually("the new key of "+secret, func(context.Context) error {
+			testenv.Eventually(s, "the new key of "+secret, func(context.Context) error {
 				files, err := s.cephFiles(deployment)
 				if err != nil {
 					return err
@@ -219,7 +220,7 @@ func (s *watchFixture) externalSecretCase() watchCase {
 
 func (s *watchFixture) policies(text string) {
 	s.Helper()
-	s.eventually("change the policies", func(ctx context.Context) error {
+	testenv.Eventually(s, "change the policies", func(ctx context.Context) error {
 		var m corev1.ConfigMap
 		if err := s.children.Get(ctx, client.ObjectKey{Namespace: s.ns, Name: "policies"}, &m); err != nil {
 			return err
@@ -232,7 +233,7 @@ func (s *watchFixture) policies(text string) {
 // available sets the number of available pods, as the Deployment controller does.
 func (s *watchFixture) available(name string, n int32) {
 	s.Helper()
-	s.eventually("the status of Deployment "+name, func(ctx context.Context) error {
+	testenv.Eventually(s, "the status of Deployment "+name, func(ctx context.Context) error {
 		var d appsv1.Deployment
 		if err := s.children.Get(ctx, client.ObjectKey{Namespace: s.ns, Name: name}, &d); err != nil {
 			return err

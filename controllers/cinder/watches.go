@@ -101,7 +101,7 @@ func (r *Reconciler) concernsOwner(ev clusters.Event) bool {
 		return !ok || jobs.StateOf(r.env, was) != jobs.StateOf(r.env, is)
 	case *appsv1.Deployment:
 		was, ok := ev.Old.(*appsv1.Deployment)
-		return !ok || podstatus.RolloutOf(was, r.env.Now()) != podstatus.RolloutOf(is, r.env.Now()) || podstatus.ReplicaFailure(was) != podstatus.ReplicaFailure(is)
+		return !ok || podstatus.ProgressOf(was, r.env.Now()) != podstatus.ProgressOf(is, r.env.Now()) || podstatus.ReplicaFailure(was) != podstatus.ReplicaFailure(is)
 	}
 	return true
 }
@@ -149,7 +149,7 @@ func (r *Reconciler) cindersReading(ctx context.Context, cluster, kind, namespac
 		if cinders, err = r.env.ListCinders(ctx, cluster, namespace, client.MatchingFields{IndexSecretRefs: name}); err != nil {
 			log.FromContext(ctx).Error(err, "list the Cinders that name a Secret", "namespace", namespace, "name", name)
 		}
-		parents = append(r.parentsReading(ctx, namespace, name), r.brokerSecrets.cindersReading(namespace, name)...)
+		parents = append(r.parentsReading(ctx, namespace, name), r.brokerSecrets.CindersReading(namespace, name)...)
 	case "ConfigMap":
 		if cinders, err = r.env.ListCinders(ctx, cluster, namespace, client.MatchingFields{IndexConfigMapRefs: name}); err != nil {
 			log.FromContext(ctx).Error(err, "list the Cinders that name a ConfigMap", "namespace", namespace, "name", name)

@@ -25,6 +25,7 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder"
 	"c5c3.io/cinder-operator/controllers/pipeline"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // handedOut counts the objects in the lists that a hub returns.
@@ -88,7 +89,7 @@ func TestTargetEvents_EnqueueOnlyCindersOfThatTarget(t *testing.T) {
 			}
 		})
 	}
-	f.eventually("the cache shows the Cinders", func(ctx context.Context) error {
+	testenv.Eventually(f, "the cache shows the Cinders", func(ctx context.Context) error {
 		var list v1alpha1.CinderList
 		if err := hub.Client.List(ctx, &list, client.InNamespace(f.ns)); err != nil || len(list.Items) != 6 {
 			return fmt.Errorf("%d Cinders: %w", len(list.Items), err)
@@ -152,7 +153,7 @@ func TestCindersThatShareAConnectionWaitForChangedOnes(t *testing.T) {
 	gone.Status.Connections = []string{"vhost-of-" + f.ns}
 	changed := mcreconcile.Request{Request: reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "another", Name: "changed"}}}
 
-	f.eventually("the cache shows the Cinders", func(context.Context) error {
+	testenv.Eventually(f, "the cache shows the Cinders", func(context.Context) error {
 		queue := pipeline.FairQueue(1, func(types.NamespacedName) (string, bool) { return "", true })(f.ns, workqueue.DefaultTypedControllerRateLimiter[mcreconcile.Request]())
 		defer queue.ShutDown()
 		cinder.WakeSharing(t.Context(), hub, queue, gone)
@@ -194,7 +195,7 @@ func TestSharedConnections_AreCheckedAgainAfterTheyAreStored(t *testing.T) {
 		is := was.DeepCopy()
 		was.Status.Connections, is.Status.Connections = strings.Fields(c.before), strings.Fields(c.after)
 		is.Status.Warnings = []v1alpha1.WarningStatus{{Reason: c.warning}}
-		f.eventually(name, func(ctx context.Context) error {
+		testenv.Eventually(f, name, func(ctx context.Context) error {
 			queue := pipeline.FairQueue(4, func(types.NamespacedName) (string, bool) { return "", true })(f.ns, workqueue.DefaultTypedControllerRateLimiter[mcreconcile.Request]())
 			defer queue.ShutDown()
 			cinder.WakeSharingAfterUpdate(ctx, hub, queue, was, is)

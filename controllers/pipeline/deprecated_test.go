@@ -10,10 +10,12 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func TestDeprecated_WritesConditions(t *testing.T) {
-	c := startAPIServer(t)
+	c := testenv.Start(t, &testenv.Server{}).Client
 	pdb := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Name: "deprecated", Namespace: "default"}}
 	if err := c.Create(t.Context(), pdb); err != nil {
 		t.Fatal(err)

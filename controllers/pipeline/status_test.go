@@ -15,40 +15,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func pdbConditions(o client.Object) *[]metav1.Condition {
 	return &o.(*policyv1.PodDisruptionBudget).Status.Conditions
 }
 
-// startAPIServer starts a real API server and returns a client for it.
-func startAPIServer(t *testing.T) client.WithWatch {
-	t.Helper()
-	env := &envtest.Environment{}
-	if err := apiservers.Frugal(); err != nil {
-		t.Fatal(err)
-	}
-	cfg, err := env.Start()
-	if err != nil {
-		t.Fatalf("start an API server (KUBEBUILDER_ASSETS names its folder): %v", err)
-	}
-	t.Cleanup(func() {
-		if err := env.Stop(); err != nil {
-			t.Errorf("stop the API server: %v", err)
-		}
-	})
-	c, err := client.NewWithWatch(cfg, client.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
-}
-
 func TestStatus_OnARealAPIServer(t *testing.T) {
-	c := startAPIServer(t)
+	c := testenv.Start(t, &testenv.Server{}).Client
 	one := intstr.FromInt32(1)
 	newPDB := func(t *testing.T, name string) *policyv1.PodDisruptionBudget {
 		pdb := &policyv1.PodDisruptionBudget{

@@ -13,6 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // storeFixture is a Store for one object on a real API server. A copy of the object stands in for
@@ -99,7 +101,7 @@ func (f *storeFixture) expect(conditions, liveReads int) {
 }
 
 func TestStore_NeverReturnsAStatusOlderThanTheLastWrite(t *testing.T) {
-	api := startAPIServer(t)
+	api := testenv.Start(t, &testenv.Server{}).Client
 	broken := errors.New("the connection broke")
 	for name, test := range map[string]func(f *storeFixture){
 		"a current cache needs no request": func(f *storeFixture) {

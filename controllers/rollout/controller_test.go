@@ -22,7 +22,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
@@ -35,8 +34,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/hubcache"
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
 	"c5c3.io/cinder-operator/test/testutil/harness"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
@@ -64,16 +63,9 @@ func (h *hub) must(err error) {
 	}
 }
 
-func (h *hub) eventually(what string, f func() bool) {
-	h.Helper()
-	if err := wait.PollUntilContextTimeout(h.Context(), 20*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) { return f(), nil }); err != nil {
-		h.Fatalf("wait until %s: %v", what, err)
-	}
-}
-
 // start runs a new controller with the shipped roles, as a new leader does.
 func (h *hub) start() {
-	mgr, err := manager.New(h.operator, manager.Options{Scheme: harness.Scheme, NewCache: hubcache.New, Metrics: metricsserver.Options{BindAddress: "0"}})
+	mgr, err := manager.New(h.operator, manager.Options{Scheme: testenv.Scheme, NewCache: hubcache.New, Metrics: metricsserver.Options{BindAddress: "0"}})
 	h.must(err)
 	h.events, h.metrics = events.NewFakeRecorder(100), prometheus.NewRegistry()
 	h.gate, err = SetupWithManager(mgr, Options{Namespace: hubNamespace, Recorder: h.events, Registerer: h.metrics, Retry: 50 * time.Millisecond})
@@ -101,7 +93,7 @@ func (h *hub) bind(role string) {
 func (h *hub) rollout(name string, phase v1alpha1.RolloutPhase) *v1alpha1.CinderRollout {
 	h.Helper()
 	r := &v1alpha1.CinderRollout{}
-	h.eventually(name+" is "+string(phase), func() bool {
+	testenv.Until(h, name+" is "+string(phase), func() bool {
 		return h.admin.Get(h.Context(), types.NamespacedName{Namespace: hubNamespace, Name: name}, r) == nil && r.Status.Phase == phase
 	})
 	return r
@@ -122,15 +114,10 @@ func (h *hub) drain() (names string) {
 	return names
 }
 
-func newHub(t *testing.T) (*hub, *envtest.Environment) {
+func newHub(t *testing.T) (*hub, *testenv.Server) {
 	h := &hub{T: t}
-	h.must(apiservers.Frugal())
-	env := &envtest.Environment{CRDDirectoryPaths: []string{crdPrefix + "cinders.yaml"}, ErrorIfCRDPathMissing: true, ControlPlaneStartTimeout: 2 * time.Minute}
-	config, err := env.Start()
-	h.must(err)
-	t.Cleanup(func() { h.must(env.Stop()) })
-	h.admin, err = client.New(config, client.Options{Scheme: harness.Scheme})
-	h.must(err)
+	env := testenv.Start(t, &testenv.Server{Environment: envtest.Environment{CRDDirectoryPaths: []string{crdPrefix + "cinders.yaml"}}})
+	h.admin = env.Client
 	user, err := env.AddUser(envtest.User{Name: "operator"}, nil)
 	h.must(err)
 	h.operator = user.Config()
@@ -208,7 +195,7 @@ func TestController(t *testing.T) {
 	}
 	_, err := envtest.InstallCRDs(env.Config, envtest.CRDInstallOptions{Paths: []string{crdPrefix + "cinderrollouts.yaml"}})
 	h.must(err)
-	h.eventually("the missing role is noticed", func() bool { return h.gate.Change(ctx, a, "change").Unknown })
+	testenv.Until(h, "the missing role is noticed", func() bool { return h.gate.Change(ctx, a, "change").Unknown })
 	if v := h.gate.OperatorUpdate(ctx, a, "update"); v.Released || !strings.Contains(v.Message, "apply the roles") {
 		t.Errorf("the verdict for an update without the role is %+v", v)
 	}
@@ -224,15 +211,15 @@ func TestController(t *testing.T) {
 	}))
 	report(a, v1alpha1.ChangeWaitingForWave, "")
 	report(b, v1alpha1.ChangeWaitingForWave, "")
-	h.eventually("both need an approval", func() bool {
+	testenv.Until(h, "both need an approval", func() bool {
 		const want = "wave all of CinderRollout production needs an approval"
 		return h.gate.Change(ctx, a, "change").Message == want && h.gate.Change(ctx, b, "change").Message == want
 	})
 	h.drain()
 	r := h.rollout("production", v1alpha1.RolloutWaitingForApproval)
 	h.annotate(r, v1alpha1.AnnotationApprove, r.Status.ApprovalID)
-	h.eventually("a is released", func() bool { return h.gate.Change(ctx, a, "change").Released })
-	h.eventually("a is enqueued", func() bool { return strings.Contains(h.drain(), "a") })
+	testenv.Until(h, "a is released", func() bool { return h.gate.Change(ctx, a, "change").Released })
+	testenv.Until(h, "a is enqueued", func() bool { return strings.Contains(h.drain(), "a") })
 	h.must(testutil.GatherAndCompare(h.metrics, strings.NewReader(`
 # HELP cinder_operator_rollout_phase The current phase and wave of each CinderRollout; always 1.
 # TYPE cinder_operator_rollout_phase gauge
@@ -249,7 +236,7 @@ cinder_operator_rollout_phase{phase="Progressing",rollout="production",wave="all
 		t.Error("after a restart, the released change is not the only one")
 	}
 	report(a, v1alpha1.ChangeApplied, "")
-	h.eventually("b is released", func() bool { return h.gate.Change(ctx, b, "change").Released })
+	testenv.Until(h, "b is released", func() bool { return h.gate.Change(ctx, b, "change").Released })
 	report(b, v1alpha1.ChangeApplied, "")
 	if r := h.rollout("production", v1alpha1.RolloutIdle); r.Status.Updated != 2 {
 		t.Errorf("the counts are %+v", r.Status.RolloutCounts)
@@ -258,12 +245,12 @@ cinder_operator_rollout_phase{phase="Progressing",rollout="production",wave="all
 	t.Log("a deleted operator-update comes back, and releases nothing")
 	h.annotate(h.rollout(v1alpha1.OperatorUpdateRollout, v1alpha1.RolloutIdle), v1alpha1.AnnotationSuspended, "true")
 	report(a, v1alpha1.ChangeApplied, v1alpha1.ChangeWaitingForWave)
-	h.eventually("the update waits", func() bool { return strings.Contains(h.gate.OperatorUpdate(ctx, a, "update").Message, "suspended") })
+	testenv.Until(h, "the update waits", func() bool { return strings.Contains(h.gate.OperatorUpdate(ctx, a, "update").Message, "suspended") })
 	h.must(h.admin.Delete(ctx, h.rollout(v1alpha1.OperatorUpdateRollout, v1alpha1.RolloutSuspended)))
 	if r := h.rollout(v1alpha1.OperatorUpdateRollout, v1alpha1.RolloutStopped); !isSuspended(r) || h.gate.OperatorUpdate(ctx, a, "update").Released {
 		t.Errorf("the new rollout has lost the suspension, or has released the update: %+v", r)
 	}
-	h.eventually("the stop has an event", func() bool {
+	testenv.Until(h, "the stop has an event", func() bool {
 		select {
 		case event := <-h.events.Events:
 			return strings.HasPrefix(event, "Warning RolloutStopped ")

@@ -39,12 +39,12 @@ func (in *input) operatorUpdate() bool { return in.rollout.Name == v1alpha1.Oper
 // decision is the state of one call of decide.
 type decision struct {
 	*input
-	status  v1alpha1.CinderRolloutStatus
-	claims  claims
-	rivals  map[string]string
-	waves   []*wave
-	members []*member
-	invalid error
+	status   v1alpha1.CinderRolloutStatus
+	claims   claims
+	overlaps map[string]string
+	waves    []*wave
+	members  []*member
+	invalid  error
 	// failedValues are the values that have stopped the rollout.
 	failedValues []row
 	// newFailure and repaired say what has happened since the last status.
@@ -62,7 +62,7 @@ type decision struct {
 // time is zero if there is none.
 func decide(in *input) (v1alpha1.CinderRolloutStatus, time.Time) {
 	d := &decision{input: in, status: *in.rollout.Status.DeepCopy(), claims: claimsOf(in.rollouts)}
-	d.rivals = rivalsOf(in.rollouts, d.claims)
+	d.overlaps = overlapsOf(in.rollouts, d.claims)
 	if readable := d.gather(); !readable || in.rollout.DecodeErrors.InStatus() || d.progressUnknown() {
 		d.stop(v1alpha1.StopProgressUnknown)
 	}
@@ -168,13 +168,13 @@ func (d *decision) obeyAnnotations() {
 	for _, m := range d.members {
 		if approve && m.has(named) {
 			m.mark(approved, true)
-			m.mark(waived, m.has(waived|doubted|suspect))
+			m.mark(waived, m.has(waived|withoutEvidence|suspect))
 		}
 		if resume {
 			m.mark(accepted, m.has(accepted) || m.failing())
 			m.mark(waived, m.change.Waits())
 		}
-		m.mark(named|doubted, false)
+		m.mark(named|withoutEvidence, false)
 	}
 }
 

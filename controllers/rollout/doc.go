@@ -12,8 +12,10 @@
 //  5. giveGoAheads lets changes begin, wave by wave (go_ahead.go).
 //  6. report writes the next status (report.go), with the result of a run that has ended (run.go).
 //
-// One rule decides whether a change may begin by itself: doubt in evidence.go. A change without evidence needs
+// One rule decides whether a change may begin by itself: missingEvidence in evidence.go. A change without evidence needs
 // the word of an administrator.
+//
+// docs/contributing/changes-and-rollouts.md draws the states and the flags.
 //
 // The controller stores that status with an optimistic lock. The Gate answers from a watch of the stored
 // objects (watch.go), so a Cinder acts only on a go-ahead that the next leader finds too.

@@ -9,16 +9,16 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// doubt says why a waiting change may begin only on the word of an administrator. It returns whyNone if the
+// missingEvidence says why a waiting change may begin only on the word of an administrator. It returns whyNone if the
 // change has evidence, or has that word. The wave is the earlier one that gives no evidence, or nil.
-func (d *decision) doubt(m *member) (why, *wave) {
+func (d *decision) missingEvidence(m *member) (why, *wave) {
 	switch {
 	case m.isRepair(), m.has(waived):
 		return whyNone, nil
 	case m.waitedElsewhere():
 		return whyOtherRollout, nil
-	case d.rivals[d.claims.key(m.cinder.Namespace)] != "":
-		return whyRival, nil
+	case d.overlaps[d.claims.key(m.cinder.Namespace)] != "":
+		return whyOverlap, nil
 	case m.has(suspect), d.hasFailedValue(m):
 		return whySuspect, nil
 	case m.has(leftOver):
@@ -34,8 +34,8 @@ func (d *decision) doubt(m *member) (why, *wave) {
 
 // waitedElsewhere reports whether another rollout has held the change. That one may have been stopped or suspended.
 func (m *member) waitedElsewhere() bool {
-	held := m.change.Rollout
-	return held != nil && (held.State != "" || held.UID != "" && held.UID != m.wave.source.UID)
+	earlier := m.change.Rollout
+	return earlier != nil && (earlier.State != "" || earlier.UID != "" && earlier.UID != m.wave.source.UID)
 }
 
 // endWaivers follows bad news from a wave. What an administrator has said before does not cover it.
@@ -51,7 +51,7 @@ func (d *decision) endWaivers(w *wave) {
 
 // collectEvidence notes which Cinders of the wave can be evidence for later waves.
 func (w *wave) collectEvidence() {
-	w.witnesses, w.fields, w.untried = nil, map[uint32]bool{}, false
+	w.examples, w.fields, w.untried = nil, map[uint32]bool{}, false
 	for _, m := range w.members {
 		for _, r := range m.rows {
 			w.fields[r.Field] = true
@@ -59,7 +59,7 @@ func (w *wave) collectEvidence() {
 		succeeded := m.is(updated) && m.change != nil && !m.has(unhealthy)
 		w.untried = w.untried || m.recorded && m.State != past && !succeeded && len(m.values) == 0
 		if m.away == whyNone && m.healthy() && (succeeded || !w.changed) {
-			w.witnesses = append(w.witnesses, m)
+			w.examples = append(w.examples, m)
 		}
 	}
 }
@@ -69,17 +69,17 @@ func (w *wave) lacksEvidence(change values) why {
 	switch {
 	case len(w.members) == 0:
 		return whyEmptyWave
-	case !w.changed && len(w.witnesses) == 0:
+	case !w.changed && len(w.examples) == 0:
 		return whyUnhealthyWave
 	case !w.changed:
 		return whyNone
-	case w.untried && len(change) == 0, !slices.ContainsFunc(w.witnesses, func(m *member) bool { return m.supports(change) }):
+	case w.untried && len(change) == 0, !slices.ContainsFunc(w.examples, func(m *member) bool { return m.supports(change) }):
 		return whyNoEvidence
 	}
 	// The success of one Cinder says nothing about a field that only another one was to try.
 	for _, v := range change {
 		tried := func(m *member) bool { return m.hasRow(v.field) && m.supports(change) }
-		if (w.untried || w.fields[v.field]) && !slices.ContainsFunc(w.witnesses, tried) {
+		if (w.untried || w.fields[v.field]) && !slices.ContainsFunc(w.examples, tried) {
 			return whyNoEvidence
 		}
 	}
@@ -89,8 +89,8 @@ func (w *wave) lacksEvidence(change values) why {
 // supports reports whether the success of the Cinder is evidence for a change with these values. Regions may have
 // values of their own, so another value in the same field counts, unless the Cinder has needed a second try for it.
 func (m *member) supports(change values) bool {
-	mended := m.has(follows | repair)
-	if mended && len(m.values) == 0 || m.has(valuesLost) && !m.values.cover(change) {
+	neededFix := m.has(follows | repair)
+	if neededFix && len(m.values) == 0 || m.has(valuesLost) && !m.values.cover(change) {
 		return false
 	}
 	relevant := len(m.rows) == 0
@@ -103,7 +103,7 @@ func (m *member) supports(change values) bool {
 		case r.reverted():
 		case change.sets(r.Field, r.From) && !m.values.sets(r.Field, r.From):
 			return false // the Cinder has left this value, also in its other backends
-		case mended && r.Base != r.To:
+		case neededFix && r.Base != r.To:
 			return false // the change lacks the fix
 		}
 		relevant = relevant || same || !r.reverted()
@@ -165,18 +165,18 @@ func (d *decision) forgetFailedValues(m *member) {
 	})
 }
 
-// rivalsOf names, for each entry of spec.namespaces, a rollout that has lost it to another one and would hold its changes.
-func rivalsOf(rollouts []*v1alpha1.CinderRollout, c claims) map[string]string {
-	rivals := map[string]string{}
+// overlapsOf names, for each entry of spec.namespaces, a rollout that has lost it to another one and would hold its changes.
+func overlapsOf(rollouts []*v1alpha1.CinderRollout, c claims) map[string]string {
+	overlaps := map[string]string{}
 	for _, r := range rollouts {
 		holds := isSuspended(r) || r.Status.StopID != "" || slices.ContainsFunc(r.Spec.Waves, requiresApproval)
 		for _, namespace := range r.Spec.Namespaces {
 			if holds && c[namespace] != r.Name && r.Name != v1alpha1.OperatorUpdateRollout {
-				rivals[namespace] = r.Name
+				overlaps[namespace] = r.Name
 			}
 		}
 	}
-	return rivals
+	return overlaps
 }
 
 func requiresApproval(w v1alpha1.RolloutWave) bool { return w.Approval == v1alpha1.ApprovalRequired }

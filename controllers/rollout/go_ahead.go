@@ -59,9 +59,9 @@ func (e *trials) allows(m *member) bool {
 
 // approvalFor says why a waiting change needs an approval, if it does.
 func (d *decision) approvalFor(m *member, e *trials) why {
-	switch doubt, _ := d.doubt(m); {
-	case doubt != whyNone:
-		return doubt
+	switch missing, _ := d.missingEvidence(m); {
+	case missing != whyNone:
+		return missing
 	case m.isRepair(), m.has(approved):
 	case m.setsImage() && e.earlier && !e.earlierImages[m.image()]:
 		return whyImage
@@ -112,10 +112,10 @@ func (d *decision) giveGoAheads() {
 	if len(toApprove) > 0 {
 		var ids strings.Builder
 		for _, m := range toApprove {
-			doubt, _ := d.doubt(m)
+			missing, _ := d.missingEvidence(m)
 			m.mark(named, true)
-			m.mark(doubted, doubt != whyNone)
-			fmt.Fprintln(&ids, m.cinder.UID, m.change.ID, m.has(doubted))
+			m.mark(withoutEvidence, missing != whyNone)
+			fmt.Fprintln(&ids, m.cinder.UID, m.change.ID, m.has(withoutEvidence))
 		}
 		d.status.ApprovalID = shortID(string(d.rollout.UID) + ids.String())
 	}
@@ -127,7 +127,7 @@ func (d *decision) withdrawGoAheads() {
 		if !m.is(updating) || !m.change.Waits() {
 			continue
 		}
-		if doubt, _ := d.doubt(m); doubt != whyNone {
+		if missing, _ := d.missingEvidence(m); missing != whyNone {
 			m.mark(goAhead, false)
 			m.set(waiting, whyNone, d.now)
 		}

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// doubtTime is how long a symptom is no failure if it also has a harmless cause: a cluster that goes
+	// graceTime is how long a symptom is no failure if it also has a harmless cause: a cluster that goes
 	// down is found unavailable within this time, and a new scheduler has heard of all backends.
-	doubtTime = 2 * time.Minute
+	graceTime = 2 * time.Minute
 	// silenceTime is the time after which a Cinder without a report counts as unhealthy before its change.
 	silenceTime = 10 * time.Minute
 )
@@ -188,13 +188,13 @@ func (m *member) brokenAt() (time.Time, bool) {
 		switch m.cinder.Status.Reason {
 		case v1alpha1.ReasonReconcileError, v1alpha1.ReasonCapabilityProbeFailed,
 			v1alpha1.ReasonConnectionFailed, v1alpha1.ReasonHealthCheckTimeout, v1alpha1.ReasonHealthCheckFailed:
-			return m.condition(v1alpha1.ConditionReady).LastTransitionTime.Add(doubtTime), true
+			return m.condition(v1alpha1.ConditionReady).LastTransitionTime.Add(graceTime), true
 		}
 		return time.Time{}, true
 	}
 	up := m.servicesUp()
 	if up.Reason == v1alpha1.ReasonBackendUnknownToScheduler {
-		return up.LastTransitionTime.Add(doubtTime), true
+		return up.LastTransitionTime.Add(graceTime), true
 	}
 	return time.Time{}, up.Status == metav1.ConditionFalse
 }

@@ -68,8 +68,8 @@ const (
 	unsettled
 	// late marks a Cinder that has not used its go-ahead in time.
 	late
-	// doubted marks a named change that lacks evidence, and waived one that an administrator lets begin without it.
-	doubted
+	// withoutEvidence marks a named change that lacks evidence, and waived one that an administrator lets begin without it.
+	withoutEvidence
 	waived
 	// early marks a change that has waited before the Cinder failed, so it is no repair.
 	early
@@ -107,7 +107,7 @@ const (
 	whySchema
 	whySoak
 	whyOtherRollout
-	whyRival
+	whyOverlap
 	whyEmptyWave
 	whyUnhealthyWave
 	whyNoEvidence
@@ -140,7 +140,7 @@ var reasons = map[why]string{
 	whyVolumeTypes:   "its volume types could not be applied",
 	whySoak:          "it became unhealthy during the soak",
 	whyOtherRollout:  "the change has waited for another rollout, so it needs an approval",
-	whyRival:         "a second rollout names its namespace and would hold it, so the change needs an approval",
+	whyOverlap:       "a second rollout names its namespace and would hold it, so the change needs an approval",
 	whyEmptyWave:     "an earlier wave has no Cinder, so the change needs an approval",
 	whyUnhealthyWave: "an earlier wave has no healthy Cinder, so the change needs an approval",
 	whyNoEvidence:    "the change has not succeeded in an earlier wave, so it needs an approval",

@@ -177,24 +177,24 @@ func (d *decision) approvalMessage(w *wave) string {
 		if !m.has(named) {
 			continue
 		}
-		switch doubt, earlier := d.doubt(m); {
-		case doubt == whyOtherRollout:
+		switch missing, earlier := d.missingEvidence(m); {
+		case missing == whyOtherRollout:
 			return fmt.Sprintf("changes of wave %s began to wait for CinderRollout %s, and have not followed the same rollout since; check them, then",
 				w.Name, m.change.Rollout.Name)
-		case doubt == whyRival:
+		case missing == whyOverlap:
 			return fmt.Sprintf("CinderRollout %s also names namespace %q, and is suspended, stopped or requires approvals; name the namespace in only one rollout, or",
-				d.rivals[d.claims.key(m.cinder.Namespace)], m.cinder.Namespace)
-		case doubt == whySuspect:
+				d.overlaps[d.claims.key(m.cinder.Namespace)], m.cinder.Namespace)
+		case missing == whySuspect:
 			return fmt.Sprintf("wave %s would get a change that has stopped this rollout; revert it, or", w.Name)
-		case doubt == whyEmptyWave:
+		case missing == whyEmptyWave:
 			return fmt.Sprintf("wave %s has no Cinder that could try the changes of wave %s; correct its selector, or", earlier.Name, w.Name)
-		case doubt == whyUnhealthyWave:
+		case missing == whyUnhealthyWave:
 			return fmt.Sprintf("wave %s has no healthy Cinder that could try the changes of wave %s; repair one, or", earlier.Name, w.Name)
 		case earlier != nil && slices.ContainsFunc(earlier.members, func(other *member) bool { return other.away != whyNone }):
 			return fmt.Sprintf("wave %s has no result for the changes of wave %s, and Cinders of it are paused, unreachable or held; wait until they are back, or", earlier.Name, w.Name)
 		case earlier != nil:
 			return fmt.Sprintf("no healthy Cinder of wave %s has taken and kept the changes of wave %s; revert them, give them to that wave, or", earlier.Name, w.Name)
-		case doubt != whyNone:
+		case missing != whyNone:
 			return fmt.Sprintf("changes of wave %s are left from a run in which they did not succeed in an earlier wave; revert them, or", w.Name)
 		case m.Why == whyImage:
 			message = fmt.Sprintf("wave %s would get an image that no earlier wave runs; give it to an earlier wave first, or", w.Name)

@@ -77,9 +77,9 @@ type wave struct {
 	members []*member
 	// changed says that a member has had a change in this run.
 	changed bool
-	// witnesses are the members that can be evidence, and fields are those that members have changed in this run.
-	witnesses []*member
-	fields    map[uint32]bool
+	// examples are the members that can be evidence, and fields are those that members have changed in this run.
+	examples []*member
+	fields   map[uint32]bool
 	// untried says that a member has not succeeded with a change whose fields are unknown, as those of a paused Cinder are.
 	untried bool
 }

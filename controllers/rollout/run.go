@@ -25,7 +25,7 @@ func (d *decision) beginRun() {
 	}
 	for _, m := range d.members {
 		if m.is(skipped) && m.change.Waits() {
-			_, w := d.doubt(m)
+			_, w := d.missingEvidence(m)
 			m.mark(leftOver, m.has(leftOver) || w != nil && w.changed)
 		}
 	}

@@ -93,7 +93,7 @@ func (r *stored) verdict(cinder *v1alpha1.Cinder, id string, suspended bool) Ver
 	case whyApproval:
 		v.Message += " needs an approval"
 	case whyStopped, whySuspended, whySettling, whyEarlierWave, whyImage, whySuspect, whySlot, whyNoCluster, whyLate,
-		whyOtherRollout, whyRival, whyEmptyWave, whyUnhealthyWave, whyNoEvidence:
+		whyOtherRollout, whyOverlap, whyEmptyWave, whyUnhealthyWave, whyNoEvidence:
 		v.Message += " gives no go-ahead: " + reasons[rec.Why]
 	default: // the Cinder was not ready for a go-ahead, and its own status is newer
 		v.Message += " has not given its go-ahead yet"

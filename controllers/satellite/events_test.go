@@ -5,6 +5,7 @@ package satellite
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -13,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
@@ -23,13 +23,12 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/storage"
 	"c5c3.io/cinder-operator/test/testutil/goroutines"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
 	// never is a polling interval longer than any test, so that only events trigger a pass.
 	never = time.Hour
-
-	eventDeadline = 90 * time.Second
 )
 
 // startControllers runs both controllers in a manager, with the indexes that the
@@ -92,22 +91,17 @@ func startControllers(t *testing.T, f *fixture) client.Client {
 
 func keySecret(s satellite) []string { return storage.SecretNames(s.driver) }
 
-// eventually waits for "Status/Reason" of a condition.
-func (f *fixture) eventually(obj client.Object, condition, want string) {
+// awaitCondition waits for "Status/Reason" of a condition.
+func (f *fixture) awaitCondition(obj client.Object, condition, want string) {
 	f.t.Helper()
-	got := "nothing"
-	err := wait.PollUntilContextTimeout(f.ctx, 50*time.Millisecond, eventDeadline, true, func(ctx context.Context) (bool, error) {
-		if err := api.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
-			return false, err
+	testenv.Eventually(f.t, condition+" of "+obj.GetName(), func(ctx context.Context) error {
+		must(f.t, api.Get(ctx, client.ObjectKeyFromObject(obj), obj))
+		c := meta.FindStatusCondition(*satelliteOf(obj).conditions, condition)
+		if c == nil || string(c.Status)+"/"+c.Reason != want {
+			return fmt.Errorf("it is %+v, want %s", c, want)
 		}
-		if c := meta.FindStatusCondition(*satelliteOf(obj).conditions, condition); c != nil {
-			got = string(c.Status) + "/" + c.Reason
-		}
-		return got == want, nil
+		return nil
 	})
-	if err != nil {
-		f.t.Fatalf("%s %s: %s = %s, want %s: %v", kindOf(obj).name, obj.GetName(), condition, got, want, err)
-	}
 }
 
 // The cluster is lost and returns while the cached satellite is still Ready. A pass that reads only
@@ -123,16 +117,16 @@ func TestStatus_IsCorrectedWhileTheCacheIsBehind(t *testing.T) {
 		other.SetName("other")
 		other.SetResourceVersion("")
 		must(t, api.Create(f.ctx, other))
-		f.eventually(other, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsNotRequired)
+		f.awaitCondition(other, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsNotRequired)
 		f.cacheGate.Lock()
 		defer f.cacheGate.Unlock()
 
 		f.registry.answer(&clusters.UnavailableError{Cluster: "edge-1", Cause: clusters.CauseUnreachable, Message: "unreachable"})
 		f.registry.changed("edge-1")
-		f.eventually(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonTargetClusterUnavailable)
+		f.awaitCondition(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonTargetClusterUnavailable)
 		f.registry.answer(nil)
 		f.registry.changed("edge-1")
-		f.eventually(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
+		f.awaitCondition(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
 	})
 }
 
@@ -145,9 +139,9 @@ func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {
 		must(t, api.Create(f.ctx, obj))
 	}
 	for _, obj := range all {
-		f.eventually(obj, v1alpha1.ConditionConfigProjected, "False/"+v1alpha1.ReasonWaitingForProjection)
+		f.awaitCondition(obj, v1alpha1.ConditionConfigProjected, "False/"+v1alpha1.ReasonWaitingForProjection)
 	}
-	f.eventually(rbd, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonWaitingForCredentials)
+	f.awaitCondition(rbd, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonWaitingForCredentials)
 
 	t.Log("a Deployment that takes the projection")
 	for _, obj := range all {
@@ -155,7 +149,7 @@ func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {
 		d := &appsv1.Deployment{}
 		must(t, api.Get(f.ctx, client.ObjectKey{Namespace: f.namespace, Name: kindOf(obj).deployment(cinderName, obj.GetName())}, d))
 		f.registry.happened(clusters.Event{Cluster: "edge-1", Object: d})
-		f.eventually(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
+		f.awaitCondition(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
 	}
 
 	t.Log("a key Secret that appears")
@@ -163,18 +157,18 @@ func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {
 	input := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "ceph"}}
 	input.APIVersion, input.Kind = "v1", "Secret"
 	f.registry.happened(clusters.Event{Cluster: "edge-1", Object: input})
-	f.eventually(rbd, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsAvailable)
+	f.awaitCondition(rbd, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsAvailable)
 
 	t.Log("a cluster that is lost, and comes back")
 	f.registry.answer(&clusters.UnavailableError{Cluster: "edge-1", Cause: clusters.CauseUnreachable, Message: "unreachable"})
 	f.registry.changed("edge-1")
 	for _, obj := range all {
-		f.eventually(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonTargetClusterUnavailable)
+		f.awaitCondition(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonTargetClusterUnavailable)
 	}
 	f.registry.answer(nil)
 	f.registry.changed("edge-1")
 	for _, obj := range all {
-		f.eventually(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
+		f.awaitCondition(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
 	}
 
 	t.Log("a Cinder whose status alone changes")
@@ -189,19 +183,19 @@ func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {
 		f.cinder.Status.TargetCluster = step.holds
 		must(t, api.Status().Update(f.ctx, f.cinder))
 		for _, obj := range all {
-			f.eventually(obj, v1alpha1.ConditionCredentialsReady, step.want)
+			f.awaitCondition(obj, v1alpha1.ConditionCredentialsReady, step.want)
 		}
 	}
 
 	t.Log("a Cinder that goes, and comes back")
 	must(t, api.Delete(f.ctx, f.cinder))
 	for _, obj := range all {
-		f.eventually(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonWaitingForParent)
+		f.awaitCondition(obj, v1alpha1.ConditionCredentialsReady, "False/"+v1alpha1.ReasonWaitingForParent)
 	}
 	f.cinder = newCinder(f.namespace)
 	must(t, api.Create(f.ctx, f.cinder))
 	for _, obj := range all {
-		f.eventually(obj, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsNotRequired)
+		f.awaitCondition(obj, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsNotRequired)
 	}
 }
 
@@ -211,7 +205,7 @@ func TestBackend_IsReconciledWhenItsConfigurationMayHaveChanged(t *testing.T) {
 	r.Client = startControllers(t, f)
 	backend := nfsBackend(f.namespace)
 	must(t, api.Create(f.ctx, backend))
-	f.eventually(backend, v1alpha1.ConditionConfigProjected, "False/"+v1alpha1.ReasonWaitingForProjection)
+	f.awaitCondition(backend, v1alpha1.ConditionConfigProjected, "False/"+v1alpha1.ReasonWaitingForProjection)
 
 	scope, err := f.options.Projector.Scope(f.target, f.cinder)
 	must(t, err)

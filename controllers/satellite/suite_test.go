@@ -5,8 +5,6 @@ package satellite
 
 import (
 	"context"
-	"fmt"
-	"os"
 	"sync"
 	"testing"
 	"time"
@@ -14,58 +12,31 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
-
-const crdDirectory = "../../config/crd"
 
 // The API server of this package serves the custom resources. It is also the cluster of the
 // children.
 var (
 	config *rest.Config
-	scheme = runtime.NewScheme()
+	scheme = testenv.Scheme
 	api    client.Client
 )
 
-func TestMain(m *testing.M) { os.Exit(suite(m)) }
-
-func suite(m *testing.M) int {
-	environment := &envtest.Environment{CRDDirectoryPaths: []string{crdDirectory}, ErrorIfCRDPathMissing: true}
-	err := apiservers.Frugal()
-	if err == nil {
-		config, err = environment.Start()
-	}
-	defer func() {
-		if err := environment.Stop(); err != nil {
-			fmt.Fprintf(os.Stderr, "stop the API server: %v\n", err)
-		}
-	}()
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "these tests need a real API server, from the binaries in KUBEBUILDER_ASSETS: %v\n", err)
-		return 1
-	}
-	config.QPS = -1
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
-		if err := add(scheme); err != nil {
-			fmt.Fprintf(os.Stderr, "build the scheme: %v\n", err)
-			return 1
-		}
-	}
-	if api, err = client.New(config, client.Options{Scheme: scheme}); err != nil {
-		fmt.Fprintf(os.Stderr, "build a client: %v\n", err)
-		return 1
-	}
-	return m.Run()
+func TestMain(m *testing.M) {
+	testenv.Main(m, func(suite *testenv.Suite) error {
+		hub := testenv.Hub()
+		err := suite.Start(hub)
+		config, api = hub.Config, hub.Client
+		return err
+	})
 }
 
 // fixture has a namespace with a Cinder, and a reconciler for each kind.

@@ -5,10 +5,8 @@ package targetcluster_test
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"net/http"
-	"os"
 	"path"
 	"sync"
 	"sync/atomic"
@@ -21,10 +19,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -37,8 +33,8 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/targetcluster"
 	"c5c3.io/cinder-operator/internal/hubcache"
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
 	"c5c3.io/cinder-operator/test/testutil/harness"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
@@ -49,39 +45,19 @@ const (
 
 // The API server of this package is both the hub and the target cluster.
 var (
-	environment = &envtest.Environment{CRDDirectoryPaths: []string{"../../config/crd"}, ErrorIfCRDPathMissing: true}
-	scheme      = runtime.NewScheme()
+	environment = testenv.Hub()
+	scheme      = testenv.Scheme
 	api         client.Client
 )
 
-func TestMain(m *testing.M) { os.Exit(suite(m)) }
-
-func suite(m *testing.M) int {
-	err := apiservers.Frugal()
-	if err == nil {
-		_, err = environment.Start()
-	}
-	defer func() {
-		if err := environment.Stop(); err != nil {
-			fmt.Fprintf(os.Stderr, "stop the API server: %v\n", err)
+func TestMain(m *testing.M) {
+	testenv.Main(m, func(suite *testenv.Suite) error {
+		if err := suite.Start(environment); err != nil {
+			return err
 		}
-	}()
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
-		if err == nil {
-			err = add(scheme)
-		}
-	}
-	if err == nil {
-		api, err = client.New(environment.Config, client.Options{Scheme: scheme})
-	}
-	if err == nil {
-		err = api.Create(context.Background(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
-	}
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "start the API server, from the binaries in KUBEBUILDER_ASSETS: %v\n", err)
-		return 1
-	}
-	return m.Run()
+		api = environment.Client
+		return api.Create(context.Background(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	})
 }
 
 // startOperator runs the controller with a registry of clusters until the end of the test.

@@ -20,16 +20,16 @@ type Outcome struct {
 	Fault bool
 	// Detaching are the deleted CinderBackends that are not gone yet, apart from those that wait for their volumes.
 	Detaching []string
-	// RolledOut says for each applied Deployment whether its rollout is complete.
-	RolledOut map[string]bool
+	// Updated says for each applied Deployment whether all its pods are new and available.
+	Updated map[string]bool
 	// Templates are those of the record, after this Version of the operator has compared them with its own.
 	Templates map[string]Template
 	Version   string
 }
 
-// Rolling reports whether a Deployment still replaces its pods.
-func (o Outcome) Rolling() bool {
-	return slices.Contains(slices.Collect(maps.Values(o.RolledOut)), false)
+// ReplacesPods reports whether a Deployment still replaces its pods.
+func (o Outcome) ReplacesPods() bool {
+	return slices.Contains(slices.Collect(maps.Values(o.Updated)), false)
 }
 
 // detaches reports whether the change has deleted a backend whose detach will still stop or restart a service.
@@ -51,7 +51,7 @@ func (p Plan) After(in *Input, o Outcome) Record {
 			continue
 		}
 		c.Written = true
-		if !o.Rolling() && (o.Works || !c.WasAvailable) {
+		if !o.ReplacesPods() && (o.Works || !c.WasAvailable) {
 			c.State, c.WasAvailable, c.Fault = v1alpha1.ChangeApplied, false, false
 		}
 	}
@@ -64,7 +64,7 @@ func (p Plan) After(in *Input, o Outcome) Record {
 // decideUpdate decides on the templates that the steps have kept.
 func (in *Input) decideUpdate(next *Record, o Outcome) {
 	maps.DeleteFunc(next.Templates, func(name string, _ Template) bool {
-		_, applied := o.RolledOut[name]
+		_, applied := o.Updated[name]
 		return in.Services[name] == "" && !applied
 	})
 	var names []string
@@ -83,7 +83,7 @@ func (in *Input) decideUpdate(next *Record, o Outcome) {
 	c := in.nextChange(last, shown, o.Version)
 	c.Restarts = slices.Sorted(slices.Values(names))
 	c.Values = []v1alpha1.ChangedValue{{Field: "operator", From: valueDigest(""), To: valueDigest(o.Version)}}
-	c.Rollout = in.unlessForgotten(in.heldBy(next, last, shown), c.ID)
+	c.Rollout = in.unlessForgotten(in.rolloutOf(next, last, shown), c.ID)
 	// Another version may be the repair of an update that has not ended.
 	repairs := last.InProgress() && last.WasAvailable
 	s := situation{urgent: next.Installing || repairs || in.upgrading() && c.Rollout == nil || in.annotated(v1alpha1.AnnotationApplyNow, c.ID)}

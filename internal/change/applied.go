@@ -15,9 +15,9 @@ import (
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-// Held reports whether the release or the image on the hub must not be installed. A hold can last for days, so the steps
+// UpgradeHeld reports whether the release or the image on the hub must not be installed. A hold can last for days, so the steps
 // get the applied specs. The step of the database holds a first installation and a running upgrade itself.
-func (in *Input) Held() bool { return in.Upgrade.Action == upgrade.Hold && in.atRest() }
+func (in *Input) UpgradeHeld() bool { return in.Upgrade.Action == upgrade.Hold && in.atRest() }
 
 func (in *Input) atRest() bool {
 	return in.Cinder.Status.InstalledRelease != "" && in.Cinder.Status.UpgradePhase == ""
@@ -25,7 +25,7 @@ func (in *Input) atRest() bool {
 
 // NeedsInstalledImage reports whether Decide looks at InstalledImage.
 func (in *Input) NeedsInstalledImage() bool {
-	return in.Held() || in.Record.Specs == nil && in.atRest()
+	return in.UpgradeHeld() || in.Record.Specs == nil && in.atRest()
 }
 
 // appliedSpecs returns the specs with which the services run, or its best guess and false.
@@ -42,7 +42,7 @@ func (in *Input) appliedSpecs(canWait bool) (applied Specs, known bool) {
 	if in.Record.Change.Waits() {
 		applied = applied.WithRenamedInputs(in.Wanted, func(secret bool, name string) bool { return in.Gone[Reference{secret, name}] })
 	}
-	if in.Held() && !in.installs(applied) {
+	if in.UpgradeHeld() && !in.installs(applied) {
 		return in.withInstalledImage(applied)
 	}
 	return applied, true
@@ -53,7 +53,7 @@ func (in *Input) appliedSpecs(canWait bool) (applied Specs, known bool) {
 func (in *Input) specsWithoutRecord(canWait bool) (applied Specs, known bool) {
 	status := &in.Cinder.Status
 	applied, known = in.Wanted, true
-	if status.InstalledRelease == "" || !in.Held() && in.Proof.confirms(applied.Digest()) {
+	if status.InstalledRelease == "" || !in.UpgradeHeld() && in.Proof.confirms(applied.Digest()) {
 		return applied, true
 	}
 	if in.atRest() {

@@ -70,8 +70,8 @@ func Decide(in *Input) Plan {
 	plan := Plan{Record: in.Record.clone()}
 	next, shown := &plan.Record, in.Cinder.Status.Change
 	in.noteRollout(next)
-	held := in.heldBy(next, next.Change, shown)
-	plan.CanWait = in.Cinder.Spec.Maintenance != nil || held != nil
+	rollout := in.rolloutOf(next, next.Change, shown)
+	plan.CanWait = in.Cinder.Spec.Maintenance != nil || rollout != nil
 	// The status can show the services before the record has noted them.
 	next.Installing = next.Installing && !meta.IsStatusConditionTrue(in.Cinder.Status.Conditions, v1alpha1.ConditionReady)
 	// Children that are lost together with their record do not end the wait for a rollout.
@@ -96,16 +96,18 @@ func Decide(in *Input) Plan {
 		names = slices.Sorted(maps.Values(in.Services))
 	}
 	// A change of the volume types restarts nothing, but users see it.
-	harmless := len(names) == 0 && equality.Semantic.DeepEqual(applied.Cinder.VolumeTypes, in.Wanted.Cinder.VolumeTypes)
-	if !in.Held() && (next.Installing || harmless && (known || held == nil)) {
-		if next.Change.Waits() {
-			next.Change, next.Previous = next.Previous, nil // it was reverted
-		}
-		return plan.serve(in.Wanted)
+	sameTypes := equality.Semantic.DeepEqual(applied.Cinder.VolumeTypes, in.Wanted.Cinder.VolumeTypes)
+	// If the services are lost together with their specs, nothing restarts. But only the rollout knows whether the change is good.
+	unproven := !known && rollout != nil
+	harmless := len(names) == 0 && sameTypes && !unproven
+	needsNoWait := harmless || next.Installing
+	if needsNoWait && !in.UpgradeHeld() {
+		next.dropWaitingChange()
+		return plan.with(in.Wanted)
 	}
 
 	c := in.nextChange(next.Change, shown, revision)
-	c.Restarts, c.Rollout = names, in.unlessForgotten(held, c.ID)
+	c.Restarts, c.Rollout = names, in.unlessForgotten(rollout, c.ID)
 	switch {
 	case known:
 		c.describe(applied, in.Wanted)
@@ -119,7 +121,7 @@ func Decide(in *Input) Plan {
 		if next.RolloutOf != in.Cinder.UID {
 			next.forgetRollout()
 		}
-		return plan.serve(in.Wanted)
+		return plan.with(in.Wanted)
 	case !known && c.State == v1alpha1.ChangeUpgradeHeld:
 		// The step of the database holds the upgrade itself.
 		plan.Specs, plan.Incomplete = new(in.Wanted), true
@@ -134,10 +136,10 @@ func Decide(in *Input) Plan {
 	}
 	applied = applied.WithHarmlessBackends(in.Cinder, in.Wanted)
 	c.describe(applied, in.Wanted)
-	return plan.serve(applied)
+	return plan.with(applied)
 }
 
-func (p Plan) serve(specs Specs) Plan {
+func (p Plan) with(specs Specs) Plan {
 	p.Specs, p.Record.Specs = &specs, &specs
 	return p
 }
@@ -147,21 +149,10 @@ func (c *Change) describe(from, to Specs) {
 	c.From, c.Changed, c.Values = from.Revision(), from.Changed(to), from.Values(to)
 }
 
-// replaceChange keeps a running change beside one that waits.
-func (r *Record) replaceChange(c *Change) {
-	switch {
-	case !c.Waits():
-		r.Previous = nil
-	case r.Change.InProgress():
-		r.Previous = r.Change
-	}
-	r.Change = c
-}
-
 func (in *Input) situationOf(c *Change, urgent bool) situation {
 	s := situation{urgent: urgent, hasRollout: c.Rollout != nil, goAhead: true, restartsNothing: len(c.Restarts) == 0}
-	if in.Held() {
-		s.held, s.checking = in.Upgrade.Message, in.Upgrade.Pending()
+	if in.UpgradeHeld() {
+		s.upgradeHold, s.checking = in.Upgrade.Message, in.Upgrade.Pending()
 	}
 	if c.Rollout != nil {
 		s.goAhead, s.whyNot = in.goAheadFor(c, in.ChangeGoAhead)

@@ -11,5 +11,6 @@
 //     allow it (wait.go). Until then the plan has the applied specs, so the steps still repair drift and apply rotated credentials.
 //
 // Plan.After then ends the changes that the steps have completed, and decides on an update of the operator (after.go).
-// Between is the same prediction for a dry run.
+// Blocked has the transitions while no step runs, and Between is the same prediction for a dry run.
+// docs/contributing/changes-and-rollouts.md draws the states.
 package change

@@ -16,24 +16,24 @@ import (
 func Between(before, after admission.Specs) ([]string, error) {
 	status := before.Cinder.Status
 	after.Cinder = &v1alpha1.Cinder{ObjectMeta: after.Cinder.ObjectMeta, Spec: after.Cinder.Spec, Status: status}
-	if held(after) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
+	if upgradeHeld(after) || status.Change.Waits() && SpecsOf(after).Revision() == status.AppliedRevision {
 		return nil, nil
 	}
-	before.Cinder = served(before)
+	before.Cinder = withRunningImage(before)
 	return restarts.Of(before, after)
 }
 
-// held reports whether the operator rolls out no part of the specs until the user acts.
-func held(s admission.Specs) bool {
+// upgradeHeld reports whether the operator rolls out no part of the specs until the user acts.
+func upgradeHeld(s admission.Specs) bool {
 	verdict := upgrade.Of(s.Cinder, s.Backends)
 	return verdict.Action == upgrade.Hold && !verdict.Pending()
 }
 
-// served returns a Cinder with the release and the image of its pods. An upgrade that has not begun does
+// withRunningImage returns a Cinder with the release and the image of its pods. An upgrade that has not begun does
 // not count.
-func served(s admission.Specs) *v1alpha1.Cinder {
+func withRunningImage(s admission.Specs) *v1alpha1.Cinder {
 	c := s.Cinder.DeepCopy()
-	waits := c.Spec.OpenStackRelease != c.Status.InstalledRelease || held(s)
+	waits := c.Spec.OpenStackRelease != c.Status.InstalledRelease || upgradeHeld(s)
 	if image, known := render.InstalledImage(c); known && waits && c.Status.UpgradePhase == "" {
 		c.Spec.OpenStackRelease, c.Spec.Image = c.Status.InstalledRelease, image
 	}

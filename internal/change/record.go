@@ -119,3 +119,21 @@ func (in *Input) nextChange(last *Change, shown *v1alpha1.ChangeStatus, revision
 	}
 	return c
 }
+
+// replaceChange keeps a running change beside one that waits.
+func (r *Record) replaceChange(c *Change) {
+	switch {
+	case !c.Waits():
+		r.Previous = nil
+	case r.Change.InProgress():
+		r.Previous = r.Change
+	}
+	r.Change = c
+}
+
+// dropWaitingChange forgets a change that the user has reverted before it began.
+func (r *Record) dropWaitingChange() {
+	if r.Change.Waits() {
+		r.Change, r.Previous = r.Previous, nil
+	}
+}

@@ -48,49 +48,49 @@ func (in *Input) noteRollout(next *Record) {
 
 func (r *Record) forgetRollout() { r.Rollout, r.RolloutUID, r.RolloutOf = "", "", "" }
 
-// heldBy returns the rollout for which a change waits, or nil. last and shown are the change that it replaces, in the
+// rolloutOf returns the rollout for which a change waits, or nil. last and shown are the change that it replaces, in the
 // record and in the status. An edit does not free a change from its rollout.
-func (in *Input) heldBy(next *Record, last *Change, shown *v1alpha1.ChangeStatus) *v1alpha1.ChangeRollout {
-	var held v1alpha1.ChangeRollout
+func (in *Input) rolloutOf(next *Record, last *Change, shown *v1alpha1.ChangeStatus) *v1alpha1.ChangeRollout {
+	var waitsFor v1alpha1.ChangeRollout
 	switch {
 	case last.Waits() && last.Rollout != nil:
-		held = *last.Rollout
+		waitsFor = *last.Rollout
 	case shown.Waits() && shown.Rollout != nil:
-		held = *shown.Rollout
+		waitsFor = *shown.Rollout
 	case (last.Waits() || shown.Waits()) && in.Record.Rollout != "":
-		held = v1alpha1.ChangeRollout{Name: in.Record.Rollout, UID: in.Record.RolloutUID}
+		waitsFor = v1alpha1.ChangeRollout{Name: in.Record.Rollout, UID: in.Record.RolloutUID}
 	case next.Rollout != "":
-		held = v1alpha1.ChangeRollout{Name: next.Rollout, UID: next.RolloutUID}
+		waitsFor = v1alpha1.ChangeRollout{Name: next.Rollout, UID: next.RolloutUID}
 	default:
 		return nil
 	}
-	if in.Rollout.Name == held.Name && in.rebuiltHub() {
+	if in.Rollout.Name == waitsFor.Name && in.rebuiltHub() {
 		// The new rollout stops by itself, because the change is older than the hub.
-		held.UID, held.State = "", ""
+		waitsFor.UID, waitsFor.State = "", ""
 	}
-	return in.Rollout.Compare(held)
+	return in.Rollout.compare(waitsFor)
 }
 
-// Compare returns the rollout for which a change has begun to wait, with the state that follows from the current one.
-func (r Rollout) Compare(held v1alpha1.ChangeRollout) *v1alpha1.ChangeRollout {
+// compare returns the rollout for which a change has begun to wait, with the state that follows from the current one.
+func (r Rollout) compare(waitsFor v1alpha1.ChangeRollout) *v1alpha1.ChangeRollout {
 	switch {
 	case r.Name == "" && r.Unknown:
 	case r.Name == "":
-		held.State = v1alpha1.RolloutMissing
-	case r.Name != held.Name, held.State != "", r.UID != "" && held.UID != "" && r.UID != held.UID:
-		held.State = v1alpha1.RolloutReplaced
-	case held.UID == "":
-		held.UID = r.UID
+		waitsFor.State = v1alpha1.RolloutMissing
+	case r.Name != waitsFor.Name, waitsFor.State != "", r.UID != "" && waitsFor.UID != "" && r.UID != waitsFor.UID:
+		waitsFor.State = v1alpha1.RolloutReplaced
+	case waitsFor.UID == "":
+		waitsFor.UID = r.UID
 	}
-	return &held
+	return &waitsFor
 }
 
 // unlessForgotten returns nil if an administrator has freed the change from its missing rollout.
-func (in *Input) unlessForgotten(held *v1alpha1.ChangeRollout, id string) *v1alpha1.ChangeRollout {
-	if held != nil && held.State == v1alpha1.RolloutMissing && in.annotated(v1alpha1.AnnotationForgetRollout, id) {
+func (in *Input) unlessForgotten(waitsFor *v1alpha1.ChangeRollout, id string) *v1alpha1.ChangeRollout {
+	if waitsFor != nil && waitsFor.State == v1alpha1.RolloutMissing && in.annotated(v1alpha1.AnnotationForgetRollout, id) {
 		return nil
 	}
-	return held
+	return waitsFor
 }
 
 // goAheadFor asks the rollout, unless the one that holds the change cannot answer.

@@ -65,14 +65,10 @@ func valid(s admission.Specs) bool {
 
 // RecordFromStatus returns what the status knows of a record that is lost: the changes of the specs that have begun.
 func RecordFromStatus(status *v1alpha1.CinderStatus) Record {
-	begun := func(shown *v1alpha1.ChangeStatus) *Change {
-		if shown == nil || shown.Waits() {
-			return nil
+	for _, shown := range []*v1alpha1.ChangeStatus{status.Change, status.PreviousChange} {
+		if !shown.Waits() {
+			return Record{Change: fromStatus(shown)}
 		}
-		return &Change{ChangeStatus: *shown.DeepCopy()}
 	}
-	if status.Change.Waits() {
-		return Record{Change: begun(status.PreviousChange)}
-	}
-	return Record{Change: begun(status.Change)}
+	return Record{}
 }

@@ -15,13 +15,13 @@ import (
 // situation is all that decideWait needs to know.
 type situation struct {
 	now time.Time
-	// held says why the change cannot be installed. checking says that this will be known in seconds.
-	held     string
-	checking bool
+	// upgradeHold says why the change cannot be installed. checking says that this will be known in seconds.
+	upgradeHold string
+	checking    bool
 	// urgent says that the change waits for nothing else.
 	urgent      bool
 	maintenance *v1alpha1.MaintenanceSpec
-	// hasRollout says that a rollout holds the change, and whyNot why it gives no goAhead.
+	// hasRollout says that the change waits for a rollout, and whyNot why it gives no goAhead.
 	hasRollout, goAhead bool
 	whyNot              string
 	// restartsNothing says that the change interrupts no running work.
@@ -43,8 +43,8 @@ type decision struct {
 func decideWait(s situation) decision {
 	opens, errs := admission.NextWindow(s.maintenance, s.now)
 	switch {
-	case s.held != "" && !s.checking:
-		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.held}
+	case s.upgradeHold != "" && !s.checking:
+		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.upgradeHold}
 	case s.urgent:
 	case len(errs) > 0:
 		return decision{state: v1alpha1.ChangeInvalidWindow, why: errs[0].Error()}
@@ -67,11 +67,11 @@ func decideWait(s situation) decision {
 		}
 	}
 	switch {
-	case s.held != "" && s.hasRollout:
+	case s.upgradeHold != "" && s.hasRollout:
 		// A rollout would skip a held Cinder, and go on without its canary.
-		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.held}
-	case s.held != "":
-		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.held}
+		return decision{state: v1alpha1.ChangeWaitingForWave, why: s.upgradeHold}
+	case s.upgradeHold != "":
+		return decision{state: v1alpha1.ChangeUpgradeHeld, why: s.upgradeHold}
 	}
 	return decision{state: v1alpha1.ChangeInProgress}
 }

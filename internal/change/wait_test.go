@@ -30,8 +30,8 @@ func TestDecideWait(t *testing.T) {
 	closed, backup := window("0 5 * * *"), report.State{Kind: "backup", State: "creating", Count: 1}
 	noGoAhead := func(s *situation) { s.goAhead = false }
 	urgent := func(s *situation) { s.urgent = true }
-	held := func(s *situation) { s.held = "stale services" }
-	checking := func(s *situation) { s.held, s.checking = "no report yet", true }
+	held := func(s *situation) { s.upgradeHold = "stale services" }
+	checking := func(s *situation) { s.upgradeHold, s.checking = "no report yet", true }
 	type steps = []func(*situation)
 	for name, c := range map[string]struct {
 		given steps

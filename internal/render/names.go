@@ -65,12 +65,12 @@ func SecretConfigBase(cinder string) string { return cinder + "-secret-config" }
 func AppliedName(cinder string) string { return cinder + "-applied" }
 
 // ScriptFilesName returns the name of the ConfigMap with the scripts for the pods. It does not begin with
-// ScriptsName, so that an earlier operator leaves it alone after a rollback.
+// OldScriptsName, so that an earlier operator leaves it alone after a rollback.
 func ScriptFilesName(cinder string) string { return cinder + "-script-files" }
 
-// ScriptsName returns the name of the ConfigMaps in which earlier operators store the scripts, without the
+// OldScriptsName returns the name of the ConfigMaps in which earlier operators store the scripts, without the
 // digest of their version.
-func ScriptsName(cinder string) string { return cinder + "-scripts" }
+func OldScriptsName(cinder string) string { return cinder + "-scripts" }
 
 // BackendBase returns the base name of the immutable Secrets of a backend.
 func BackendBase(cinder, backend string) string { return FitName(MaxBase, cinder, "backend", backend) }

@@ -25,7 +25,7 @@ func TestNamesOfChildren(t *testing.T) {
 		render.BackupName("cinder"):                 "cinder-backup",
 		render.ConfigBase("cinder"):                 "cinder-config",
 		render.ScriptFilesName("cinder"):            "cinder-script-files",
-		render.ScriptsName("cinder"):                "cinder-scripts",
+		render.OldScriptsName("cinder"):             "cinder-scripts",
 		render.BackendBase("cinder", "nfs-a"):       "cinder-backend-nfs-a",
 		render.BackupBase("cinder", "t"):            "cinder-backup-t",
 		render.DBConnectionName("cinder"):           "cinder-db-connection",

@@ -42,12 +42,17 @@ const steps = "controllers/cinder/internal/"
 // belowSteps is what each of these parts may import.
 var belowSteps = join(api, []string{
 	"clusters", "projection", "internal/render", "internal/storage", "internal/podstatus", "internal/redact", "controllers/pipeline", steps + "pass",
-	"internal/advice",
+	"internal/advice", "internal/jobstatus",
 })
+
+// withTools is what a package with steps may import: also the tools that all steps share.
+var withTools = join(belowSteps, []string{steps + "deployments", steps + "inputs", steps + "jobs", steps + "livepods", steps + "readiness", steps + "sharing"})
 
 // rooms is the table. Imports point downwards only:
 //
-//	cmd -> controllers -> {internal/render, projection, clusters} -> api
+//	cmd -> controllers -> {internal, projection, clusters} -> api -> the pure packages that api needs
+//
+// These are internal/decode below api/v1alpha1, and internal/upgrade and internal/address between it and api/admission.
 //
 // A new top-level folder is added here before it is added to the tree: a
 // package in no room fails the test.
@@ -78,7 +83,7 @@ var rooms = []room{
 	{folder: "clusters/target"},
 	{folder: "projection", may: []string{"api/v1alpha1", "clusters"}},
 	{folder: "internal/storage", may: api, mayNot: join(clients, multicluster), helper: true},
-	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/address", "internal/storage", "pods"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/render", may: []string{"api/v1alpha1", "api/catalog", "internal/address", "internal/storage", "internal/jobstatus", "pods"}, mayNot: join(clients, multicluster)},
 
 	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},
 	{folder: "internal/advice", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: join(clients, multicluster), helper: true},
@@ -86,33 +91,48 @@ var rooms = []room{
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/jobstatus", mayNot: join(clients, multicluster)},
 	{folder: "internal/report", mayNot: join(clients, multicluster), helper: true},
 	{folder: "internal/hubcache", helper: true},
 	{folder: "internal/crdcheck", may: []string{"api/v1alpha1"}, mayNot: multicluster},
 
 	{folder: "controllers/pipeline", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/annotations", may: []string{"api/v1alpha1"}, mayNot: multicluster},
-	{folder: "controllers/cinder", may: join(belowSteps, []string{
-		"controllers/orphans", "controllers/rollout", steps + "changes", steps + "jobs", steps + "sharing", steps + "backends", steps + "database", steps + "probes", steps + "state",
-		steps + "setup",
+	{folder: "controllers/cinder", may: join(withTools, []string{
+		"controllers/orphans", "controllers/rollout", steps + "applied", steps + "backends", steps + "configuration", steps + "credentials", steps + "database",
+		steps + "exposure", steps + "metrics", steps + "probes", steps + "setup", steps + "state", steps + "workloads",
 	})},
 	{folder: steps + "deprecated", may: []string{"api/v1alpha1"}},
+
+	// The tools of the steps.
 	{folder: steps + "pass", may: belowSteps},
-	{folder: steps + "jobs", may: belowSteps},
-	{folder: steps + "setup", may: join(belowSteps, []string{steps + "jobs", "internal/report"})},
+	{folder: steps + "inputs", may: belowSteps},
+	{folder: steps + "livepods", may: belowSteps},
 	{folder: steps + "sharing", may: belowSteps},
-	{folder: steps + "probes", may: join(belowSteps, []string{"internal/report"})},
-	{folder: steps + "state", may: join(belowSteps, []string{"internal/report", steps + "jobs", steps + "probes"})},
-	{folder: steps + "changes", may: join(belowSteps, []string{"internal/report", "internal/change", "controllers/rollout", steps + "database"})},
-	{folder: steps + "backends", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
-	{folder: steps + "database", may: join(belowSteps, []string{steps + "jobs", steps + "sharing"})},
+	{folder: steps + "jobs", may: join(belowSteps, []string{steps + "livepods"})},
+	{folder: steps + "deployments", may: join(belowSteps, []string{steps + "livepods"})},
+	{folder: steps + "readiness", may: join(belowSteps, []string{steps + "deployments"})},
+
+	// The steps.
+	{folder: steps + "applied", may: join(withTools, []string{"internal/report", "internal/change", "controllers/rollout", steps + "database"})},
+	{folder: steps + "backends", may: withTools},
+	{folder: steps + "configuration", may: join(withTools, []string{steps + "credentials"})},
+	{folder: steps + "credentials", may: join(withTools, []string{steps + "exposure"})},
+	{folder: steps + "database", may: withTools},
+	{folder: steps + "exposure", may: withTools},
+	{folder: steps + "metrics", may: join(belowSteps, []string{steps + "probes", steps + "state"})},
+	{folder: steps + "probes", may: join(withTools, []string{"internal/report"})},
+	{folder: steps + "setup", may: join(withTools, []string{"internal/report"})},
+	{folder: steps + "state", may: join(withTools, []string{"internal/report", steps + "probes"})},
+	{folder: steps + "workloads", may: join(withTools, []string{steps + "database", steps + "exposure", steps + "probes"})},
+
 	{folder: "controllers/rollout", may: []string{"api/v1alpha1", "controllers/pipeline"}, helper: true},
 	{folder: "controllers/orphans", may: []string{"api/v1alpha1", "clusters", "projection"}},
 	{folder: "controllers/satellite", may: join(api, []string{"clusters", "projection", "internal/render", "internal/storage", "internal/advice", "controllers/pipeline"})},
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
-	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/redact", "config"})},
+	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/jobstatus", "internal/redact", "config"})},
 
 	{folder: "cmd", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/advice", "internal/change", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
@@ -123,18 +143,16 @@ var rooms = []room{
 	{folder: "pods"},
 	// Embeds the generated manifests for whoever installs them.
 	{folder: "config"},
-	// The tests of the alerts compare them with the conditions of the API.
-	{folder: "config/prometheus", may: []string{"api/v1alpha1"}},
 
 	{folder: "hack/verify"},
 	{folder: "hack/compat"},
 
 	{folder: "test/arch"},
 	{folder: "test/demo"},
-	{folder: "test/image"},
 	{folder: "test/corpus", may: api, helper: true},
 	{folder: "test/testutil", may: join(api, []string{"projection", "internal/render", "internal/redact"}), helper: true},
 	{folder: "test/e2e", may: everyRoomBelowCmd},
+	{folder: "test/e2e/plugin", may: join(everyRoomBelowCmd, []string{"internal/plugin"})},
 	{folder: "test/fuzz", may: join(api, []string{"internal/render"})},
 	{folder: "test/bench", may: join(everyRoomBelowCmd, []string{"test/testutil"})},
 }

@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	"c5c3.io/cinder-operator/api/admission/webhooks"
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
 	"c5c3.io/cinder-operator/test/testutil/harness"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // hub is the API server of this package. A label of each namespace says whether the webhooks or the
@@ -49,28 +49,20 @@ func (c checks) selector() *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchLabels: map[string]string{checksLabel: string(c)}}
 }
 
-func TestMain(m *testing.M) {
-	if err := run(m); err != nil {
-		fmt.Fprintf(os.Stderr, "these tests need a real API server, from the binaries in KUBEBUILDER_ASSETS: %v\n", err)
-		os.Exit(1)
-	}
-}
+func TestMain(m *testing.M) { testenv.Main(m, setUp) }
 
-func run(m *testing.M) (err error) {
+func setUp(suite *testenv.Suite) (err error) {
 	ctrl.SetLogger(logr.Discard())
-	environment := &envtest.Environment{
-		CRDDirectoryPaths:     []string{config("crd")},
-		ErrorIfCRDPathMissing: true,
-		WebhookInstallOptions: envtest.WebhookInstallOptions{LocalServingHost: "127.0.0.1"},
-	}
-	hooks := &environment.WebhookInstallOptions
-	if err := errors.Join(apiservers.Frugal(), configureWebhooks(hooks)); err != nil {
+	server := testenv.Hub()
+	hooks := &server.WebhookInstallOptions
+	hooks.LocalServingHost = "127.0.0.1"
+	if err := configureWebhooks(hooks); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, environment.Stop()) }()
-	if hub.Config, err = environment.Start(); err != nil {
+	if err := suite.Start(server); err != nil {
 		return err
 	}
+	hub.Config = server.Config
 	hub.Config.Timeout = 30 * time.Second
 	if hub.Client, err = client.New(hub.Config, client.Options{Scheme: harness.Scheme}); err != nil {
 		return err
@@ -85,17 +77,12 @@ func run(m *testing.M) (err error) {
 	if err != nil {
 		return err
 	}
-	ctx, stop := context.WithCancel(context.Background())
-	defer stop()
 	options := webhooks.Options{Reader: mgr.GetAPIReader(), CheckNamespace: func(string) error { return nil }}
-	if err := errors.Join(webhooks.SetupWithManager(mgr, options), createPolicies(ctx)); err != nil {
+	if err := errors.Join(webhooks.SetupWithManager(mgr, options), createPolicies(context.Background())); err != nil {
 		return err
 	}
-	ended := make(chan error, 1)
-	go func() { ended <- mgr.Start(ctx) }()
-	m.Run() // the test binary exits with its result
-	stop()
-	return <-ended
+	suite.Run(mgr.Start)
+	return nil
 }
 
 // configureWebhooks gives envtest the shipped webhook configurations.

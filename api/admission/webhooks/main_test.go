@@ -21,10 +21,8 @@ import (
 	"go.uber.org/goleak"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/util/yaml"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -33,11 +31,10 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook"
 
-	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/advice"
 	"c5c3.io/cinder-operator/internal/certificates"
 	"c5c3.io/cinder-operator/internal/change"
-	"c5c3.io/cinder-operator/test/testutil/apiservers"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
@@ -60,56 +57,31 @@ var (
 	webhooksAt string
 )
 
-func TestMain(m *testing.M) { os.Exit(suite(m)) }
+func TestMain(m *testing.M) { testenv.Main(m, setUp) }
 
-func suite(m *testing.M) int {
+func setUp(suite *testenv.Suite) error {
 	ctrl.SetLogger(logr.Discard())
 	before := goleak.IgnoreCurrent()
-	environment := &envtest.Environment{
-		CRDDirectoryPaths:     []string{filepath.Join("..", "..", "..", "config", "crd")},
-		ErrorIfCRDPathMissing: true,
+	suite.Cleanup(func() error { return goleak.Find(before) })
+	server := testenv.Hub()
+	if err := suite.Start(server); err != nil {
+		return err
 	}
+	hub, admin = server.Config, server.Client
 	ctx, stop := context.WithCancel(context.Background())
-	var ended chan error
-	err := apiservers.Frugal()
-	if err == nil {
-		ended, err = start(ctx, environment)
-	}
-	code := 1
-	if err == nil {
-		code = m.Run()
-	}
-	stop()
-	if ended != nil {
-		err = errors.Join(err, <-ended)
-	}
-	if err = errors.Join(err, environment.Stop()); err != nil {
-		fmt.Fprintf(os.Stderr, "these tests need a real API server, from the binaries in KUBEBUILDER_ASSETS: %v\n", err)
-		return 1
-	}
-	if hub != nil {
-		if transport, err := rest.HTTPClientFor(hub); err == nil {
-			transport.CloseIdleConnections()
+	ended, err := start(ctx, server)
+	suite.Cleanup(func() error {
+		stop()
+		if ended == nil {
+			return nil
 		}
-	}
-	if err := goleak.Find(before); err != nil {
-		fmt.Fprintf(os.Stderr, "goroutines are left behind: %v\n", err)
-		return 1
-	}
-	return code
+		return <-ended
+	})
+	return err
 }
 
-func start(ctx context.Context, environment *envtest.Environment) (ended chan error, err error) {
-	if hub, err = environment.Start(); err != nil {
-		return nil, err
-	}
-	scheme := runtime.NewScheme()
-	if err := errors.Join(clientgoscheme.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
-		return nil, err
-	}
-	if admin, err = client.New(hub, client.Options{Scheme: scheme}); err != nil {
-		return nil, err
-	}
+func start(ctx context.Context, environment *testenv.Server) (ended chan error, err error) {
+	scheme := testenv.Scheme
 	user, err := environment.AddUser(envtest.User{Name: operatorAccount, Groups: []string{"system:masters"}}, nil)
 	if err != nil {
 		return nil, err

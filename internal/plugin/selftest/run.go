@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/plugin/output"
@@ -128,10 +129,8 @@ func (r *run) until(missing string, reached func(corev1.ContainerState) bool) fu
 				}
 			}
 		}
-		for _, c := range job.Status.Conditions {
-			if c.Type == batchv1.JobFailed && c.Status == corev1.ConditionTrue {
-				return "", fmt.Errorf("Job %s has failed: %s", job.Name, c.Message)
-			}
+		if failure := jobstatus.Failure(job); failure != nil {
+			return "", fmt.Errorf("Job %s has failed: %s", job.Name, failure.Message)
 		}
 		return missing, nil
 	}

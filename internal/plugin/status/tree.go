@@ -10,16 +10,17 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/plugin/output"
+	"c5c3.io/cinder-operator/internal/podstatus"
 )
 
 // Text returns the output of "kubectl cinder status NAME" without colours.
@@ -275,9 +276,9 @@ func (t *treeBuilder) children(parent *output.Node) {
 	for i := range s.Jobs {
 		job := &s.Jobs[i]
 		switch {
-		case ended(job, batchv1.JobComplete):
+		case jobstatus.Succeeded(job):
 			done = append(done, job.Name)
-		case ended(job, batchv1.JobFailed):
+		case jobstatus.Failed(job):
 			t.pods(parent.Add(output.Bad, "Job %s has failed", job.Name), job.Spec.Selector)
 		default:
 			t.pods(parent.Add(output.Warn, "Job %s has been running for %s", job.Name, t.env.Age(job.CreationTimestamp)), job.Spec.Selector)
@@ -303,11 +304,11 @@ func deploymentLacks(d *appsv1.Deployment) string {
 	want, s := ptr.Deref(d.Spec.Replicas, 1), d.Status
 	var lacks string
 	switch {
-	case s.ObservedGeneration < d.Generation:
+	case !podstatus.Observed(d):
 		return "was changed, and its rollout has not started yet"
-	case s.Replicas > s.UpdatedReplicas:
-		lacks = fmt.Sprintf("is replacing its pods: %d of %d new, %d old", s.UpdatedReplicas, want, s.Replicas-s.UpdatedReplicas)
-	case s.UpdatedReplicas < want || s.AvailableReplicas < want:
+	case podstatus.OldPods(d) > 0:
+		lacks = fmt.Sprintf("is replacing its pods: %d of %d new, %d old", s.UpdatedReplicas, want, podstatus.OldPods(d))
+	case !podstatus.Available(d):
 		lacks = fmt.Sprintf("has %d of %d pods ready", s.AvailableReplicas, want)
 	default:
 		return ""
@@ -318,12 +319,6 @@ func deploymentLacks(d *appsv1.Deployment) string {
 		}
 	}
 	return lacks
-}
-
-func ended(job *batchv1.Job, how batchv1.JobConditionType) bool {
-	return slices.ContainsFunc(job.Status.Conditions, func(c batchv1.JobCondition) bool {
-		return c.Type == how && c.Status == corev1.ConditionTrue
-	})
 }
 
 // pods adds the pods with problems. A nil selector matches no pod.

@@ -17,6 +17,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 )
@@ -213,12 +214,8 @@ func BackupCleanup(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job {
 // FoundVolumes reports whether a Job of BackendUsage or ServiceRemove failed because the host still
 // has volumes or snapshots.
 func FoundVolumes(j *batchv1.Job) bool {
-	for _, c := range j.Status.Conditions {
-		if c.Type == batchv1.JobFailed && c.Status == corev1.ConditionTrue {
-			return c.Reason == batchv1.JobReasonPodFailurePolicy
-		}
-	}
-	return false
+	failure := jobstatus.Failure(j)
+	return failure != nil && failure.Reason == batchv1.JobReasonPodFailurePolicy
 }
 
 func manage(args ...string) []string {
@@ -363,9 +360,7 @@ func SameJob(live, intent *batchv1.Job) bool {
 // AnnotationRerunKey. The pod template may have changed since.
 func Done(live, intent *batchv1.Job) bool {
 	want, ok := intent.Annotations[render.AnnotationRerunKey]
-	if !ok || !slices.ContainsFunc(live.Status.Conditions, func(c batchv1.JobCondition) bool {
-		return c.Type == batchv1.JobComplete && c.Status == corev1.ConditionTrue
-	}) {
+	if !ok || !jobstatus.Succeeded(live) {
 		return false
 	}
 	if was, ok := live.Annotations[render.AnnotationRerunKey]; ok {

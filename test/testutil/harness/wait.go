@@ -6,7 +6,6 @@ package harness
 import (
 	"context"
 	"fmt"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -19,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 const (
@@ -36,11 +36,7 @@ const (
 // the last error.
 func Eventually(t testing.TB, d time.Duration, what string, ask func(ctx context.Context) error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), d)
-	defer cancel()
-	if last := until(ctx, pollInterval, nil, ask); last != nil {
-		t.Fatalf("%s: not within %s: %v", what, d, last)
-	}
+	testenv.Within(t, d, what, ask)
 }
 
 // eventually does the same as Eventually for a condition of one object. It watches the object and
@@ -69,7 +65,7 @@ func (c *Cluster) until(ctx context.Context, obj client.Object, ask func(ctx con
 	watch.Go(func() { c.watch(watching, kind, key, changed) })
 	defer watch.Wait()
 	defer stop()
-	return until(ctx, resyncInterval, changed, ask)
+	return testenv.Poll(ctx, resyncInterval, changed, ask)
 }
 
 // watch sends to changed after each change of an object. It also sends when a watch starts, because
@@ -94,31 +90,6 @@ func (c *Cluster) watch(ctx context.Context, kind schema.GroupVersionKind, key c
 			notify()
 		}
 	}, pollInterval)
-}
-
-// until calls ask immediately, after each change, and after each interval. It stops when ask
-// returns nil or ctx ends, and returns the last error.
-func until(ctx context.Context, interval time.Duration, changed <-chan struct{}, ask func(ctx context.Context) error) error {
-	tick := time.NewTicker(interval)
-	defer tick.Stop()
-	var last error
-	for {
-		err := ask(ctx)
-		if err == nil {
-			return nil
-		}
-		// An error from the expired deadline does not explain the failure, so the previous error is
-		// kept.
-		if last == nil || !strings.Contains(err.Error(), "context deadline") {
-			last = err
-		}
-		select {
-		case <-ctx.Done():
-			return last
-		case <-changed:
-		case <-tick.C:
-		}
-	}
 }
 
 // Consistently calls ask repeatedly for the duration d. The first error fails the test.

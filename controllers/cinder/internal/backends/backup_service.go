@@ -13,10 +13,22 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
+
+var backupServiceReady = readiness.Condition{
+	Type: v1alpha1.ConditionBackupServiceReady, Ready: v1alpha1.ReasonBackupServiceReady,
+	Waiting: v1alpha1.ReasonWaitingForBackupService, Message: "the backup service is available",
+}
+
+// BackupServiceObserver checks the Deployments of the backup service.
+var BackupServiceObserver = backupServiceReady.Observer(func(ctx context.Context, children *readiness.Children) (string, error) {
+	return missingReplicas(ctx, children, "", children.Cinder.Spec.BackupReplicas())
+})
 
 // RunBackupService applies the backup Deployments if a backup target is rendered, and deletes
 // them otherwise.
@@ -26,7 +38,7 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 			return ctrl.Result{}, err
 		}
 		warnOfMountConflicts(p, nil)
-		p.SetTrue(BackupService.Condition, v1alpha1.ReasonBackupNotConfigured, "no CinderBackupBackend is in use, so no backup service runs")
+		p.SetTrue(backupServiceReady.Type, v1alpha1.ReasonBackupNotConfigured, "no CinderBackupBackend is in use, so no backup service runs")
 		return ctrl.Result{}, nil
 	}
 	replicas := replicaRun{p: p, service: assembly.Backup(p.Cinder, p.Facts.Facts), frozen: p.Facts.FrozenBackup}
@@ -38,11 +50,11 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 	if missing.Message != "" && slices.ContainsFunc(p.Facts.AllStorage(), mountsExport) {
 		messages = WithNFSDriverHint(ctx, p, messages, missing)
 	}
-	return p.Report(BackupService, strings.Join(messages, "; "), warnOfMountConflicts(p, replicas.conflicts)), nil
+	return backupServiceReady.Report(p, strings.Join(messages, "; "), warnOfMountConflicts(p, replicas.conflicts)), nil
 }
 
 func stopBackupService(ctx context.Context, p *pass.Pass) error {
-	live, err := p.ReplicaDeployments(ctx, "")
+	live, err := deployments.ListReplicas(ctx, p, "")
 	errs := []error{err}
 	for i := range live {
 		errs = append(errs, stopReplica(ctx, p, &live[i]))

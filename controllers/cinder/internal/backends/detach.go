@@ -23,7 +23,9 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -99,7 +101,7 @@ func (r *Reconciler) detach(ctx context.Context, p *pass.Pass, b *v1alpha1.Cinde
 			return detachWaiting, jobs.Description{Message: detaching + stopping}, err
 		}
 	}
-	if !jobs.Succeeded(job) {
+	if !jobstatus.Succeeded(job) {
 		// A successful Job is not replaced, even if it would be rendered differently now.
 		if job, err = jobs.Ensure(ctx, p, workload.ServiceRemove(p.Cinder, p.Facts.Facts, b, detachWithVolumes(b))); err != nil {
 			return stage, progress, err
@@ -108,11 +110,11 @@ func (r *Reconciler) detach(ctx context.Context, p *pass.Pass, b *v1alpha1.Cinde
 	switch {
 	case job == nil:
 		progress.Message = detaching + "an earlier Job " + render.ServiceRemoveName(p.Cinder.Name, b.Name) + " still exists"
-	case !jobs.Ended(job):
+	case !jobstatus.Ended(job):
 		progress = jobs.Progress(ctx, p, job, "removes its volume service from the database").Within(detaching, "")
 	case workload.FoundVolumes(job):
 		progress.Message = fmt.Sprintf("CinderBackend %s is attached again: Cinder created volumes there after the last count", b.Name)
-	case jobs.Failed(job):
+	case jobstatus.Failed(job):
 		return detachFailed, jobs.Failure(ctx, p, job).Within(fmt.Sprintf("CinderBackend %s cannot be detached: Job %s failed (", b.Name, job.Name),
 			"); fix the cause, then delete the Job to retry"), r.reportRemoval(ctx, p, b, job)
 	default:
@@ -132,7 +134,7 @@ func stopService(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (
 			return "", err
 		}
 		if !gone {
-			pods, err := p.Pods(ctx, render.SelectorLabels(p.Cinder.Name, replica.Component()))
+			pods, err := livepods.List(ctx, p, render.SelectorLabels(p.Cinder.Name, replica.Component()))
 			pass.LogUnread(ctx, err)
 			stopping = append(stopping, podstatus.TerminatingPod(pods, p.Now()).After("Deployment "+d.Name+" is being deleted").Message)
 		}
@@ -183,11 +185,11 @@ func removeFinalizer(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBacken
 func (r *Reconciler) reportRemoval(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend, job *batchv1.Job) error {
 	first, err := jobs.Report{
 		Kind: removalKind(b.Name), DeferredEvent: v1alpha1.EventServiceRemoveEmissionDeferred, Metrics: r.removalMetrics,
-		LastChance: jobs.Succeeded(job), // the finalizer is removed anyway
+		LastChance: jobstatus.Succeeded(job), // the finalizer is removed anyway
 	}.Once(ctx, p, job)
 	switch {
 	case !first:
-	case jobs.Failed(job):
+	case jobstatus.Failed(job):
 		p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventServiceRemoveJobFailed, "Job %s of CinderBackend %s failed: %s", job.Name, b.Name, jobs.Failure(ctx, p, job).Message)
 	default:
 		p.RecordEvent(corev1.EventTypeNormal, v1alpha1.EventServiceRemoved, "Job %s removed %s, the volume service of CinderBackend %s, from the database",
@@ -216,12 +218,13 @@ func cleanUpDetachJobs(ctx context.Context, p *pass.Pass) error {
 	for i := range list.Items {
 		job := &list.Items[i]
 		removed, counted := job.Annotations[render.AnnotationBackendUID], job.Annotations[render.AnnotationCountedBackendUID]
-		if !job.DeletionTimestamp.IsZero() || removed+counted == "" || uids[removed] || uids[counted] || removed != "" && !jobs.Succeeded(job) {
+		if !job.DeletionTimestamp.IsZero() || removed+counted == "" || uids[removed] || uids[counted] || removed != "" && !jobstatus.Succeeded(job) {
 			continue
 		}
-		if wait := jobs.EndTime(job).Add(removalJobTTL).Sub(p.Now()); removed != "" && wait > 0 {
-			p.PollAfter(wait)
-		} else if _, err := p.Scope.Delete(ctx, job, metav1.DeletePropagationBackground); err != nil {
+		if removed != "" && !jobs.Due(p, job, removalJobTTL) {
+			continue
+		}
+		if _, err := p.Scope.Delete(ctx, job, metav1.DeletePropagationBackground); err != nil {
 			return err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -18,10 +19,10 @@ func WithdrawHostAccess(ctx context.Context, p *pass.Pass) error {
 	if p.Facts.HostAccessRefusal == "" {
 		return nil
 	}
-	deployments, err := p.Deployments(ctx)
+	live, err := deployments.List(ctx, p)
 	errs := []error{err}
-	for i := range deployments {
-		if d := &deployments[i]; workload.HasHostAccess(d.Spec.Template) {
+	for i := range live {
+		if d := &live[i]; workload.HasHostAccess(d.Spec.Template) {
 			errs = append(errs, stopReplica(ctx, p, d))
 		}
 	}

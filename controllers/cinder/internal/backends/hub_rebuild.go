@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 )
@@ -27,7 +28,7 @@ func servicesWithoutBackend(ctx context.Context, p *pass.Pass, known []v1alpha1.
 	if !p.HadReason(v1alpha1.ConditionVolumeServicesReady, v1alpha1.ReasonPending) {
 		return "", nil
 	}
-	live, err := p.VolumeDeployments(ctx)
+	live, err := deployments.ListVolumeServices(ctx, p)
 	expected := map[string]bool{}
 	for i := range known {
 		for _, replica := range render.AllReplicas(p.Cinder.Name, known[i].Name) {

@@ -12,7 +12,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
@@ -36,7 +38,7 @@ type replicaRun struct {
 // run returns what the service waits for.
 func (r *replicaRun) run(ctx context.Context) (waits podstatus.Cause, _ error) {
 	replicas := render.AllReplicas(r.p.Cinder.Name, r.service.Backend.Name)
-	first, err := r.p.Assemble(ctx, r.service)
+	first, err := deployments.Assemble(ctx, r.p, r.service)
 	if err != nil {
 		return waits, err
 	}
@@ -50,7 +52,7 @@ func (r *replicaRun) run(ctx context.Context) (waits podstatus.Cause, _ error) {
 		if err == nil && r.live[replica.Index] == nil {
 			continue
 		}
-		cause, err := r.p.AppliedRollout(ctx, r.live[replica.Index], err)
+		cause, err := deployments.Track(ctx, r.p, r.live[replica.Index], err)
 		if err != nil {
 			return waits, err
 		}
@@ -83,9 +85,9 @@ func (r *replicaRun) states(ctx context.Context) []replicaState {
 		states[i].wanted = i == 0 || i < r.service.Replicas() && r.lockServer != ""
 		if d != nil {
 			states[i].exists = true
-			states[i].available = d.DeletionTimestamp.IsZero() && podstatus.RolloutOf(d, r.p.Now()).Available
+			states[i].available = d.DeletionTimestamp.IsZero() && podstatus.ProgressOf(d, r.p.Now()).Available
 			states[i].otherLocks = workload.LockServer(d) != r.lockServer
-			states[i].lost = states[i].otherLocks && r.p.Availability(ctx, d).Kind == podstatus.NodeNotReady
+			states[i].lost = states[i].otherLocks && deployments.Availability(ctx, r.p, d).Kind == podstatus.NodeNotReady
 		}
 	}
 	return states
@@ -104,13 +106,13 @@ func (r *replicaRun) change(ctx context.Context, replica render.Replica, first a
 	}
 	service := first
 	if replica.Index > 0 {
-		if service, err = r.p.Assemble(ctx, r.service.Replica(replica)); err != nil {
+		if service, err = deployments.Assemble(ctx, r.p, r.service.Replica(replica)); err != nil {
 			return err
 		}
 	}
 	var intent *appsv1.Deployment
 	intent, r.conflicts = service.RenderWithConflicts()
-	if live, err = r.p.ApplyService(ctx, intent); err == nil {
+	if live, err = deployments.Apply(ctx, r.p, intent); err == nil {
 		r.live[replica.Index] = live
 	}
 	return err
@@ -124,4 +126,19 @@ func stopReplica(ctx context.Context, p *pass.Pass, d *appsv1.Deployment) error 
 	}
 	_, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
 	return err
+}
+
+// missingReplicas checks the Deployments of a backend, or without one those of the backup service.
+func missingReplicas(ctx context.Context, children *readiness.Children, backend string, count int) (string, error) {
+	var missing []string
+	for _, replica := range render.Replicas(children.Cinder.Name, backend, count) {
+		text, err := children.Missing(ctx, replica.Name(), &appsv1.Deployment{})
+		if err != nil {
+			return "", err
+		}
+		if text != "" {
+			missing = append(missing, text)
+		}
+	}
+	return strings.Join(missing, "; "), nil
 }

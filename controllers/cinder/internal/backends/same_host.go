@@ -12,6 +12,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 )
@@ -20,9 +21,9 @@ import (
 // services with one host would take each other's requests. The host belongs to the backend that has a
 // Deployment, and otherwise to the older one.
 func takenHosts(ctx context.Context, p *pass.Pass) (map[string]string, error) {
-	deployments, err := p.VolumeDeployments(ctx)
+	live, err := deployments.ListVolumeServices(ctx, p)
 	runs := func(b v1alpha1.CinderBackend) bool {
-		return slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return d.Name == render.VolumeName(p.Cinder.Name, b.Name) })
+		return slices.ContainsFunc(live, func(d appsv1.Deployment) bool { return d.Name == render.VolumeName(p.Cinder.Name, b.Name) })
 	}
 	ranked := slices.SortedStableFunc(slices.Values(p.Backends), func(a, b v1alpha1.CinderBackend) int {
 		switch {

@@ -9,13 +9,13 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -48,7 +48,7 @@ func stateOf(job *batchv1.Job) jobState {
 	switch {
 	case job == nil:
 		return noJob
-	case jobs.Succeeded(job):
+	case jobstatus.Succeeded(job):
 		return jobSucceeded
 	case workload.FoundVolumes(job):
 		return jobFoundVolumes
@@ -87,14 +87,8 @@ func countVolumes(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) 
 	if count != nil {
 		rerun = count.Annotations[render.AnnotationRerunKey]
 	}
-	if jobs.Failed(count) {
-		if wait := jobs.EndTime(count).Add(p.Intervals.BackendUsage).Sub(p.Now()); wait > 0 {
-			p.PollAfter(wait)
-		} else {
-			// The rerun key holds the end time of the last count. So a pass with a stale cache renders
-			// the same Job and does not start another one.
-			rerun = jobs.EndTime(count).UTC().Format(time.RFC3339)
-		}
+	if jobstatus.Failed(count) && jobs.Due(p, count, p.Intervals.BackendUsage) {
+		rerun = jobs.RepetitionKey(count)
 	}
 	job, err := jobs.Ensure(ctx, p, workload.BackendUsage(p.Cinder, p.Facts.Facts, b, rerun))
 	if err != nil {
@@ -109,9 +103,9 @@ func describeCount(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend,
 	switch was := lastProgress(p, b); {
 	case job == nil:
 		return stillAttached(b, "the operator waits for the end of an earlier Job that counts the volumes there"), nil
-	case !jobs.Failed(job) && was.Message != "" && job.Annotations[render.AnnotationRerunKey] != "":
+	case !jobstatus.Failed(job) && was.Message != "" && job.Annotations[render.AnnotationRerunKey] != "":
 		return was, nil
-	case !jobs.Failed(job):
+	case !jobstatus.Failed(job):
 		return jobs.Progress(ctx, p, job, "counts the volumes there").Within(stillAttached(b, "").Message, ""), nil
 	case !workload.FoundVolumes(job):
 		return jobs.Failure(ctx, p, job).Within(stillAttached(b, "Job "+job.Name+" could not count the volumes there (").Message,

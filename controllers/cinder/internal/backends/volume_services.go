@@ -12,27 +12,27 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
-// The conditions of the services.
-var (
-	VolumeServices = pass.Service{
-		Condition: v1alpha1.ConditionVolumeServicesReady, Ready: v1alpha1.ReasonAllVolumeServicesReady,
-		Waiting: v1alpha1.ReasonWaitingForVolumeServices, Message: "every volume service is available",
-	}
-	BackupService = pass.Service{
-		Condition: v1alpha1.ConditionBackupServiceReady, Ready: v1alpha1.ReasonBackupServiceReady,
-		Waiting: v1alpha1.ReasonWaitingForBackupService, Message: "the backup service is available",
-	}
-)
+var volumeServicesReady = readiness.Condition{
+	Type: v1alpha1.ConditionVolumeServicesReady, Ready: v1alpha1.ReasonAllVolumeServicesReady,
+	Waiting: v1alpha1.ReasonWaitingForVolumeServices, Message: "every volume service is available",
+}
+
+// VolumeServicesObserver checks the volume services in the status.
+var VolumeServicesObserver = volumeServicesReady.Observer(missingVolumeServices)
 
 // volumeReport collects the parts of the message of VolumeServicesReady.
 type volumeReport struct {
@@ -94,12 +94,12 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 		return ctrl.Result{}, err
 	}
 	if report.finishing > 0 && report.finishing == len(report.unavailable) {
-		p.SetCause(VolumeServices.Condition, v1alpha1.CauseWorkFinishing)
+		p.SetCause(volumeServicesReady.Type, v1alpha1.CauseWorkFinishing)
 	}
 	report.unavailable = WithNFSDriverHint(ctx, p, report.unavailable, nfsCauses...)
 	report.setCondition(p)
 	if report.detaching != "" || len(report.unavailable) > 0 {
-		return p.WaitForRollout(), nil
+		return readiness.WaitForPods(p), nil
 	}
 	return ctrl.Result{}, nil
 }
@@ -107,7 +107,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 // setCondition sets VolumeServicesReady. A deleted backend that still has volumes does not make the
 // condition False, because its service works.
 func (v *volumeReport) setCondition(p *pass.Pass) {
-	typ, waiting := VolumeServices.Condition, v.unavailable
+	typ, waiting := volumeServicesReady.Type, v.unavailable
 	if v.detaching != "" {
 		waiting = append([]string{v.detaching}, waiting...)
 	}
@@ -116,11 +116,11 @@ func (v *volumeReport) setCondition(p *pass.Pass) {
 	case len(v.failed) > 0 && len(v.unavailable) == 0:
 		p.SetFalse(typ, v1alpha1.ReasonServiceRemoveJobFailed, "%s", say(v.failed...))
 	case len(waiting) > 0:
-		p.SetFalse(typ, VolumeServices.Waiting, "%s", say(append(waiting, v.failed...)...))
+		p.SetFalse(typ, volumeServicesReady.Waiting, "%s", say(append(waiting, v.failed...)...))
 	case len(p.Facts.Backends) == 0:
 		p.SetFalse(typ, v1alpha1.ReasonNoBackends, "%s", say("this Cinder has no CinderBackend that can serve volumes; create one"))
 	default:
-		p.SetTrue(typ, VolumeServices.Ready, say(VolumeServices.Message))
+		p.SetTrue(typ, volumeServicesReady.Ready, say(volumeServicesReady.Message))
 	}
 }
 
@@ -154,7 +154,7 @@ func deleteStoppedServices(ctx context.Context, p *pass.Pass) error {
 			keep[replica.Name()] = b.Action != pass.Stop
 		}
 	}
-	live, err := p.VolumeDeployments(ctx)
+	live, err := deployments.ListVolumeServices(ctx, p)
 	errs := []error{err}
 	for i := range live {
 		if !keep[live[i].Name] {
@@ -162,4 +162,25 @@ func deleteStoppedServices(ctx context.Context, p *pass.Pass) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+func missingVolumeServices(ctx context.Context, children *readiness.Children) (string, error) {
+	cr := children.Cinder
+	if c := meta.FindStatusCondition(cr.Status.Conditions, volumeServicesReady.Type); len(cr.Status.VolumeServices) == 0 && c.Status != metav1.ConditionTrue {
+		return c.Message, nil // nothing shows that the wait has ended
+	}
+	var missing []string
+	for _, v := range cr.Status.VolumeServices {
+		text, err := missingReplicas(ctx, children, v.Backend, int(v.Replicas))
+		switch {
+		case err != nil:
+			return "", err
+		case text != "" && v.Detaching != "":
+			// The detach may have stopped the service on purpose.
+			missing = append(missing, fmt.Sprintf("Deployment %s is not available, and CinderBackend %s is being deleted: %s", render.VolumeName(cr.Name, v.Backend), v.Backend, v.Detaching))
+		case text != "":
+			missing = append(missing, text)
+		}
+	}
+	return strings.Join(missing, "; "), nil
 }

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/address"
@@ -21,14 +22,14 @@ import (
 // Connect renders the connection URL of the database into a Secret. While the
 // schema of a new database is migrated, the services keep the URL of the old one: a pod that starts
 // in between would find an empty schema.
-func (r *Reconciler) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (s *Steps) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	spec := &p.Cinder.Spec.Database
-	secret, message, err := p.ReadCredentials(ctx, spec.SecretRef.Name, render.DatabaseKeys(spec)...)
+	secret, message, err := inputs.Secret(ctx, p, spec.SecretRef.Name, render.DatabaseKeys(spec)...)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	if message != "" {
-		return p.WaitForSecrets(v1alpha1.ReasonWaitingForDBCredentials, message)
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, message)
 	}
 	name := render.DBConnectionName(p.Cinder.Name)
 	var live corev1.Secret
@@ -40,7 +41,7 @@ func (r *Reconciler) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	dsn, err := wanted.URL()
 	if err != nil {
 		// Only a change of spec.database or its Secret helps, and the error names the field.
-		return p.WaitForSecrets(v1alpha1.ReasonWaitingForDBCredentials, "spec.database: "+err.Error())
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, "spec.database: "+err.Error())
 	}
 	used, err := usable.URL()
 	if err != nil {
@@ -58,7 +59,7 @@ func (r *Reconciler) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
 	}
-	if p.Facts.SharedDatabaseNote, err = sharing.Database.Report(ctx, p, databaseDigest(p)); err != nil {
+	if s.sharedDatabase, err = sharing.Database.Report(ctx, p, databaseDigest(p)); err != nil {
 		return ctrl.Result{}, err
 	}
 	if p.Facts.DBConnectionHash, err = p.Digest(ctx, used); err != nil {

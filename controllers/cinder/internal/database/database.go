@@ -15,16 +15,24 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-// Reconciler has the steps of this package.
+// Reconciler has what outlives a pass.
 type Reconciler struct {
 	syncMetrics, purgeMetrics *jobs.Metrics
 }
 
-// New returns the steps, and registers their metrics.
+// Steps are the steps of this package, for one pass.
+type Steps struct {
+	*Reconciler
+	// sharedDatabase names the other Cinders that use the same database.
+	sharedDatabase string
+}
+
+// New registers the metrics.
 func New(reg prometheus.Registerer) (*Reconciler, error) {
 	syncMetrics, syncErr := jobs.NewMetrics(reg, "db_sync", "schema migrations")
 	purgeMetrics, purgeErr := jobs.NewMetrics(reg, "db_purge", "purges of soft-deleted rows")
@@ -41,7 +49,7 @@ const suffixDBSync = "db-sync"
 
 // Migrate migrates the schema, runs the phases of an upgrade, and sets the installed
 // release. A result that is not zero ends the pass, so that the workloads stay on their release.
-func (r *Reconciler) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (s *Steps) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionDatabaseReady
 	p.Facts.InstalledRelease = p.Cinder.Status.InstalledRelease
 	if ready, res, err := provisionDatabase(ctx, p); err != nil || !ready {
@@ -64,11 +72,11 @@ func (r *Reconciler) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	case upgrade.Abort:
 		return abortUpgrade(ctx, p)
 	}
-	return r.syncDatabase(ctx, p)
+	return s.syncDatabase(ctx, p)
 }
 
 // syncDatabase runs the db-sync Job if no upgrade runs and the schema needs it.
-func (r *Reconciler) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (s *Steps) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionDatabaseReady
 	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
 	move := warnOfDatabaseChange(p)
@@ -77,7 +85,7 @@ func (r *Reconciler) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Resul
 		return ctrl.Result{}, err
 	}
 	setSynced := func(text string) {
-		p.SetTrue(typ, v1alpha1.ReasonDatabaseSynced, pass.WithNote(pass.WithNote(text, p.Facts.SharedDatabaseNote), tooFew))
+		p.SetTrue(typ, v1alpha1.ReasonDatabaseSynced, pass.WithNote(pass.WithNote(text, s.sharedDatabase), tooFew))
 	}
 	if text := schemaUpToDateMessage(p.Cinder); text != "" {
 		setInstalledRelease(p)
@@ -99,15 +107,15 @@ func (r *Reconciler) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Resul
 			render.DBSyncName(p.Cinder.Name), move)
 		return wait, nil
 	}
-	if !jobs.Ended(job) {
+	if !jobstatus.Ended(job) {
 		setWaiting(p, v1alpha1.ReasonDBSyncInProgress, jobs.Progress(ctx, p, job, "migrates the schema").Within("", move))
 		return wait, nil
 	}
-	firstReport, err := jobs.Report{Kind: suffixDBSync, DeferredEvent: v1alpha1.EventDBSyncEmissionDeferred, Metrics: r.syncMetrics}.Once(ctx, p, job)
+	firstReport, err := jobs.Report{Kind: suffixDBSync, DeferredEvent: v1alpha1.EventDBSyncEmissionDeferred, Metrics: s.syncMetrics}.Once(ctx, p, job)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if jobs.Failed(job) {
+	if jobstatus.Failed(job) {
 		failure := jobs.Failure(ctx, p, job)
 		setWaiting(p, v1alpha1.ReasonDBSyncFailed, failure.Within("Job "+job.Name+" failed (",
 			"); it runs again once spec.database, its credentials or the configuration change, or once you delete it"+move))
@@ -146,5 +154,5 @@ func setInstalledRelease(p *pass.Pass) {
 func setWaiting(p *pass.Pass, reason string, d jobs.Description) {
 	p.SetFalse(v1alpha1.ConditionDatabaseReady, reason, "%s", d.Message)
 	p.SetCause(v1alpha1.ConditionDatabaseReady, d.Cause)
-	p.NoteFault(d.Fault)
+	p.Facts.NoteFault(d.Fault)
 }

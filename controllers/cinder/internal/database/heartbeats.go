@@ -9,16 +9,17 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/advice"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -42,10 +43,9 @@ func syncJob(ctx context.Context, p *pass.Pass) (*batchv1.Job, error) {
 	last = cmp.Or(last, &batchv1.Job{})
 	lastCheck := last.Annotations[render.AnnotationLastCheck]
 	// The checks can go on for days, so an outage of the database must not end them.
-	again := workload.FoundHeartbeats(last) || lastCheck != "" && jobs.Failed(last) && jobs.Failure(ctx, p, last).Cause == v1alpha1.CauseDatabaseUnreachable
-	if end := jobs.EndTime(last); again && !p.Now().Before(end.Add(p.Intervals.DatabaseWait)) {
-		// A pass with a stale cache renders the same Job, and so does not start another one.
-		lastCheck = end.UTC().Format(time.RFC3339)
+	again := workload.FoundHeartbeats(last) || lastCheck != "" && jobstatus.Failed(last) && jobs.Failure(ctx, p, last).Cause == v1alpha1.CauseDatabaseUnreachable
+	if again && jobs.Due(p, last, p.Intervals.DatabaseWait) {
+		lastCheck = jobs.RepetitionKey(last)
 	}
 	own, err := ownHosts(ctx, p)
 	return workload.FirstDBSync(p.Cinder, p.Facts.Facts, own, lastCheck), err
@@ -57,7 +57,7 @@ func ownHosts(ctx context.Context, p *pass.Pass) ([]string, error) {
 	if p.Cinder.Status.InstalledRelease == "" {
 		return nil, nil
 	}
-	live, err := p.Deployments(ctx)
+	live, err := deployments.List(ctx, p)
 	own := []string{render.SchedulerHost(p.Cinder.Name)}
 	add := func(backend, host string) {
 		for _, r := range render.AllReplicas(p.Cinder.Name, backend) {
@@ -91,7 +91,7 @@ func reportHeartbeats(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool 
 			"The operator goes on by itself 150 seconds after the last heartbeat%s", found, takeoverAdvice(p))
 		return true
 	}
-	checksAgain := job == nil || job.Annotations[render.AnnotationLastCheck] != "" && !jobs.Ended(job) && job.Status.Failed == 0
+	checksAgain := job == nil || job.Annotations[render.AnnotationLastCheck] != "" && !jobstatus.Ended(job) && job.Status.Failed == 0
 	if checksAgain && p.HadReason(typ, reason) {
 		p.SetFalse(typ, reason, "%s", meta.FindStatusCondition(p.Stored, typ).Message)
 		return true
@@ -101,7 +101,7 @@ func reportHeartbeats(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool 
 
 // takeoverAdvice says what may not work after a takeover, as a suffix for a message.
 func takeoverAdvice(p *pass.Pass) string {
-	notes := advice.Takeover(p.ServedSpecs())
+	notes := advice.Takeover(p.Specs())
 	if len(notes) == 0 || p.Cinder.Status.InstalledRelease != "" {
 		return ""
 	}

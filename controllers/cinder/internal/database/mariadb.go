@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
@@ -119,7 +121,7 @@ func applyMariaDBObjects(ctx context.Context, p *pass.Pass) (waiting []string, e
 		if err != nil {
 			return nil, err
 		}
-		if ready, why := pass.ReadyCondition(live); !ready {
+		if ready, why := inputs.ReadyCondition(live); !ready {
 			waiting = append(waiting, fmt.Sprintf("%s %s/%s on %s is not ready: %s", intent.GetKind(), p.Cinder.Namespace, intent.GetName(), p.Target, why))
 		}
 	}
@@ -181,7 +183,7 @@ func deleteAccountWithUnwantedTLS(ctx context.Context, p *pass.Pass) (waiting []
 // countVolumeServices counts the volume pods that can hold database connections: those that
 // will run, and those that still run.
 func countVolumeServices(ctx context.Context, p *pass.Pass) (int, error) {
-	live, err := p.VolumeDeployments(ctx)
+	live, err := deployments.ListVolumeServices(ctx, p)
 	names := map[string]bool{}
 	for _, b := range p.Facts.Backends {
 		for _, replica := range render.Replicas(p.Cinder.Name, b.Name, b.Replicas) {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
@@ -21,10 +22,10 @@ import (
 // notReady says why the server cannot be used; empty if it is ready.
 func getMariaDB(ctx context.Context, p *pass.Pass) (server *unstructured.Unstructured, notReady string, err error) {
 	key := types.NamespacedName{Namespace: p.Cinder.Namespace, Name: p.Cinder.Spec.Database.ClusterRef.Name}
-	if server, notReady, err = p.GetReference(ctx, pass.MariaDBKind, key); server == nil {
+	if server, notReady, err = inputs.Reference(ctx, p, inputs.MariaDBKind, key); server == nil {
 		return nil, notReady, err
 	}
-	if ready, why := pass.ReadyCondition(server); !ready {
+	if ready, why := inputs.ReadyCondition(server); !ready {
 		notReady = fmt.Sprintf("MariaDB %s on %s is not ready: %s", key, p.Target, why)
 	}
 	return server, notReady, nil

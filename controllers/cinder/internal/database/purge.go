@@ -20,6 +20,8 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -37,11 +39,31 @@ func (r *Reconciler) Purge(ctx context.Context, p *pass.Pass) (ctrl.Result, erro
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{}, r.ReportPurgeRuns(ctx, p, cron)
+	return ctrl.Result{}, r.reportPurgeRuns(ctx, p, cron)
 }
 
-// ReportPurgeRuns sets DBPurgeReady from the latest run of the CronJob that has ended.
-func (r *Reconciler) ReportPurgeRuns(ctx context.Context, p *pass.Pass, cron *batchv1.CronJob) error {
+// PurgeObserver checks the CronJob and its runs, which continue without the operator.
+func (r *Reconciler) PurgeObserver() readiness.Observer {
+	const typ = v1alpha1.ConditionDBPurgeReady
+	reasons := []string{v1alpha1.ReasonDBPurgeScheduled, v1alpha1.ReasonDBPurgeSuspended, v1alpha1.ReasonDBPurgeJobFailed, v1alpha1.ReasonPaused}
+	return readiness.Observer{Condition: typ, Reasons: reasons, Run: func(ctx context.Context, children *readiness.Children) error {
+		p, cron := children.Pass, &batchv1.CronJob{}
+		missing, err := children.Get(ctx, render.DBPurgeName(p.Cinder.Name), cron)
+		switch {
+		case err != nil:
+			return err
+		case missing != "":
+			readiness.SetMissing(p, typ, missing)
+		case p.SpecApplied(typ):
+			// The message quotes the schedule of the spec.
+			return r.reportPurgeRuns(ctx, p, cron)
+		}
+		return nil
+	}}
+}
+
+// reportPurgeRuns sets DBPurgeReady from the latest run of the CronJob that has ended.
+func (r *Reconciler) reportPurgeRuns(ctx context.Context, p *pass.Pass, cron *batchv1.CronJob) error {
 	var list batchv1.JobList
 	if err := p.Scope.ListShared(ctx, &list, render.CommonLabels(p.Cinder.Name)); err != nil {
 		return err
@@ -56,7 +78,7 @@ func (r *Reconciler) ReportPurgeRuns(ctx context.Context, p *pass.Pass, cron *ba
 		if err != nil {
 			return err
 		}
-		if jobs.Failed(run) {
+		if jobstatus.Failed(run) {
 			failure = fmt.Sprintf("Job %s failed: %s", run.Name, jobs.Failure(ctx, p, run).Message)
 			if first {
 				p.RecordEvent(corev1.EventTypeWarning, v1alpha1.EventDBPurgeJobFailed, "%s", failure)
@@ -99,7 +121,7 @@ func (r *Reconciler) reportOnce(ctx context.Context, p *pass.Pass, run *batchv1.
 
 // runKey contains the end and the creation time of a run. The keys sort like the runs.
 func runKey(run *batchv1.Job) string {
-	return jobs.EndTime(run).UTC().Format(time.RFC3339) + " " + run.CreationTimestamp.UTC().Format(time.RFC3339)
+	return jobstatus.EndTime(run).UTC().Format(time.RFC3339) + " " + run.CreationTimestamp.UTC().Format(time.RFC3339)
 }
 
 // runsOf returns the Jobs of a CronJob, sorted by name. It compares UIDs, to ignore an earlier CronJob
@@ -112,7 +134,7 @@ func runsOf(cron *batchv1.CronJob, all []batchv1.Job) []batchv1.Job {
 
 func latestEndedRun(runs []batchv1.Job) (latest *batchv1.Job) {
 	for i := range runs {
-		if run := &runs[i]; jobs.Ended(run) && (latest == nil || runKey(run)+string(run.UID) > runKey(latest)+string(latest.UID)) {
+		if run := &runs[i]; jobstatus.Ended(run) && (latest == nil || runKey(run)+string(run.UID) > runKey(latest)+string(latest.UID)) {
 			latest = run
 		}
 	}

@@ -17,9 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/urls"
 )
@@ -28,7 +29,7 @@ import (
 // empty for a new Cinder. Earlier versions of the operator wrote no record, so their children are
 // the only evidence.
 func deriveReleaseState(ctx context.Context, p *pass.Pass) (releaseState, error) {
-	deployments, err := p.Deployments(ctx)
+	live, err := deployments.List(ctx, p)
 	if err != nil {
 		return releaseState{}, err
 	}
@@ -42,7 +43,7 @@ func deriveReleaseState(ctx context.Context, p *pass.Pass) (releaseState, error)
 			byName[job.Name] = job
 		}
 	}
-	s := releaseStateFromChildren(p.Cinder.Name, slices.DeleteFunc(deployments, func(d appsv1.Deployment) bool { return p.IsLeftover(&d) }), byName)
+	s := releaseStateFromChildren(p.Cinder.Name, slices.DeleteFunc(live, func(d appsv1.Deployment) bool { return p.IsLeftover(&d) }), byName)
 	if s.Installed == "" {
 		return s, nil
 	}
@@ -64,10 +65,10 @@ func deriveReleaseState(ctx context.Context, p *pass.Pass) (releaseState, error)
 // releaseStateFromChildren returns the installed release and the running upgrade. The Jobs of an
 // upgrade stay after its end, and an abort deletes them. If a Job is missing, the result is an
 // earlier phase, which can safely run again.
-func releaseStateFromChildren(cinder string, deployments []appsv1.Deployment, byName map[string]*batchv1.Job) releaseState {
+func releaseStateFromChildren(cinder string, live []appsv1.Deployment, byName map[string]*batchv1.Job) releaseState {
 	var s releaseState
-	for i := range deployments {
-		if release := deployments[i].Spec.Template.Annotations[render.AnnotationInstalledRelease]; isRelease(release) {
+	for i := range live {
+		if release := live[i].Spec.Template.Annotations[render.AnnotationInstalledRelease]; isRelease(release) {
 			s.Installed = max(s.Installed, release)
 		}
 	}
@@ -88,7 +89,7 @@ func releaseStateFromChildren(cinder string, deployments []appsv1.Deployment, by
 			continue
 		}
 		s = releaseState{Installed: from, Target: to, Phase: step.phase}
-		if jobs.Succeeded(job) && step.phase == v1alpha1.UpgradePhaseContracting {
+		if jobstatus.Succeeded(job) && step.phase == v1alpha1.UpgradePhaseContracting {
 			s = releaseState{Installed: to}
 		}
 	}
@@ -97,7 +98,7 @@ func releaseStateFromChildren(cinder string, deployments []appsv1.Deployment, by
 
 // migratedDatabase returns the database of a db-sync Job that has succeeded; else nothing.
 func migratedDatabase(job *batchv1.Job) string {
-	if !jobs.Succeeded(job) {
+	if !jobstatus.Succeeded(job) {
 		return ""
 	}
 	_, database, _ := strings.Cut(job.Annotations[render.AnnotationRerunKey], " ")

@@ -15,6 +15,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/upgrade"
@@ -83,9 +84,9 @@ func runUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		return upgradeWait(p), nil
 	}
 	switch {
-	case jobs.Succeeded(job):
+	case jobstatus.Succeeded(job):
 		return phase.finish(ctx, p)
-	case jobs.Failed(job):
+	case jobstatus.Failed(job):
 		failure := jobs.Failure(ctx, p, job)
 		setWaiting(p, phase.failed, failure.Within("Job "+job.Name+" failed (",
 			"); fix the cause, then delete the Job to retry, or set spec.openStackRelease to "+status.InstalledRelease+" to abort"))
@@ -122,8 +123,8 @@ func reportRollingUpdate(ctx context.Context, p *pass.Pass) (ctrl.Result, error)
 	return ctrl.Result{}, nil
 }
 
-// FinishRollout ends the phase RollingUpdate, and the pass. Call it when no pod of the old release is left.
-func FinishRollout(p *pass.Pass) ctrl.Result {
+// FinishRollingUpdate ends the phase RollingUpdate, and the pass. Call it when no pod of the old release is left.
+func FinishRollingUpdate(p *pass.Pass) ctrl.Result {
 	p.Cinder.Status.UpgradePhase = v1alpha1.UpgradePhaseContracting
 	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDeploymentRolloutComplete, upgradeName(p)+": all Deployments have rolled out")
 	return ctrl.Result{RequeueAfter: p.Intervals.NextPass}

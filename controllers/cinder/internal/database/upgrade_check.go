@@ -12,6 +12,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -28,7 +29,7 @@ func reportUpgradeCheck(ctx context.Context, p *pass.Pass) error {
 	}
 	status := &p.Cinder.Status
 	intent := workload.DBMigrate(p.Cinder, p.Facts.Facts, status.InstalledRelease, status.TargetRelease)
-	if !jobs.Succeeded(job) || job.Annotations[render.AnnotationRerunKey] != intent.Annotations[render.AnnotationRerunKey] {
+	if !jobstatus.Succeeded(job) || job.Annotations[render.AnnotationRerunKey] != intent.Annotations[render.AnnotationRerunKey] {
 		return nil
 	}
 	firstReport, err := jobs.Report{Kind: suffixDBMigrate, DeferredEvent: v1alpha1.EventUpgradeCheckEmissionDeferred}.Once(ctx, p, job)

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/upgrade"
@@ -63,7 +64,7 @@ func InstalledImage(ctx context.Context, p *pass.Pass) (*v1alpha1.ImageSpec, err
 	case err != nil:
 		return nil, err
 	}
-	switch runs, err := p.HasImage(ctx, scheduler, image.Reference()); {
+	switch runs, err := deployments.HasImage(ctx, p, scheduler, image.Reference()); {
 	case runs:
 		return &image, nil
 	case apierrors.IsInvalid(err), apierrors.IsForbidden(err):

@@ -4,8 +4,9 @@
 // Package jobs runs the Jobs of a Cinder. Its entry point is Ensure. A step uses it in this order:
 //
 //  1. Ensure creates the Job, or replaces an outdated one that does no work.
-//  2. Until the Job has Ended, Progress describes it. If it has Failed, Failure says why.
+//  2. Until the Job has ended, Progress describes it. If it has failed, Failure says why.
 //  3. Report.Once counts the Job, and lets the step record one event about it.
+//  4. Due says when an ended Job may run again.
 //
 // Read and delete a Job with Get and Delete, because the cluster may have removed it: see removed.go.
 package jobs

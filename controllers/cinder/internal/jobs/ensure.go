@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -102,7 +103,7 @@ func Works(ctx context.Context, p *pass.Pass, job *batchv1.Job) (bool, error) {
 	if !ready && !hasPod(job) {
 		return false, nil
 	}
-	pods, err := p.RawPods(ctx, podLabels(job))
+	pods, err := livepods.ListRaw(ctx, p, podLabels(job))
 	if err != nil {
 		return false, err
 	}

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/podstatus"
 )
@@ -35,13 +36,13 @@ func hasNoResult(job *batchv1.Job) bool {
 
 // wasEvicted reports whether a Job without a result has had pods, and has lost all of them to evictions.
 func wasEvicted(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool {
-	pods, err := p.RawPods(ctx, podLabels(job))
+	pods, err := livepods.ListRaw(ctx, p, podLabels(job))
 	if err != nil || len(slices.DeleteFunc(pods, podstatus.Evicted)) > 0 {
 		pass.LogUnread(ctx, err)
 		return false
 	}
 	// An evicted pod is usually gone.
-	events, err := p.Events(ctx, job.UID)
+	events, err := livepods.Events(ctx, p, job.UID)
 	pass.LogUnread(ctx, err)
 	hadPod := slices.ContainsFunc(events, func(e corev1.Event) bool { return e.Reason == "SuccessfulCreate" })
 	return hadPod && podstatus.Refusal(job.Name, events).Kind == ""

@@ -22,7 +22,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
@@ -52,16 +54,16 @@ func expires(job *batchv1.Job) bool {
 
 // hasExpired reports whether the cluster, and not a user, may have deleted a Job.
 func hasExpired(p *pass.Pass, job *batchv1.Job) bool {
-	if !expires(job) || !Ended(job) {
+	if !expires(job) || !jobstatus.Ended(job) {
 		return false
 	}
 	lifetime := time.Duration(*job.Spec.TTLSecondsAfterFinished) * time.Second
-	return !p.Now().Add(clockSkew).Before(EndTime(job).Add(lifetime))
+	return !p.Now().Add(clockSkew).Before(jobstatus.EndTime(job).Add(lifetime))
 }
 
 // ExtendLife tries to keep a Job after its end. It writes only while the Job runs, because a policy may undo the write.
 func ExtendLife(ctx context.Context, p *pass.Pass, job *batchv1.Job) {
-	if !expires(job) || Ended(job) {
+	if !expires(job) || jobstatus.Ended(job) {
 		return
 	}
 	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"ttlSecondsAfterFinished":%d}}`, forever))
@@ -131,7 +133,7 @@ func CopyExpiring(ctx context.Context, p *pass.Pass) error {
 		saved, err := readCopy(ctx, p, job.Name)
 		switch {
 		case err != nil, saved != nil && saved.UID == job.UID:
-		case expires(job) && Ended(job) && !ofDetachedBackend(p, job):
+		case expires(job) && jobstatus.Ended(job) && !ofDetachedBackend(p, job):
 			err = writeCopy(ctx, p, job)
 		case saved != nil:
 			err = Forget(ctx, p, job.Name)
@@ -156,7 +158,7 @@ func writeCopy(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
 	}
 	lines := strings.Split(output, "\n")
 	for i := range lines {
-		if lines[i], err = p.Redact(ctx, lines[i]); err != nil {
+		if lines[i], err = livepods.Redact(ctx, p, lines[i]); err != nil {
 			return err
 		}
 	}
@@ -165,7 +167,7 @@ func writeCopy(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
 		Spec:       batchv1.JobSpec{TTLSecondsAfterFinished: job.Spec.TTLSecondsAfterFinished},
 		Status:     job.Status,
 	}
-	if Failed(job) {
+	if jobstatus.Failed(job) {
 		failure := Failure(ctx, p, job)
 		saved.Annotations[annotationFailure] = failure.Message
 		saved.Annotations[annotationCause] = string(failure.Cause)

@@ -16,6 +16,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 )
 
 // Annotation returns the key of the Cinder's annotation with the UID of the last reported Job of a kind.
@@ -92,12 +93,12 @@ func (m *Metrics) observe(cr *v1alpha1.Cinder, job *batchv1.Job) {
 		return
 	}
 	result := "succeeded"
-	if Failed(job) {
+	if jobstatus.Failed(job) {
 		result = "failed"
 	}
 	m.total.WithLabelValues(cr.Name, cr.Namespace, result).Inc()
 	if start := job.Status.StartTime; start != nil {
-		m.duration.WithLabelValues(cr.Name, cr.Namespace).Observe(max(0, EndTime(job).Sub(start.Time).Seconds()))
+		m.duration.WithLabelValues(cr.Name, cr.Namespace).Observe(max(0, jobstatus.EndTime(job).Sub(start.Time).Seconds()))
 	}
 }
 

@@ -4,52 +4,20 @@
 package jobs
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/podstatus"
 )
-
-func condition(job *batchv1.Job, typ batchv1.JobConditionType) *batchv1.JobCondition {
-	if job == nil {
-		return nil
-	}
-	for i, c := range job.Status.Conditions {
-		if c.Type == typ && c.Status == corev1.ConditionTrue {
-			return &job.Status.Conditions[i]
-		}
-	}
-	return nil
-}
-
-// Succeeded reports whether a Job exists and has succeeded.
-func Succeeded(job *batchv1.Job) bool { return condition(job, batchv1.JobComplete) != nil }
-
-// Failed reports whether a Job exists and has failed.
-func Failed(job *batchv1.Job) bool { return condition(job, batchv1.JobFailed) != nil }
-
-// Ended reports whether a Job exists and has ended.
-func Ended(job *batchv1.Job) bool { return Succeeded(job) || Failed(job) }
-
-// EndTime returns when a Job has ended, or the zero time.
-func EndTime(job *batchv1.Job) time.Time {
-	if Succeeded(job) && job.Status.CompletionTime != nil {
-		return job.Status.CompletionTime.Time
-	}
-	if c := cmp.Or(condition(job, batchv1.JobComplete), condition(job, batchv1.JobFailed)); c != nil {
-		return c.LastTransitionTime.Time
-	}
-	return time.Time{}
-}
 
 // State is all that conditions say about a Job.
 type State struct {
@@ -66,10 +34,9 @@ type State struct {
 // StateOf returns the state of a Job.
 func StateOf(e *pass.Env, job *batchv1.Job) State {
 	s := job.Status
-	// Kubernetes first notes that the Job has succeeded, and counts its pod later.
-	works := s.Succeeded > 0 || ptr.Deref(s.Ready, 0) > 0 || condition(job, batchv1.JobSuccessCriteriaMet) != nil
+	works := s.Succeeded > 0 || ptr.Deref(s.Ready, 0) > 0 || jobstatus.Succeeding(job)
 	return State{
-		succeeded: Succeeded(job), failed: Failed(job), failedPods: s.Failed,
+		succeeded: jobstatus.Succeeded(job), failed: jobstatus.Failed(job), failedPods: s.Failed,
 		works:    works && s.Failed == 0,
 		podStops: ptr.Deref(s.Terminating, 0) > 0,
 		lacksPod: !hasPod(job) && s.Failed == 0 && !works && !isNew(e, job),
@@ -144,7 +111,7 @@ func Failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) Description {
 			p.JobFailures.Add(job.UID, why)
 		}
 	}
-	c := condition(job, batchv1.JobFailed)
+	c := jobstatus.Failure(job)
 	why.Message = pass.WithNote(c.Reason+": "+c.Message, why.Message)
 	failure := describe(why)
 	failure.Fault = true
@@ -156,10 +123,10 @@ func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) (why podstatus
 	if isNew(p.Env, job) {
 		return why, false
 	}
-	pods, err := p.Pods(ctx, podLabels(job))
+	pods, err := livepods.List(ctx, p, podLabels(job))
 	pods = slices.DeleteFunc(pods, podstatus.Evicted) // the Job does not count them either
 	if err == nil && len(pods) == 0 {
-		events, err := p.Events(ctx, job.UID)
+		events, err := livepods.Events(ctx, p, job.UID)
 		pass.LogUnread(ctx, err)
 		return podstatus.Refusal(job.Name, events), false
 	}
@@ -167,16 +134,16 @@ func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) (why podstatus
 	if why := rememberSidecar(p, job, podstatus.Sidecar(pods, time.Time{})); why.Kind != "" {
 		return why, true
 	}
-	return p.Explain(ctx, pods, false), false
+	return livepods.Explain(ctx, p, pods, false), false
 }
 
 // StuckSidecar says that only a sidecar has kept a Job running for longer than grace; else it returns
 // an empty string.
 func StuckSidecar(ctx context.Context, p *pass.Pass, job *batchv1.Job, grace time.Duration) (string, error) {
-	if Ended(job) || StateOf(p.Env, job).works || job.Status.Active == 0 {
+	if jobstatus.Ended(job) || StateOf(p.Env, job).works || job.Status.Active == 0 {
 		return "", nil
 	}
-	pods, err := p.Pods(ctx, podLabels(job))
+	pods, err := livepods.List(ctx, p, podLabels(job))
 	return rememberSidecar(p, job, podstatus.Sidecar(pods, p.Now().Add(-grace))).Message, err
 }
 
@@ -194,6 +161,6 @@ func Output(ctx context.Context, p *pass.Pass, job *batchv1.Job) (string, error)
 	if isCopy(job) {
 		return job.Annotations[annotationOutput], nil
 	}
-	pods, err := p.RawPods(ctx, podLabels(job))
+	pods, err := livepods.ListRaw(ctx, p, podLabels(job))
 	return podstatus.TerminationMessage(pods), err
 }

@@ -10,6 +10,8 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/internal/jobstatus"
 )
 
 func TestJob_EndsOnlyWithAConditionThatIsTrue(t *testing.T) {
@@ -31,8 +33,8 @@ func TestJob_EndsOnlyWithAConditionThatIsTrue(t *testing.T) {
 		"failed":                         {job: with(batchv1.JobFailed, corev1.ConditionTrue), failed: true},
 	} {
 		ended := c.succeeded || c.failed
-		if Succeeded(c.job) != c.succeeded || Failed(c.job) != c.failed || Ended(c.job) != ended || EndTime(c.job).Equal(at.Time) != ended {
-			t.Errorf("%s: succeeded %t, failed %t, ended at %s", name, Succeeded(c.job), Failed(c.job), EndTime(c.job))
+		if jobstatus.Succeeded(c.job) != c.succeeded || jobstatus.Failed(c.job) != c.failed || jobstatus.Ended(c.job) != ended || jobstatus.EndTime(c.job).Equal(at.Time) != ended {
+			t.Errorf("%s: succeeded %t, failed %t, ended at %s", name, jobstatus.Succeeded(c.job), jobstatus.Failed(c.job), jobstatus.EndTime(c.job))
 		}
 	}
 }

@@ -8,19 +8,14 @@ import (
 	"context"
 	"fmt"
 	"reflect"
-	"slices"
 	"sort"
-	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -42,35 +37,6 @@ func ApplyFrom[T client.Object](ctx context.Context, p *Pass, intent func(live T
 		return none, err
 	}
 	return projection.ApplyFrom(ctx, p.Scope, intent)
-}
-
-// ApplyService applies the Deployment of a service, which may keep its pod template.
-func (p *Pass) ApplyService(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
-	switch kept, err := p.Keep(ctx, intent); {
-	case err != nil:
-		return nil, err
-	case kept != nil:
-		return p.ApplyKept(ctx, intent, kept)
-	}
-	live := &appsv1.Deployment{}
-	if err := p.Scope.GetShared(ctx, intent.Name, live); client.IgnoreNotFound(err) != nil {
-		return nil, err
-	}
-	workload.RecordImage(intent, live)
-	return Apply(ctx, p, intent)
-}
-
-// ApplyKept applies all of a Deployment but its pod template. It avoids a needless write, which would make the
-// service unready for a moment.
-func (p *Pass) ApplyKept(ctx context.Context, intent, kept *appsv1.Deployment) (*appsv1.Deployment, error) {
-	intent.Spec.Template = kept.Spec.Template
-	if equality.Semantic.DeepDerivative(intent.Spec, kept.Spec) && equality.Semantic.DeepDerivative(intent.Labels, kept.Labels) {
-		return kept, nil
-	}
-	if image, ok := kept.Annotations[render.AnnotationAppliedImage]; ok {
-		metav1.SetMetaDataAnnotation(&intent.ObjectMeta, render.AnnotationAppliedImage, image)
-	}
-	return Apply(ctx, p, intent)
 }
 
 // IsLeftover reports whether a child on the hub belongs to a deleted Cinder of the same name. The
@@ -167,20 +133,6 @@ func KindOf(obj client.Object) string {
 	return cmp.Or(obj.GetObjectKind().GroupVersionKind().Kind, reflect.TypeOf(obj).Elem().Name())
 }
 
-// Deployments lists the Deployments of the Cinder, sorted by name. They share their maps and slices with
-// the cache: copy one before you change it.
-func (p *Pass) Deployments(ctx context.Context) ([]appsv1.Deployment, error) {
-	var list appsv1.DeploymentList
-	err := p.Scope.ListShared(ctx, &list, nil)
-	return SortedByName(list.Items), err
-}
-
-// ServiceDeployments is Deployments without the reporter, for which nothing may wait.
-func (p *Pass) ServiceDeployments(ctx context.Context) ([]appsv1.Deployment, error) {
-	all, err := p.Deployments(ctx)
-	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return d.Labels[render.LabelComponent] == render.ComponentReporter }), err
-}
-
 // SortedByName sorts objects in place, and returns them.
 func SortedByName[T any, P interface {
 	*T
@@ -188,17 +140,4 @@ func SortedByName[T any, P interface {
 }](items []T) []T {
 	sort.Slice(items, func(a, b int) bool { return P(&items[a]).GetName() < P(&items[b]).GetName() }) // SortFunc would copy the objects
 	return items
-}
-
-// VolumeDeployments lists the Deployments of the volume services. It finds them by the component
-// label, because long names are shortened.
-func (p *Pass) VolumeDeployments(ctx context.Context) ([]appsv1.Deployment, error) {
-	all, err := p.Deployments(ctx)
-	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !strings.HasPrefix(d.Labels[render.LabelComponent], "volume") }), err
-}
-
-// ReplicaDeployments lists the Deployments of a backend, or without one those of the backup service.
-func (p *Pass) ReplicaDeployments(ctx context.Context, backend string) ([]appsv1.Deployment, error) {
-	all, err := p.Deployments(ctx)
-	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !render.IsReplicaOf(d.Name, p.Cinder.Name, backend) }), err
 }

@@ -4,25 +4,16 @@
 package pass
 
 import (
-	"crypto/x509"
 	"slices"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// Facts are the results of steps that later steps use. One step writes each of them.
+// Facts are the results of steps that other packages use. One step writes each of them. What only one package needs is in its Steps.
 type Facts struct {
 	// These facts are the input of the renderers.
 	render.Facts
-
-	// CredentialNotes are warnings about the user's Secrets, for the message of SecretsReady.
-	CredentialNotes []string
-	// SharedDatabaseNote and SharedVhostNote name the other Cinders that use the same database or
-	// the same virtual host.
-	SharedDatabaseNote, SharedVhostNote string
-	// HeldBrokerChange says why the services keep their last port of the broker.
-	HeldBrokerChange string
 
 	// HostAccessRefusal says why no pod of this Cinder may be root on its node; empty if they may.
 	HostAccessRefusal string
@@ -46,23 +37,12 @@ type Facts struct {
 	ReleaseStateChanged bool
 	// SettingUp says which setup Job has not applied the current spec yet; empty if none.
 	SettingUp string
-	// APICertificate is that of spec.api.tls, or nil. APIAuthority has its ca.crt, or is empty.
-	APICertificate *x509.Certificate
-	APIAuthority   string
-	// CertificateProblem says why the API keeps its last certificate, and RouteTLSProblem why a Gateway cannot verify it.
-	CertificateProblem, RouteTLSProblem string
-	// UsageAuditError says why the CronJob of the usage audit could not be applied.
-	UsageAuditError string
-	// Fault says that the pods of a service or of a schema Job fail. Pass.NoteFault writes it.
+	// Fault says that the pods of a service or of a schema Job fail. NoteFault writes it.
 	Fault bool
 	// LostPods are the pods that this pass has found on nodes that are not ready. It may have duplicates.
 	LostPods []LostPod
-	// RolledOut has the names of the Deployments whose rollout is complete.
-	RolledOut map[string]bool
-	// ReporterError says why the objects of the reporter could not be applied.
-	ReporterError string
-	// MissingChildren counts the children that the observers have not found.
-	MissingChildren int
+	// Updated says for each applied Deployment whether all its pods are new and available.
+	Updated map[string]bool
 	// DeletionBlocker says what the deletion of the Cinder waits for.
 	DeletionBlocker string
 }
@@ -108,3 +88,6 @@ func (f *Facts) AnyBackend(actions ...Action) bool {
 func (f *Facts) DeletedBackends() []Backend {
 	return slices.DeleteFunc(slices.Clone(f.VolumeBackends), func(b Backend) bool { return b.DeletionTimestamp.IsZero() })
 }
+
+// NoteFault notes whether the pods of a service or of a schema Job fail.
+func (f *Facts) NoteFault(fault bool) { f.Fault = f.Fault || fault }

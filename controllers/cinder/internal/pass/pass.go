@@ -16,7 +16,9 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/projection"
@@ -43,7 +45,7 @@ type Intervals struct {
 type Pass struct {
 	*Env
 	// Cinder is the working copy, and Backends and BackupBackends are its backends, sorted by name. The steps
-	// get copies with the specs of the plan; see package changes. Steps change no spec.
+	// get copies with the specs of the plan; see package applied. Steps change no spec.
 	Cinder         *v1alpha1.Cinder
 	Backends       []v1alpha1.CinderBackend
 	BackupBackends []v1alpha1.CinderBackupBackend
@@ -57,7 +59,7 @@ type Pass struct {
 	// Stored are the conditions at the start of the pass.
 	Stored []metav1.Condition
 
-	// fromHub is the Cinder with the spec of the hub, between Serve and EndServe.
+	// fromHub is the Cinder with the spec of the hub, between UseSpec and RestoreSpec.
 	fromHub *v1alpha1.Cinder
 	events  *eventBuffer
 	// reported has the types of the conditions that this pass has set, and causes their causes.
@@ -77,8 +79,8 @@ func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
 	}
 }
 
-// Serve gives the steps a copy of the Cinder with this spec.
-func (p *Pass) Serve(spec v1alpha1.CinderSpec) {
+// UseSpec gives the steps a copy of the Cinder with this spec.
+func (p *Pass) UseSpec(spec v1alpha1.CinderSpec) {
 	p.fromHub = p.Cinder
 	p.Cinder = &v1alpha1.Cinder{TypeMeta: p.fromHub.TypeMeta, ObjectMeta: p.fromHub.ObjectMeta, Spec: spec, Status: p.fromHub.Status}
 }
@@ -86,8 +88,8 @@ func (p *Pass) Serve(spec v1alpha1.CinderSpec) {
 // WantedSpec returns the spec on the hub, also while its change waits.
 func (p *Pass) WantedSpec() *v1alpha1.CinderSpec { return &cmp.Or(p.fromHub, p.Cinder).Spec }
 
-// EndServe returns to the Cinder from the hub, which takes over the metadata and the status of the copy.
-func (p *Pass) EndServe() {
+// RestoreSpec returns to the Cinder from the hub, which takes over the metadata and the status of the copy.
+func (p *Pass) RestoreSpec() {
 	if p.fromHub != nil {
 		p.fromHub.ObjectMeta, p.fromHub.Status = p.Cinder.ObjectMeta, p.Cinder.Status
 		p.Cinder, p.fromHub = p.fromHub, nil
@@ -120,9 +122,9 @@ func (p *Pass) Fork() *Pass {
 	return &fork
 }
 
-// Rolling reports whether the upgrade is in the phase in which the workloads change to the new
+// InRollingUpdate reports whether the upgrade is in the phase in which the workloads change to the new
 // release.
-func (p *Pass) Rolling() bool {
+func (p *Pass) InRollingUpdate() bool {
 	return p.Cinder.Status.UpgradePhase == v1alpha1.UpgradePhaseRollingUpdate
 }
 
@@ -144,4 +146,16 @@ func IsStale(err error) bool {
 func EndsPass(err error) bool {
 	_, unavailable := clusters.AsUnavailable(err)
 	return unavailable || IsStale(err)
+}
+
+// LogUnread logs a failed read whose result would only have added a detail to a message.
+func LogUnread(ctx context.Context, err error) {
+	if err != nil {
+		log.FromContext(ctx).V(1).Info("A message lacks its details", "cause", err.Error())
+	}
+}
+
+// Specs returns the Cinder with its backends, as the steps get them.
+func (p *Pass) Specs() admission.Specs {
+	return admission.Specs{Cinder: p.Cinder, Backends: p.Backends, BackupBackends: p.BackupBackends}
 }

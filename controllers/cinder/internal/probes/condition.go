@@ -6,14 +6,17 @@ package probes
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -45,6 +48,37 @@ func (h *Prober) Report(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 		p.SetFalse(typ, found.reason, "%s; %s on %s", found.message, next, p.Target)
 	}
 	return ctrl.Result{}, nil
+}
+
+// Observer reports the last health probe. A good result does not count if the API has lost its Service or its last pod since.
+func (h *Prober) Observer() readiness.Observer {
+	return readiness.Observer{Condition: v1alpha1.ConditionCinderAPIReady, Run: h.observe}
+}
+
+func (h *Prober) observe(ctx context.Context, children *readiness.Children) error {
+	p := children.Pass
+	if p.Cinder.Status.Endpoint == "" {
+		return nil // there is no API yet
+	}
+	d := &appsv1.Deployment{}
+	missing, err := children.Get(ctx, p.Cinder.Name, d)
+	if err == nil && missing == "" {
+		missing, err = children.Get(ctx, p.Cinder.Name, &corev1.Service{})
+	}
+	if err != nil {
+		return err
+	}
+	if missing == "" && d.Status.AvailableReplicas == 0 {
+		missing = fmt.Sprintf("Deployment %s/%s on %s has no available pod; DeploymentReady says why", d.Namespace, d.Name, p.Target)
+	}
+	if p.Cinder.DeletionTimestamp.IsZero() {
+		// The API of a deleted Cinder is not probed.
+		_, err = h.Report(ctx, p)
+	}
+	if typ := v1alpha1.ConditionCinderAPIReady; missing != "" && meta.IsStatusConditionTrue(*p.Conditions(), typ) {
+		p.SetFalse(typ, v1alpha1.ReasonEndpointNotReady, "%s", missing)
+	}
+	return err
 }
 
 // Reset sets the health condition to Unknown, because the endpoint or the cluster of the API

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package setup runs the Jobs that make a Cinder usable: its registration in Keystone, its volume types and its internal
-// tenant. The Python package cinder_setup in internal/render/scripts does the work.
+// tenant. The Python package cinder_setup in pods/src does the work.
 //
 //  1. tasks.go turns the spec into the items of each Job.
 //  2. run.go starts a Job for new items. It repeats the Job after a failure, after drift, and where the hub cannot see drift.

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/conf"
@@ -81,7 +82,7 @@ func readerOf(ctx context.Context, p *pass.Pass, option string) (*appsv1.Deploym
 			}
 		}
 	}
-	all, err := p.Deployments(ctx)
+	all, err := deployments.List(ctx, p)
 	if i := slices.IndexFunc(all, func(d appsv1.Deployment) bool { return slices.Contains(names, d.Name) }); i >= 0 {
 		return &all[i], err
 	}

@@ -16,7 +16,9 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -42,8 +44,7 @@ type run struct {
 	results []result
 }
 
-// rerunKey returns the input of a Job, and for a repetition the end of its predecessor. So a pass with a stale cache
-// renders the same repetition again, and starts no other one.
+// rerunKey returns the input of a Job, and for a repetition its jobs.RepetitionKey.
 func rerunKey(job *batchv1.Job) (input, after string) {
 	if job != nil {
 		input, after, _ = strings.Cut(job.Annotations[render.AnnotationRerunKey], " ")
@@ -54,7 +55,7 @@ func rerunKey(job *batchv1.Job) (input, after string) {
 // repeats reports whether the Job is doing what an earlier one has done.
 func (r run) repeats() bool {
 	_, after := rerunKey(r.job)
-	return after != "" && !jobs.Ended(r.job)
+	return after != "" && !jobstatus.Ended(r.job)
 }
 
 // mayLockAdmin reports whether a repetition with the same Secret may be another refused login. Keystone can lock a
@@ -99,7 +100,7 @@ func (r *Reconciler) lastRun(ctx context.Context, p *pass.Pass, t task) (run, er
 
 // runOf reads the pod of an ended Job once. The Job may be nil.
 func (r *Reconciler) runOf(ctx context.Context, p *pass.Pass, t task, job *batchv1.Job) (run, error) {
-	if !jobs.Ended(job) || jobs.Failed(job) && !workload.RefusedAnItem(job) {
+	if !jobstatus.Ended(job) || jobstatus.Failed(job) && !workload.RefusedAnItem(job) {
 		return run{job: job}, nil
 	}
 	cached, _ := r.results.Get(job.UID)
@@ -111,12 +112,12 @@ func (r *Reconciler) runOf(ctx context.Context, p *pass.Pass, t task, job *batch
 		return run{}, err
 	}
 	results := parse(output, len(t.items))
-	if results == nil && jobs.Succeeded(job) {
+	if results == nil && jobstatus.Succeeded(job) {
 		results = make([]result, len(t.items))
 	}
 	for i := range results {
 		for _, text := range []*string{&results[i].Refusal, &results[i].Warning} {
-			if *text, err = p.Redact(ctx, *text); err != nil {
+			if *text, err = livepods.Redact(ctx, p, *text); err != nil {
 				return run{}, err
 			}
 		}
@@ -141,13 +142,13 @@ func (r *Reconciler) ensure(ctx context.Context, p *pass.Pass, t task, last run,
 		return run{}, nil
 	}
 	_, after := rerunKey(last.job)
-	ended := jobs.Ended(last.job)
+	ended := jobstatus.Ended(last.job)
 	due := ended && !last.mayLockAdmin(t) && (outdated || isDue(p, t, last.job))
 	var version string
 	if last.job != nil {
 		version = last.job.Annotations[render.AnnotationAdminSecretVersion]
 	}
-	if t.adminSecret != "" && (last.job == nil || due || jobs.Failed(last.job)) {
+	if t.adminSecret != "" && (last.job == nil || due || jobstatus.Failed(last.job)) {
 		now, err := adminSecretVersion(ctx, p, t)
 		if err != nil {
 			return run{}, err
@@ -157,7 +158,7 @@ func (r *Reconciler) ensure(ctx context.Context, p *pass.Pass, t task, last run,
 	}
 	switch {
 	case due:
-		after = jobs.EndTime(last.job).UTC().Format(time.RFC3339)
+		after = jobs.RepetitionKey(last.job)
 	case last.results != nil, last.mayLockAdmin(t):
 		// The results can change the configuration, and for that jobs.Ensure would replace a Job with a refusal.
 		return last, nil
@@ -176,24 +177,17 @@ func (r *Reconciler) ensure(ctx context.Context, p *pass.Pass, t task, last run,
 // isDue reports whether it is time to repeat an ended Job. If not, it asks for a pass at that time.
 func isDue(p *pass.Pass, t task, job *batchv1.Job) bool {
 	interval := t.interval
-	if jobs.Failed(job) {
+	if jobstatus.Failed(job) {
 		// The Job may have lacked the service user.
 		c := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionRegistered)
-		if c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(jobs.EndTime(job)) {
+		if c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(jobstatus.EndTime(job)) {
 			return true
 		}
 		interval = retryInterval
 		// The pause grows with the age of the failure, because Keystone counts refused logins.
 		if c := meta.FindStatusCondition(p.Stored, t.condition); c != nil && c.Status == metav1.ConditionFalse {
-			interval = min(max(interval, jobs.EndTime(job).Sub(c.LastTransitionTime.Time)), checkInterval)
+			interval = min(max(interval, jobstatus.EndTime(job).Sub(c.LastTransitionTime.Time)), checkInterval)
 		}
 	}
-	if interval == 0 {
-		return false
-	}
-	wait := jobs.EndTime(job).Add(interval).Sub(p.Now())
-	if wait > 0 {
-		p.PollAfter(wait)
-	}
-	return wait <= 0
+	return interval > 0 && jobs.Due(p, job, interval)
 }

@@ -12,8 +12,10 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/report"
 )
@@ -61,7 +63,7 @@ func holdInstallation(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if p.Facts.SettingUp == "" {
 		return ctrl.Result{}, nil
 	}
-	if services, err := p.ServiceDeployments(ctx); err != nil || len(services) > 0 {
+	if services, err := deployments.ListServices(ctx, p); err != nil || len(services) > 0 {
 		return ctrl.Result{}, err
 	}
 	p.SetFalse(v1alpha1.ConditionSchedulerReady, v1alpha1.ReasonWaitingForScheduler, "the services start after the setup: %s", p.Facts.SettingUp)
@@ -113,7 +115,7 @@ func keepsCondition(p *pass.Pass, t task, now run) bool {
 // showJob sets the condition of a task that has no results.
 func showJob(ctx context.Context, p *pass.Pass, t task, of run) {
 	job := of.job
-	if jobs.Failed(job) {
+	if jobstatus.Failed(job) {
 		p.SetFalse(t.condition, v1alpha1.ReasonSetupJobFailed, "Job %s on %s has failed (%s); %s", job.Name, p.Target, jobs.Failure(ctx, p, job).Message, of.retryHint(t))
 		return
 	}

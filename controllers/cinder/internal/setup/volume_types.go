@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/advice"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/report"
 )
@@ -40,7 +40,7 @@ func (r *Reconciler) typeFactsOf(p *pass.Pass, names []v1alpha1.OpenStackName, o
 		return facts
 	}
 	counts := func(part report.Part) bool {
-		return part.Fresh(p.Now()) && part.ReadAt.After(jobs.EndTime(of.job).Add(reportMargin))
+		return part.Fresh(p.Now()) && part.ReadAt.After(jobstatus.EndTime(of.job).Add(reportMargin))
 	}
 	if counts(last.TypeDigests.Part) {
 		facts.digests = last.TypeDigests.Items

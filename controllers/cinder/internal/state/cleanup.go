@@ -14,8 +14,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/report"
@@ -26,7 +29,7 @@ const cleanupRetry = 10 * time.Minute
 
 // removeBackupRow runs a Job while the report shows the row of a backup service that does not exist. It
 // waits until the row is down, because a running service would write it again.
-func (r *Reconciler) removeBackupRow(ctx context.Context, p *pass.Pass) error {
+func (r *Steps) removeBackupRow(ctx context.Context, p *pass.Pass) error {
 	name, host := render.BackupCleanupName(p.Cinder.Name), render.BackupHost(p.Cinder.Name)
 	wanted := p.Facts.Backup == nil && p.Cinder.Spec.ReporterEnabled()
 	if wanted {
@@ -49,7 +52,7 @@ func (r *Reconciler) removeBackupRow(ctx context.Context, p *pass.Pass) error {
 
 // removeReplicaRows runs a Job while the report shows rows of former replicas. The Job also ends their work, so a
 // missing heartbeat is not enough: their pods must be gone.
-func (r *Reconciler) removeReplicaRows(ctx context.Context, p *pass.Pass) error {
+func (r *Steps) removeReplicaRows(ctx context.Context, p *pass.Pass) error {
 	last := r.Reports.Last(p.Cinder)
 	if last == nil || !last.Services.Fresh(p.Now()) {
 		return nil
@@ -90,11 +93,11 @@ func isWantedReplica(p *pass.Pass, host string) bool {
 
 func replicaMayRun(ctx context.Context, p *pass.Pass, host string) (bool, error) {
 	label := render.HostLabel(host)
-	deployments, err := p.Deployments(ctx)
-	if err != nil || slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return d.Spec.Template.Labels[render.LabelReplicaHost] == label }) {
+	live, err := deployments.List(ctx, p)
+	if err != nil || slices.ContainsFunc(live, func(d appsv1.Deployment) bool { return d.Spec.Template.Labels[render.LabelReplicaHost] == label }) {
 		return true, err
 	}
-	pods, err := p.RawPods(ctx, map[string]string{render.LabelReplicaHost: label})
+	pods, err := livepods.ListRaw(ctx, p, map[string]string{render.LabelReplicaHost: label})
 	return len(pods) > 0, err
 }
 
@@ -105,15 +108,14 @@ func endCleanup(ctx context.Context, p *pass.Pass, job, event string) error {
 
 func runCleanup(ctx context.Context, p *pass.Pass, intent *batchv1.Job, event, rows string) error {
 	job, err := jobs.Ensure(ctx, p, intent)
-	if err != nil || !jobs.Ended(job) {
+	if err != nil || !jobstatus.Ended(job) {
 		return err
 	}
-	if jobs.Failed(job) {
+	if jobstatus.Failed(job) {
 		failure := jobs.Failure(ctx, p, job).Within("Job "+job.Name+" could not remove "+rows+" from the database (", "); it runs again in 10 minutes")
 		p.Warn(pass.Warning{Reason: event, Note: failure.Message})
 	}
-	if wait := jobs.EndTime(job).Add(cleanupRetry).Sub(p.Now()); wait > 0 {
-		p.PollAfter(wait)
+	if !jobs.Due(p, job, cleanupRetry) {
 		return nil
 	}
 	return jobs.Delete(ctx, p, job.Name)

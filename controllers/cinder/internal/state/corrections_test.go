@@ -88,7 +88,7 @@ func TestTestedMajors_AreThoseOfTheImages(t *testing.T) {
 type collector struct{ cinder *v1alpha1.Cinder }
 
 func (collector) Describe(to chan<- *prometheus.Desc)   { Describe(to) }
-func (c collector) Collect(to chan<- prometheus.Metric) { collect(to, c.cinder, nil, time.Now()) }
+func (c collector) Collect(to chan<- prometheus.Metric) { Collect(to, c.cinder, nil, time.Now()) }
 
 func TestCollect_HasASeriesForEachMissingGuard(t *testing.T) {
 	registry := prometheus.NewPedanticRegistry()

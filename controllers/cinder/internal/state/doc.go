@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package state shows on the hub what happens within a Cinder. Its entry point is Reconciler:
+// Package state shows on the hub what happens within a Cinder. Its entry point is Steps:
 //
 //  1. The step RunReporter applies the reporter, and removes the row of a removed backup service (reporter.go).
 //  2. Package probes fetches the report beside the workers.

@@ -12,6 +12,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/podstatus"
 )
@@ -23,7 +24,7 @@ func describeLostNodes(ctx context.Context, p *pass.Pass, reporter *appsv1.Deplo
 		return nil
 	}
 	if reporter != nil {
-		p.Availability(ctx, reporter) // no step looks at its pod
+		deployments.Availability(ctx, p, reporter) // no step looks at its pod
 	}
 	components := map[string][]string{}
 	for _, pod := range p.Facts.LostPods {

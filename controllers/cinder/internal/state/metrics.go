@@ -49,14 +49,10 @@ func Describe(to chan<- *prometheus.Desc) {
 	}
 }
 
-// Collect sends the metrics of a Cinder.
-func (r *Reconciler) Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder) {
-	collect(to, c, r.Reports.Last(c), time.Now())
-}
-
-// collect leaves out what is unknown. The labels never have a text of the report, so a reporter cannot
+// Collect sends the metrics of a Cinder and of its last report, which may be nil. It leaves out what is unknown.
+// The labels never have a text of the report, so a reporter cannot
 // add series.
-func collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Report, now time.Time) {
+func Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Report, now time.Time) {
 	send := func(desc *prometheus.Desc, value float64, labels ...string) {
 		to <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, value, append([]string{c.Name, c.Namespace, pass.ClusterName(c)}, labels...)...)
 	}

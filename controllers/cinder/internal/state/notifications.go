@@ -22,7 +22,7 @@ import (
 
 // RunUsageAudit applies or deletes the CronJob of the usage audit. Like RunReporter, it returns only errors that
 // concern the whole pass.
-func RunUsageAudit(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (r *Steps) RunUsageAudit(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	var err error
 	if p.Cinder.Spec.UsageAudit() == "" {
 		err = p.DeleteChild(ctx, &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Name: render.UsageAuditName(p.Cinder.Name)}})
@@ -32,22 +32,22 @@ func RunUsageAudit(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if err == nil || pass.EndsPass(err) {
 		return ctrl.Result{}, err
 	}
-	p.Facts.UsageAuditError = err.Error()
+	r.usageAuditError = err.Error()
 	p.PollAfter(p.Intervals.Resync)
 	return ctrl.Result{}, nil
 }
 
 // usageAuditProblem says why the usage of the last period was not sent, or is empty.
-func usageAuditProblem(ctx context.Context, p *pass.Pass) (string, error) {
+func (r *Steps) usageAuditProblem(ctx context.Context, p *pass.Pass) (string, error) {
 	cron := &batchv1.CronJob{}
 	if err := p.Scope.GetShared(ctx, render.UsageAuditName(p.Cinder.Name), cron); err != nil {
-		return p.Facts.UsageAuditError, client.IgnoreNotFound(err)
+		return r.usageAuditError, client.IgnoreNotFound(err)
 	}
 	s := cron.Status
 	succeeded := s.LastScheduleTime == nil || s.LastSuccessfulTime != nil && !s.LastSuccessfulTime.Before(s.LastScheduleTime)
 	// The next run hides no failure before its end.
 	if succeeded || len(s.Active) > 0 && !p.HadReason(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonUsageAuditFailed) {
-		return p.Facts.UsageAuditError, nil
+		return r.usageAuditError, nil
 	}
 	return fmt.Sprintf("the last run of CronJob %s/%s on %s has failed, so the usage of the period that ended before %s is missing; "+
 		"look at its Job, and send that period again as the guide to notifications says", cron.Namespace, cron.Name, p.Target, s.LastScheduleTime.UTC().Format(time.RFC3339)), nil

@@ -13,6 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/internal/render"
@@ -20,9 +21,13 @@ import (
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
-// Reconciler has the steps of this package.
-type Reconciler struct {
+// Steps are the steps of this package, for one pass.
+type Steps struct {
+	// Reports outlives the pass.
 	Reports *probes.Reports
+
+	// These say why the objects of the reporter and the CronJob of the usage audit could not be applied.
+	reporterError, usageAuditError string
 }
 
 // tokenText is the text whose keyed digest is the token of the hub. So the token needs no Secret of its
@@ -32,7 +37,7 @@ const tokenText = "token of the report\n"
 
 // RunReporter applies or deletes the objects of the reporter. It returns only errors that concern the
 // whole pass. Update puts any other one into the conditions.
-func (r *Reconciler) RunReporter(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+func (r *Steps) RunReporter(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	run := applyReporter
 	if !p.Cinder.Spec.ReporterEnabled() {
 		run = deleteReporter
@@ -43,7 +48,7 @@ func (r *Reconciler) RunReporter(ctx context.Context, p *pass.Pass) (ctrl.Result
 	}
 	warning := pass.Warning{Reason: v1alpha1.EventReporterNotApplied}
 	if err != nil {
-		p.Facts.ReporterError, warning.Note = err.Error(), err.Error()
+		r.reporterError, warning.Note = err.Error(), err.Error()
 		p.PollAfter(p.Intervals.Resync)
 	}
 	p.Warn(warning)
@@ -58,7 +63,7 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 	// The reporter reads the same configuration as the scheduler.
 	reporter := assembly.Scheduler(p.Cinder, p.Facts.Facts)
 	reporter.Name = render.ReporterName(p.Cinder.Name)
-	reporter, err = p.Assemble(ctx, reporter)
+	reporter, err = deployments.Assemble(ctx, p, reporter)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 	"c5c3.io/cinder-operator/internal/render"
@@ -27,7 +28,7 @@ var Conditions = []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolume
 
 // Update writes status.services, status.corrections and the Conditions. It reads only from memory while
 // the reporter works. If a read fails, the status stays as it is: the steps report the same failure.
-func (r *Reconciler) Update(ctx context.Context, p *pass.Pass) {
+func (r *Steps) Update(ctx context.Context, p *pass.Pass) {
 	cr := p.Cinder
 	secrets := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionSecretsReady)
 	switch {
@@ -54,15 +55,15 @@ func (r *Reconciler) Update(ctx context.Context, p *pass.Pass) {
 	}
 }
 
-func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
+func (r *Steps) update(ctx context.Context, p *pass.Pass) error {
 	cr := p.Cinder
-	all, err := p.Deployments(ctx)
+	all, err := deployments.List(ctx, p)
 	if err != nil {
 		return err
 	}
-	deployments := map[string]*appsv1.Deployment{}
+	byName := map[string]*appsv1.Deployment{}
 	for i := range all {
-		deployments[all[i].Name] = &all[i]
+		byName[all[i].Name] = &all[i]
 	}
 	backends := cr.Status.VolumeServices
 	if c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionVolumeServicesReady); len(backends) == 0 && (c == nil || c.Status == metav1.ConditionUnknown) {
@@ -74,8 +75,8 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 			backends = append(backends, v1alpha1.VolumeServiceStatus{Backend: b.Name, Host: b.ServiceHost()})
 		}
 	}
-	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, deployments), apiReady: hasReadyPod(deployments[cr.Name])}
-	reporter := deployments[render.ReporterName(cr.Name)]
+	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, byName), apiReady: hasReadyPod(byName[cr.Name])}
+	reporter := byName[render.ReporterName(cr.Name)]
 	v.lostNodes = describeLostNodes(ctx, p, reporter)
 	v.hasLockServer = cr.Spec.Coordination != nil
 	pending, err := r.addReport(ctx, p, &v, reporter)
@@ -93,7 +94,7 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 	cr.Status.Services, cr.Status.Corrections = statuses, v.corrections(cr.Status.Corrections, pending)
 	conditions := []metav1.Condition{v.servicesUp(), v.volumesHealthy(), v.upgradeable()}
 	if cr.Spec.Notifications != nil {
-		problem, err := usageAuditProblem(ctx, p)
+		problem, err := r.usageAuditProblem(ctx, p)
 		if err != nil {
 			return err
 		}
@@ -114,7 +115,7 @@ func (r *Reconciler) update(ctx context.Context, p *pass.Pass) error {
 
 // addReport adds the last report to the view, and what to say of a part that is too old. pending says that
 // a fetch runs, whose end starts another pass. reporter is nil if its Deployment does not exist.
-func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, reporter *appsv1.Deployment) (pending bool, _ error) {
+func (r *Steps) addReport(ctx context.Context, p *pass.Pass, v *view, reporter *appsv1.Deployment) (pending bool, _ error) {
 	name := fmt.Sprintf("Deployment %s/%s on %s", p.Cinder.Namespace, render.ReporterName(p.Cinder.Name), p.Target)
 	token, err := p.Scope.ReadDigest(ctx, []byte(tokenText))
 	if client.IgnoreNotFound(err) != nil {
@@ -124,7 +125,7 @@ func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, repor
 	if reporter == nil || token == "" || !p.Cinder.Spec.ReporterEnabled() {
 		r.Reports.Forget(client.ObjectKeyFromObject(p.Cinder))
 		v.problem = func() string {
-			return cmp.Or(p.Facts.ReporterError, name+" does not exist; the operator creates it after the Deployments of the services")
+			return cmp.Or(r.reporterError, name+" does not exist; the operator creates it after the Deployments of the services")
 		}
 		return false, nil
 	}
@@ -142,14 +143,14 @@ func (r *Reconciler) addReport(ctx context.Context, p *pass.Pass, v *view, repor
 	v.report, v.reporter = cmp.Or(fetched.Report, v.report), name
 	if fetched.Problem != "" {
 		v.problem = sync.OnceValue(func() string {
-			return cmp.Or(p.Facts.ReporterError, p.Availability(ctx, reporter).Message, fetched.Problem+"; look at the pod of "+name)
+			return cmp.Or(r.reporterError, deployments.Availability(ctx, p, reporter).Message, fetched.Problem+"; look at the pod of "+name)
 		})
 	}
 	return false, nil
 }
 
 // servicesOf returns the services that the Cinder should run.
-func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, deployments map[string]*appsv1.Deployment) []service {
+func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, byName map[string]*appsv1.Deployment) []service {
 	var services []service
 	add := func(typ v1alpha1.ServiceType, backend string, ready, detaching bool) {
 		s := newService(cr.Name, typ, backend, backends)
@@ -157,14 +158,14 @@ func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, de
 		services = append(services, s)
 	}
 	anyReady := func(backend string) bool {
-		return slices.ContainsFunc(render.AllReplicas(cr.Name, backend), func(r render.Replica) bool { return hasReadyPod(deployments[r.Name()]) })
+		return slices.ContainsFunc(render.AllReplicas(cr.Name, backend), func(r render.Replica) bool { return hasReadyPod(byName[r.Name()]) })
 	}
-	add(v1alpha1.ServiceScheduler, "", hasReadyPod(deployments[render.SchedulerName(cr.Name)]), false)
+	add(v1alpha1.ServiceScheduler, "", hasReadyPod(byName[render.SchedulerName(cr.Name)]), false)
 	for _, b := range backends {
 		add(v1alpha1.ServiceVolume, b.Backend, anyReady(b.Backend), b.Detaching != "")
 	}
 	backup, c := render.BackupName(cr.Name), meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady)
-	if known := c != nil && c.Status != metav1.ConditionUnknown; known && c.Reason != v1alpha1.ReasonBackupNotConfigured || !known && deployments[backup] != nil {
+	if known := c != nil && c.Status != metav1.ConditionUnknown; known && c.Reason != v1alpha1.ReasonBackupNotConfigured || !known && byName[backup] != nil {
 		add(v1alpha1.ServiceBackup, "", anyReady(""), false)
 	}
 	return services

@@ -146,7 +146,7 @@ func TestCollect_HasFewSeriesAndNoneForTheUnknown(t *testing.T) {
 	// The release, the services and the times of the reads remain of an old report.
 	for age, want := range map[time.Duration]int{0: 29, time.Hour: 8} {
 		series := make(chan prometheus.Metric, 100)
-		collect(series, c, v.report, v.now.Add(age))
+		Collect(series, c, v.report, v.now.Add(age))
 		if len(series) != want {
 			t.Errorf("a report of the age %s has %d series, want %d", age, len(series), want)
 		}

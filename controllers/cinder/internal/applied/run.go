@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package applied
+
+import (
+	"context"
+	"maps"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/lru"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/rollout"
+	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/report"
+)
+
+// Options are what a Reconciler needs.
+type Options struct {
+	// Rollouts may be nil, and Version may be empty; see the options of package cinder.
+	Rollouts rollout.Gate
+	Version  string
+	// LastReport returns the last report of a Cinder, or nil.
+	LastReport func(*v1alpha1.Cinder) *report.Report
+}
+
+// Reconciler finds the specs and pod templates with which the steps run.
+type Reconciler struct {
+	Options
+	// written has the version of each record that this process wrote or read last, by the UID of the Cinder.
+	written *lru.Cache
+}
+
+// New returns a Reconciler for at most this number of Cinders.
+func New(opts Options, cinders int) *Reconciler { return &Reconciler{opts, lru.New(cinders)} }
+
+// Run is the state of one pass.
+type Run struct {
+	*Reconciler
+	p    *pass.Pass
+	in   change.Input
+	plan change.Plan
+	// stored is the text of the record on the cluster, and storedDigest the digest of its specs if they count.
+	stored       []byte
+	storedDigest string
+	// digest is the digest of the specs in the next record; empty if it has none.
+	digest string
+	// lost says why the record has no specs that count, although it should.
+	lost string
+	// templates are those of the record. The steps update them.
+	templates map[string]change.Template
+	// freed are the unattached backends whose deletion this pass has ended.
+	freed []string
+}
+
+// Decide makes the plan.
+func (r *Run) Decide() {
+	r.plan = change.Decide(&r.in)
+	r.templates = maps.Clone(r.plan.Record.Templates)
+	if specs := r.plan.Record.Specs; specs != nil {
+		r.digest = specs.Digest()
+	}
+	if r.plan.Specs != nil && !r.plan.Incomplete {
+		r.plan.Record.Unattached = r.unattached(*r.plan.Specs)
+	}
+}
+
+// Store stores new specs before the steps apply them. If no change can wait, the steps run without that, and Report
+// tries again.
+func (r *Run) Store(ctx context.Context) error {
+	if r.plan.Incomplete || r.digest == r.storedDigest || r.stored == nil && len(r.in.Services) == 0 {
+		return nil
+	}
+	if err := r.store(ctx, &r.plan.Record); r.plan.CanWait || pass.EndsPass(err) {
+		return err
+	}
+	return nil
+}
+
+// Report stores the record as the steps have left it, and then shows it in the status.
+func (r *Run) Report(ctx context.Context) error {
+	p, record := r.p, r.plan.Record
+	if r.plan.Specs != nil {
+		outcome := r.outcome()
+		record = r.plan.After(&r.in, outcome)
+		r.pollAfter(&record, outcome)
+	}
+	r.pollWhileWaiting(&record)
+	database.WarnOfStaleServices(p, r.in.Upgrade)
+	if r.in.UpgradeHeld() && (!record.Change.Waits() || record.Change.State == v1alpha1.ChangeUpgradeHeld) {
+		database.ReportHold(p, r.in.Upgrade)
+	}
+	if r.stored == nil && len(r.in.Services)+len(p.Facts.Updated) == 0 && r.plan.Specs != nil {
+		return nil // no service has run yet
+	}
+	var storeErr error
+	if !r.plan.Incomplete {
+		storeErr = r.store(ctx, &record)
+	}
+	r.warnOfRecord(&record)
+	if storeErr != nil {
+		return storeErr // the status must not get ahead of the record
+	}
+	r.show(&record)
+	return r.labelScheduler(ctx)
+}
+
+func (r *Run) outcome() change.Outcome {
+	p := r.p
+	var detaching []string
+	for _, b := range p.Facts.DeletedBackends() {
+		if !b.InUse {
+			detaching = append(detaching, b.Name)
+		}
+	}
+	return change.Outcome{
+		Detaching: detaching,
+		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady) && p.Facts.SettingUp == "",
+		Works:     change.Available(*p.Conditions()) && !p.Facts.KeepsOldConfig,
+		Fault:     p.Facts.Fault,
+		Updated:   p.Facts.Updated,
+		Templates: r.templates,
+		Version:   r.Version,
+	}
+}
+
+func (r *Run) pollAfter(record *change.Record, outcome change.Outcome) {
+	if outcome.ReplacesPods() && (record.Running() != nil || record.Update.InProgress()) {
+		// Before Kubernetes 1.35, no event tells that the last old pod is gone.
+		r.p.PollAfter(r.p.Intervals.DeploymentPolling)
+	}
+	if record.Update.InProgress() && (!r.plan.Record.Update.InProgress() || r.plan.Record.Update.ID != record.Update.ID) {
+		r.p.PollAfter(r.p.Intervals.NextPass)
+	}
+}
+
+func (r *Run) pollWhileWaiting(record *change.Record) {
+	for _, c := range []*change.Change{record.Change, record.Update} {
+		if !c.Waits() {
+			continue
+		}
+		if c.Until != nil && !r.plan.Incomplete && c.Until.After(r.in.Now) {
+			r.p.PollAfter(max(c.Until.Sub(r.p.Now()), time.Millisecond))
+		}
+		if c.State == v1alpha1.ChangeWaitingForIdle {
+			r.p.PollAfter(r.p.Intervals.DeploymentPolling)
+		}
+	}
+}

@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package applied
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/projection"
+)
+
+// keepTemplate implements Pass.Keep.
+func (r *Run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
+	t, live := r.templates[intent.Name], &appsv1.Deployment{}
+	if t.Operator == r.Version && t.Kept == "" {
+		return nil, nil
+	}
+	keep, err := r.mustKeep(ctx, &t, intent, live)
+	if err != nil {
+		return nil, err
+	}
+	if !keep {
+		t, live = change.Template{Operator: r.Version}, nil
+	}
+	if r.templates == nil {
+		r.templates = map[string]change.Template{}
+	}
+	r.templates[intent.Name] = t
+	return live, nil
+}
+
+// mustKeep reports whether the update of the operator is the only reason to restart the pods, and has no go-ahead.
+// It reads the Deployment into live, and updates t.
+func (r *Run) mustKeep(ctx context.Context, t *change.Template, intent, live *appsv1.Deployment) (bool, error) {
+	p, record := r.p, &r.plan.Record
+	goAhead := record.Update.InProgress() && record.Update.Revision == r.Version
+	running := record.Running()
+	restarts := running != nil && !running.Written && slices.Contains(running.Restarts, intent.Labels[render.LabelComponent])
+	if goAhead || restarts || record.Installing {
+		return false, nil
+	}
+	if err := p.Scope.Get(ctx, intent.Name, live); err != nil || !live.DeletionTimestamp.IsZero() {
+		return false, client.IgnoreNotFound(err)
+	}
+	if t.Operator != r.Version {
+		switch preview, err := projection.Preview(ctx, p.Scope, intent, live); {
+		case apierrors.IsInvalid(err):
+			// The API server has accepted the live template, so this one differs. The first Cinder that gets it shows the error.
+		case err != nil, equality.Semantic.DeepEqual(preview.Spec.Template, live.Spec.Template):
+			return false, err
+		}
+		*t = change.Template{Operator: r.Version, Kept: digestOf(live)}
+	}
+	// While a step keeps an earlier configuration, the intent differs although no input has changed.
+	if !p.Facts.KeepsOldConfig && !p.Facts.AnyBackend(pass.KeepConfig, pass.Freeze) {
+		if t.Intent != "" && t.Intent != digestOf(intent) {
+			return false, nil
+		}
+		t.Intent = digestOf(intent)
+	}
+	if t.Kept != digestOf(live) {
+		return false, nil // somebody else has changed it
+	}
+	return stillWorks(ctx, p, live.Spec.Template, intent.Spec.Template)
+}
+
+func digestOf(d *appsv1.Deployment) string {
+	text, _ := json.Marshal(d.Spec.Template) //nolint:errchkjson // a pod template can always be encoded
+	return render.Digest(string(text))[:16]
+}
+
+// stillWorks reports whether a pod of the old template can start, and has the credentials of the new one. They may
+// have been rotated before this operator first saw the Cinder.
+func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
+	for _, key := range []string{render.AnnotationDBConnectionHash, render.AnnotationTransportURLHash, render.AnnotationAuthtokenHash} {
+		if was, is := old.Annotations[key], intent.Annotations[key]; was != "" && is != "" && !p.SameCredential(was, is) {
+			return false, nil
+		}
+	}
+	for _, was := range old.Spec.Volumes {
+		i := slices.IndexFunc(intent.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == was.Name })
+		if i < 0 {
+			continue
+		}
+		olds, news := sourcesOf(was), sourcesOf(intent.Spec.Volumes[i])
+		for j := range min(len(olds), len(news)) {
+			if same, err := sameCredentials(ctx, p, olds[j], news[j]); err != nil || !same {
+				return false, err
+			}
+		}
+	}
+	return hasScripts(ctx, p, old, intent)
+}
+
+// hasScripts reports whether the ConfigMap with the scripts has all keys that the old template names. They are lost
+// if somebody has deleted it. This pass has applied the keys of the new template.
+func hasScripts(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
+	name := render.ScriptFilesName(p.Cinder.Name)
+	applied := workload.MountedKeys(intent, name)
+	keys := slices.DeleteFunc(workload.MountedKeys(old, name), func(key string) bool { return slices.Contains(applied, key) })
+	if len(keys) == 0 {
+		return true, nil
+	}
+	hasAll := func(configMap *corev1.ConfigMap) bool {
+		return !slices.ContainsFunc(keys, func(key string) bool { _, ok := configMap.Data[key]; return !ok })
+	}
+	switch cached, err := p.Scope.Keys(ctx, name); {
+	case client.IgnoreNotFound(err) != nil:
+		return false, err
+	case err == nil && hasAll(cached):
+		return true, nil
+	}
+	// A stale cache, or a key that somebody else has written, must not restart a service.
+	live := &corev1.ConfigMap{}
+	_, err := p.GetLive(ctx, name, live)
+	return hasAll(live), err
+}
+
+// sameCredentials reports whether the old Secret or ConfigMap exists, and has the keys, passwords and certificate
+// authorities of the new one.
+func sameCredentials(ctx context.Context, p *pass.Pass, old, next client.Object) (bool, error) {
+	if old.GetName() == next.GetName() {
+		return true, nil
+	}
+	if err := p.Scope.Get(ctx, old.GetName(), old); err != nil {
+		return false, client.IgnoreNotFound(err)
+	}
+	err := p.Scope.Get(ctx, next.GetName(), next)
+	if apierrors.IsNotFound(err) {
+		_, err = p.GetLive(ctx, next.GetName(), next) // this pass has created it
+	}
+	is := credentialsOf(p, next)
+	for key, was := range credentialsOf(p, old) {
+		if value, ok := is[key]; ok && value != was {
+			return false, err
+		}
+	}
+	return true, err
+}
+
+func credentialsOf(p *pass.Pass, obj client.Object) map[string]string {
+	files := map[string]string{}
+	switch obj := obj.(type) {
+	case *corev1.ConfigMap:
+		files[render.KeyCABundle] = obj.Data[render.KeyCABundle]
+	case *corev1.Secret:
+		files[render.KeySecretConf] = string(obj.Data[render.KeySecretConf])
+		files[corev1.TLSCertKey] = string(obj.Data[corev1.TLSCertKey])
+		for _, b := range p.Facts.AllStorage() {
+			for _, f := range b.Pod.Files {
+				if value, ok := obj.Data[f.Key]; ok && f.Secret {
+					files[f.Key] = string(value)
+				}
+			}
+		}
+	}
+	return files
+}
+
+// sourcesOf returns the Secrets and ConfigMaps of a volume, as objects that have only a name.
+func sourcesOf(v corev1.Volume) (sources []client.Object) {
+	add := func(obj client.Object, name string) {
+		obj.SetName(name)
+		sources = append(sources, obj)
+	}
+	switch {
+	case v.ConfigMap != nil:
+		add(&corev1.ConfigMap{}, v.ConfigMap.Name)
+	case v.Secret != nil:
+		add(&corev1.Secret{}, v.Secret.SecretName)
+	case v.Projected != nil:
+		for _, source := range v.Projected.Sources {
+			if source.Secret != nil {
+				add(&corev1.Secret{}, source.Secret.Name)
+			}
+		}
+	}
+	return sources
+}

@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package credentials
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/references"
+	"c5c3.io/cinder-operator/internal/render/urls"
+)
+
+// serviceUser names the service user in the warning about its password.
+const serviceUser = "the service user"
+
+// Secrets waits for the secret store and the credentials, and renders the Secret of the
+// service user.
+func (s *Steps) Secrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	if reason, message, err := s.checkSecretStore(ctx, p); err != nil || reason != "" {
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		return inputs.Wait(p, reason, message)
+	}
+	spec := &p.Cinder.Spec.Database
+	keys := render.DatabaseKeys(spec)
+	secret, message, err := inputs.Secret(ctx, p, spec.SecretRef.Name, keys...)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if message != "" {
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, message)
+	}
+	if !render.CreatesDatabaseUser(spec) {
+		s.NoteStrayCharacters(p, secret.Name, render.KeyUsername, strings.TrimSpace(string(secret.Data[render.KeyUsername])))
+	}
+	key := keys[len(keys)-1]
+	s.warnOfLineBreak(p, userPassword{Of: "the database", Secret: secret.Name, Key: key, Value: string(secret.Data[key])})
+	if res, err := s.Exposure.Certificate(ctx, p); err != nil || !res.IsZero() {
+		return res, err
+	}
+	if res, err := awaitLockServerSecrets(ctx, p); err != nil || !res.IsZero() {
+		return res, err
+	}
+	return s.applyServiceUser(ctx, p)
+}
+
+// awaitLockServerSecrets keeps the services from a restart into pods that cannot mount their certificates, or lack the URL.
+func awaitLockServerSecrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	for _, ref := range references.OfCinder(&p.Cinder.Spec) {
+		if ref.Use != references.LockServer && ref.Use != references.LockServerTLS {
+			continue
+		}
+		_, message, err := inputs.Secret(ctx, p, ref.Name, ref.Key)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		if message != "" {
+			return inputs.Wait(p, v1alpha1.ReasonConfigError, ref.Field()+": "+message)
+		}
+	}
+	return ctrl.Result{}, nil
+}
+
+// checkSecretStore checks the secret store. If it returns an empty reason, the pass can go on. The
+// default store counts only if the operator can see it: External Secrets may be installed for other
+// workloads, and this Cinder then needs only its Secrets.
+func (s *Steps) checkSecretStore(ctx context.Context, p *pass.Pass) (reason, message string, err error) {
+	store, explicit := p.Cinder.Spec.EffectiveSecretStore()
+	gvk := inputs.ExternalSecrets.WithKind(string(store.Kind))
+	served, err := p.Target.Serves(gvk)
+	if err != nil {
+		return "", "", fmt.Errorf("ask whether %s serves %s: %w", p.Target, gvk.Kind, err)
+	}
+	if !explicit && (!served || s.Namespace != "") {
+		return "", "", nil
+	}
+	if s.Namespace != "" && store.Kind == v1alpha1.SecretStoreKindCluster {
+		return v1alpha1.ReasonClusterSecretStoreUnsupported,
+			fmt.Sprintf("the operator is limited to the namespace %s and cannot read ClusterSecretStore %q; name a SecretStore in spec.secretStoreRef", s.Namespace, store.Name), nil
+	}
+	key := types.NamespacedName{Name: store.Name}
+	if store.Kind == v1alpha1.SecretStoreKindNamespaced {
+		key.Namespace = p.Cinder.Namespace
+	}
+	obj, message, err := inputs.Reference(ctx, p, gvk, key)
+	if err != nil || obj == nil && !explicit {
+		return "", "", err
+	}
+	if message == "" {
+		ready, why := inputs.ReadyCondition(obj)
+		if ready {
+			return "", "", nil
+		}
+		message = fmt.Sprintf("%s %q on %s is not ready: %s", store.Kind, store.Name, p.Target, why)
+	}
+	return v1alpha1.ReasonSecretStoreNotReady, message, nil
+}
+
+// applyServiceUser renders the Secret from which the services read the password of the service
+// user. The password is escaped, because oslo.config substitutes dollar signs also in environment
+// variables.
+func (s *Steps) applyServiceUser(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	name := render.ServiceUserName(p.Cinder.Name)
+	user := p.Cinder.Spec.EffectiveServiceUser()
+	if user == nil {
+		s.warnOfLineBreak(p, userPassword{Of: serviceUser}) // ends an earlier warning
+		return ctrl.Result{}, p.DeleteChild(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: p.Cinder.Namespace}})
+	}
+	secret, message, err := inputs.Secret(ctx, p, user.SecretRef.Name, user.SecretRef.Key)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if message != "" {
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForServiceUserCredentials, message)
+	}
+	password := string(secret.Data[user.SecretRef.Key])
+	s.warnOfLineBreak(p, userPassword{Of: serviceUser, Secret: secret.Name, Key: user.SecretRef.Key, Value: password})
+	derived := pass.DerivedSecret(p.Cinder, name, map[string][]byte{render.KeyPassword: []byte(urls.EscapeEnv(password))})
+	if _, err := pass.Apply(ctx, p, derived); err != nil {
+		return ctrl.Result{}, err
+	}
+	p.Facts.AuthtokenHash, err = p.Digest(ctx, password)
+	return ctrl.Result{}, err
+}

@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package credentials
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
+	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/advice"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/urls"
+)
+
+// messageBus names the broker in the warning about its password.
+const messageBus = "the message bus"
+
+// TransportURL renders the transport URL into a Secret, and finds the ports that the
+// NetworkPolicy must allow. It writes nothing while a part is missing.
+func (s *Steps) TransportURL(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	raw, message, err := s.transportURL(ctx, p)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if message != "" {
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, message)
+	}
+	transport, err := urls.ParseTransport(raw)
+	if err != nil {
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, "the URL of the message bus: "+err.Error())
+	}
+	derived := pass.DerivedSecret(p.Cinder, render.TransportURLName(p.Cinder.Name), map[string][]byte{render.KeyTransportURL: []byte(urls.EscapeEnv(raw))})
+	if _, err := pass.Apply(ctx, p, derived); err != nil {
+		return ctrl.Result{}, err
+	}
+	if s.sharedVhost, err = sharing.Vhost.Report(ctx, p, vhostDigests(p, transport)...); err != nil {
+		return ctrl.Result{}, err
+	}
+	if p.Facts.TransportURLHash, err = p.Digest(ctx, raw); err != nil {
+		return ctrl.Result{}, err
+	}
+	p.Facts.BrokerPort = transport.Port
+	p.Facts.BrokerPorts = transport.Ports
+	return ctrl.Result{}, nil
+}
+
+// transportURL returns the URL of the message broker. The message says what is missing.
+func (s *Steps) transportURL(ctx context.Context, p *pass.Pass) (raw, message string, err error) {
+	if p.Cinder.Spec.Messaging.ClusterRef != nil {
+		return s.managedTransportURL(ctx, p)
+	}
+	return s.brownfieldTransportURL(ctx, p)
+}
+
+// brownfieldTransportURL reads the URL from the Secret of the user, and checks that oslo.messaging
+// would parse it the same way.
+func (s *Steps) brownfieldTransportURL(ctx context.Context, p *pass.Pass) (raw, message string, err error) {
+	ref := p.Cinder.Spec.Messaging.SecretRef
+	if ref == nil {
+		return "", "spec.messaging names neither clusterRef nor secretRef", nil
+	}
+	s.BrokerSecrets.set(client.ObjectKeyFromObject(p.Cinder), "")
+	key := ref.EffectiveKey(render.KeyTransportURL)
+	secret, message, err := inputs.Secret(ctx, p, ref.Name, key)
+	if err != nil || message != "" {
+		return "", message, err
+	}
+	raw = strings.TrimSpace(string(secret.Data[key]))
+	if _, err := urls.ParseTransport(raw); err != nil {
+		return "", fmt.Sprintf("key %q of Secret %s/%s on %s: %s", key, p.Cinder.Namespace, ref.Name, p.Target, err) + advice.HiddenCause(raw), nil
+	}
+	password := userPassword{Of: messageBus, Secret: ref.Name, Key: key}
+	for _, value := range urls.TransportPasswords(raw) {
+		if urls.EndsWithLineBreak(value) {
+			password.Value = value
+			break
+		}
+		if advice.StrayCharacters(key, value) != nil {
+			password.Value = value
+		}
+	}
+	s.warnOfLineBreak(p, password)
+	return raw, "", nil
+}
+
+// vhostDigests returns the hashes of a transport URL, one for each host. Ports are ignored, because
+// a broker can listen on several.
+func vhostDigests(p *pass.Pass, t urls.Transport) []string {
+	var digests []string
+	for _, hostPort := range t.Hosts {
+		host, _, err := net.SplitHostPort(hostPort)
+		if err != nil {
+			host = hostPort
+		}
+		host, local := address.Server(host, p.Cinder.Namespace)
+		digests = append(digests, sharing.Vhost.Digest(p, local, host, t.VirtualHost))
+	}
+	slices.Sort(digests)
+	return slices.Compact(digests)
+}

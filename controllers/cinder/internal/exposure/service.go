@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package exposure
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// ApplyService applies the Service as far as the pods of the API allow. The note describes its load balancer.
+func ApplyService(ctx context.Context, p *pass.Pass) (note string, err error) {
+	api := &appsv1.Deployment{}
+	if err := p.Scope.GetShared(ctx, p.Cinder.Name, api); client.IgnoreNotFound(err) != nil {
+		return "", err
+	}
+	service, err := pass.ApplyFrom(ctx, p, func(live *corev1.Service) *corev1.Service {
+		service := serviceForPods(p, cmp.Or(live, &corev1.Service{}), api)
+		if service.Spec.Type != corev1.ServiceTypeLoadBalancer {
+			delete(service.Annotations, corev1.AnnotationLoadBalancerSourceRangesKey) // the API server would refuse the Service
+		}
+		return service
+	})
+	if err != nil || !p.Cinder.Spec.HasLoadBalancer() {
+		return "", err
+	}
+	return describeLoadBalancer(service), nil
+}
+
+// serviceForPods leaves out what old pods cannot serve. live and api are empty if they do not exist.
+func serviceForPods(p *pass.Pass, live *corev1.Service, api *appsv1.Deployment) *corev1.Service {
+	service := workload.Service(p.Cinder)
+	if api.Name == "" {
+		return service // the first pods will have the spec
+	}
+	template := api.Spec.Template
+	noOldPods := api.Generation == 1 || p.Facts.Updated[p.Cinder.Name]
+	authenticates := noOldPods && !p.Facts.KeepsOldConfig && workload.AsksKeystone(template)
+	if live.Spec.Type != corev1.ServiceTypeLoadBalancer && !authenticates {
+		service.Spec.Type = corev1.ServiceTypeClusterIP
+		service.Spec.LoadBalancerSourceRanges = nil
+	}
+	wasDualStack := ptr.Deref(live.Spec.IPFamilyPolicy, "") == corev1.IPFamilyPolicyPreferDualStack
+	if !wasDualStack && (!noOldPods || !workload.ListensOnIPv6(template)) {
+		service.Spec.IPFamilyPolicy = nil
+	}
+	if p.Facts.APICertificateName == "" {
+		service.Spec.Ports[0].AppProtocol = nil
+	}
+	return service
+}
+
+func describeLoadBalancer(service *corev1.Service) string {
+	if service.Spec.Type != corev1.ServiceTypeLoadBalancer {
+		return "the load balancer waits until the rollout of the API is complete, because old pods may run without authentication"
+	}
+	var addresses []string
+	for _, ingress := range service.Status.LoadBalancer.Ingress {
+		addresses = append(addresses, cmp.Or(ingress.Hostname, ingress.IP))
+	}
+	if len(addresses) == 0 {
+		return "the load balancer has no address yet; if that lasts, look at the events of Service " + service.Name
+	}
+	return "the load balancer has the address " + strings.Join(addresses, " and ")
+}

@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package livepods
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"unicode"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/redact"
+)
+
+// maxPodsRead and maxEventsRead limit the lists for one workload.
+const (
+	maxPodsRead   = 50
+	maxEventsRead = 50
+)
+
+// ListRaw lists pods from the API server: a read through the cache would start an informer for all
+// pods of the cluster. Their messages can contain credentials.
+func ListRaw(ctx context.Context, p *pass.Pass, labels map[string]string) ([]corev1.Pod, error) {
+	var list corev1.PodList
+	err := p.Target.APIReader().List(ctx, &list,
+		client.InNamespace(p.Cinder.Namespace), client.MatchingLabels(labels), client.Limit(maxPodsRead))
+	if err != nil {
+		return nil, fmt.Errorf("list pods of %s/%s on %s: %w", p.Cinder.Namespace, p.Cinder.Name, p.Target, err)
+	}
+	return list.Items, nil
+}
+
+// List is ListRaw without the credentials in the messages.
+func List(ctx context.Context, p *pass.Pass, labels map[string]string) ([]corev1.Pod, error) {
+	pods, err := ListRaw(ctx, p, labels)
+	if err != nil {
+		return nil, err
+	}
+	hide, err := redactor(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	for i := range pods {
+		hide.Pod(&pods[i])
+	}
+	return pods, nil
+}
+
+// Events lists the events of one object, without the credentials in their messages. It selects
+// by UID, to skip those of an earlier object of the same name.
+func Events(ctx context.Context, p *pass.Pass, about types.UID) ([]corev1.Event, error) {
+	var list corev1.EventList
+	err := p.Target.APIReader().List(ctx, &list, client.InNamespace(p.Cinder.Namespace),
+		client.MatchingFields{"involvedObject.uid": string(about)}, client.Limit(maxEventsRead))
+	if err != nil {
+		return nil, fmt.Errorf("list events in %s on %s: %w", p.Cinder.Namespace, p.Target, err)
+	}
+	hide, err := redactor(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	for i := range list.Items {
+		list.Items[i].Message = hide.Text(list.Items[i].Message)
+	}
+	return list.Items, nil
+}
+
+// redactor returns a Redactor for the Secrets of this Cinder. If they cannot be read, no message of a
+// pod may be used.
+func redactor(ctx context.Context, p *pass.Pass) (*redact.Redactor, error) {
+	var list corev1.SecretList
+	if err := p.Scope.List(ctx, &list, nil); err != nil {
+		return nil, err
+	}
+	var credentials []string
+	for i := range list.Items {
+		credentials = append(credentials, redact.InSecret(list.Items[i].Data)...)
+	}
+	return redact.New(credentials), nil
+}
+
+// Explain says why the pods of a workload do not run. If their events cannot be read, the cause only
+// lacks that detail.
+func Explain(ctx context.Context, p *pass.Pass, pods []corev1.Pod, oneAtATime bool) podstatus.Cause {
+	var err error
+	return podstatus.Explain(pods, oneAtATime, p.Now(), func(pod *corev1.Pod) (events []corev1.Event) {
+		if err == nil {
+			events, err = Events(ctx, p, pod.UID)
+			pass.LogUnread(ctx, err)
+		}
+		return events
+	})
+}
+
+// Redact makes a text from a pod safe for the status: it has one line, and no credential of the Cinder.
+func Redact(ctx context.Context, p *pass.Pass, text string) (string, error) {
+	if text == "" {
+		return "", nil
+	}
+	redactor, err := redactor(ctx, p)
+	if err != nil {
+		return "", err
+	}
+	return strings.Join(strings.FieldsFunc(redactor.Text(text), func(c rune) bool { return !unicode.IsPrint(c) }), " "), nil
+}

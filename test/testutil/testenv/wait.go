@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package testenv
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+)
+
+const (
+	// Timeout is long, because a test must also pass on a busy machine.
+	Timeout = 2 * time.Minute
+
+	// The pause between two calls grows from firstPause to pollInterval.
+	firstPause   = 10 * time.Millisecond
+	pollInterval = 100 * time.Millisecond
+)
+
+// Eventually calls ask until it returns nil. After Timeout, the test fails with the last error.
+func Eventually(t testing.TB, what string, ask func(context.Context) error) {
+	t.Helper()
+	Within(t, Timeout, what, ask)
+}
+
+// Until is Eventually for a condition that has nothing to say but false.
+func Until(t testing.TB, what string, holds func() bool) {
+	t.Helper()
+	Eventually(t, what, func(context.Context) error {
+		if !holds() {
+			return errors.New("it does not hold")
+		}
+		return nil
+	})
+}
+
+// Within is Eventually with another timeout. Use a shorter one only to end before a timer of the product.
+func Within(t testing.TB, timeout time.Duration, what string, ask func(context.Context) error) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
+	defer cancel()
+	if last := Poll(ctx, pollInterval, nil, ask); last != nil {
+		t.Fatalf("%s: not within %s: %v", what, timeout, last)
+	}
+}
+
+// Poll calls ask at once, after each change, and after each pause. Without changes, the first pauses are shorter than
+// interval. Poll stops when ask returns nil or ctx ends, and returns the last error.
+func Poll(ctx context.Context, interval time.Duration, changed <-chan struct{}, ask func(context.Context) error) error {
+	pause := interval
+	if changed == nil {
+		pause = min(firstPause, interval)
+	}
+	var last error
+	for {
+		err := ask(ctx)
+		if err == nil {
+			return nil
+		}
+		// An error from the expired deadline does not explain the failure, so the previous error is kept.
+		if last == nil || !strings.Contains(err.Error(), "context deadline") {
+			last = err
+		}
+		select {
+		case <-ctx.Done():
+			return last
+		case <-changed:
+		case <-time.After(pause):
+		}
+		pause = min(2*pause, interval)
+	}
+}
