@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Runs .ci/run, and publishes a release for a tag. CONTRIBUTING.md names the variables and the secret for that.
+# Runs the tiers of .ci/run side by side, and publishes a release for a tag. CONTRIBUTING.md names the variables and the secret for that.
 name: CI
 
 on:
@@ -17,7 +17,10 @@ jobs:
   test:
     # The tests with a real Cinder need root on Debian. Here they say that they are left out.
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix: {tier: [test, verify, test-e2e]}
     steps:
     - uses: actions/checkout@v5
       with:
@@ -31,10 +34,20 @@ jobs:
       uses: mamba-org/setup-micromamba@v2
     - name: Make room for the builds
       run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+    - name: Reuse the modules, the compiled packages and the tools of an earlier run
+      uses: actions/cache@v4
+      with:
+        path: |
+          ~/go/pkg/mod
+          ~/.cache/go-build
+          ~/.cache/cinder-operator
+        key: ${{ matrix.tier }}-${{ hashFiles('**/go.sum', 'hack/conda-tool.sh') }}
+        restore-keys: ${{ matrix.tier }}-
     - name: Allow user namespaces, for the test of the image
       run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-    - run: .ci/run
+    - run: make "${TIER}" RACE=1
       env:
+        TIER: ${{ matrix.tier }}
         # setup-go forbids other toolchains, and one tool needs a newer Go.
         GOTOOLCHAIN: auto
 

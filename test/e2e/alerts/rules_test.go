@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package prometheus_test
+package alerts
 
 import (
 	"os"
@@ -16,7 +16,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-const root = "../.."
+const root = "../../.."
 
 type rules struct {
 	Spec struct {
@@ -34,7 +34,7 @@ type rules struct {
 // the file.
 func plain(t *testing.T, folder string) (rules, string) {
 	t.Helper()
-	content, err := os.ReadFile("rules.yaml")
+	content, err := os.ReadFile(filepath.Join(root, "config", "prometheus", "rules.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func TestAlerts_FireOnTimeAndNotBefore(t *testing.T) {
 	parsed, file := plain(t, folder)
 	promtool(t, "check", "rules", "--lint=all", "--lint-fatal", file)
 
-	tests, err := os.ReadFile("rules.test.yaml")
+	tests, err := os.ReadFile(filepath.Join(root, "config", "prometheus", "rules.test.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	repository   = "../.."
+	repository   = "../../.."
 	binary       = "cinder-operator"
 	certificates = "etc/ssl/certs/ca-certificates.crt"
 	licences     = "licenses/THIRD-PARTY-LICENSES"

@@ -1,0 +1,131 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+##@ With a real Cinder, real Flux or real kind (docs/contributing/real-cinder.md)
+
+# images.sh ends with 77 on a machine that cannot run real nodes, and says why.
+SMALL_IMAGES := test/e2e/real/images.sh node servers 2026.1 || [[ $$? == 77 ]]
+REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"
+
+.PHONY: real-images
+real-images:
+	@{ $(SMALL_IMAGES); test/e2e/real/images.sh pytest || [[ $$? == 77 ]]; } >/dev/null
+
+.PHONY: test-pods
+test-pods: ## pytest for the code in the pods, in an image of Cinder (as root on Debian; RELEASES picks the images, TESTFLAGS the tests).
+	@pods/tests/run $(RELEASES) -- $(TESTFLAGS) || [[ $$? == 77 ]]
+
+.PHONY: bench-pods
+bench-pods: lab-assets ## The CPU, the start and the speed of a real Cinder beside those of BASE, by default 0.2.0 (as root on Debian). For a quiet machine.
+	@images="$$(test/e2e/real/images.sh node servers 2026.1)"; CINDER_E2E_IMAGES="$${images}" $(REAL_ENV) \
+	  hack/bench.sh "$(or $(BASE),aa39a5d3)" $(OUTPUT)/bench/pods.json -v -count=1 -run TestBenchmark ./test/e2e/real
+
+.PHONY: test-real
+test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a real node (as root on Debian; elsewhere it says that it is left out).
+	@images="$$($(SMALL_IMAGES))"; [[ $$(wc -l <<<"$${images}") != 3 ]] || \
+	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run TestSmallCinder $(TESTFLAGS) ./test/e2e/real
+
+# Debian's packages install on one core, so the Go programs are built beside them.
+.PHONY: real-assets real-packages real-programs real-operator
+real-assets:
+	@test/e2e/real/images.sh
+	@$(MAKE) -j2 real-packages real-programs real-operator
+real-packages:
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 >/dev/null
+real-programs real-operator: export GOGC = 400
+real-programs: lab
+	@$(LAB) assets >/dev/null
+	@test/e2e/real/images.sh coredns mariadb-operator rabbitmq-operator external-secrets >/dev/null
+real-operator: lab
+	@hack/tool.sh helm >/dev/null
+	@echo "building the image of the operator and the kubectl plugin"
+	@VERSION=real OUTPUT=$(OUTPUT)/real hack/image.sh >/dev/null
+	@go build -ldflags=-w -o $(BIN)/ ./cmd/kubectl-cinder
+
+# No -race: it takes minutes to build, and would not check the operator, which runs from its image.
+FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=1 -timeout 240m
+
+ALL_RELEASES_TEST = images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST)
+
+.PHONY: e2e-real e2e-model e2e-life e2e-drivers e2e-takeover
+e2e-real: ## The next four targets, which run a real Cinder (as root on Debian).
+	@$(MAKE) -j1 e2e-model e2e-life e2e-drivers e2e-takeover
+e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, also at once and during faults, on all releases.
+	@pods/tests/run 2025.1 2026.1 2026.2
+	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestModel $(TESTFLAGS)
+.PHONY: e2e-ipv6
+e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
+	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestIPv6Only $(TESTFLAGS)
+e2e-life: real-assets e2e-operator ## The life of a Cinder with Ceph, Keystone and managed servers: backups, rotations and an upgrade.
+	@$(ALL_RELEASES_TEST) -run TestFleet $(TESTFLAGS)
+e2e-drivers: real-assets e2e-operator ## Backends of type Driver, host access, and backups on S3 and Swift.
+	@test/e2e/real/images.sh radosgw >/dev/null
+	@$(ALL_RELEASES_TEST) -run 'TestDriver|TestObjectStorage|TestHostAccess' $(TESTFLAGS)
+e2e-takeover: real-assets e2e-operator ## The takeover of another Cinder, and the oldest release.
+	@$(ALL_RELEASES_TEST) -run 'TestTakeover|TestOldestRelease' $(TESTFLAGS)
+
+.PHONY: e2e-real-faults e2e-outages e2e-node-loss
+e2e-real-faults: ## e2e-outages, and then e2e-node-loss.
+	@$(MAKE) e2e-outages
+	@$(MAKE) e2e-node-loss
+e2e-node-loss: lab-assets real-operator ## A client works through lost nodes, a rollout, a drain and an upgrade. Prints its waits for one and for two replicas.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns locks >/dev/null
+	@UNMANAGED=1 $(FLEET_TEST) -run TestNodeLoss $(TESTFLAGS)
+e2e-outages: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.
+	@CINDER_E2E_IMAGES="$$($(SMALL_IMAGES))" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
+
+.PHONY: e2e-tempest
+e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the same Cinder, with Glance on Ceph.
+	@test/e2e/real/images.sh glance tempest >/dev/null
+	@$(FLEET_TEST) -run TestTempest $(TESTFLAGS)
+
+.PHONY: e2e-storage-node
+e2e-storage-node: lab-assets e2e-operator ## A small Cinder on a node with a real NFS server that fails, and with LVM over iSCSI (as root on Debian).
+	@images="$$(test/e2e/real/images.sh node 2026.1 glance)"; node="$$(test/e2e/real/images.sh storage-node)"; \
+	  CINDER_E2E_IMAGES="$${images}" CINDER_E2E_STORAGE_NODE="$${node}" $(FLEET_TEST) -run TestStorageNode $(TESTFLAGS)
+
+NOVA_CHANGES := TestNova/^(encrypted_backups|rotation|restart|upgrade)
+.PHONY: e2e-servers e2e-nova e2e-nova-volumes e2e-nova-changes nova-assets
+e2e-servers: ## e2e-nova, and then e2e-storage-node.
+	@$(MAKE) e2e-nova
+	@$(MAKE) e2e-storage-node
+e2e-nova: ## The next two targets.
+	@$(MAKE) -j1 e2e-nova-volumes e2e-nova-changes
+e2e-nova-volumes: nova-assets ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones.
+	@UNMANAGED=1 $(FLEET_TEST) -run TestNova -skip '$(NOVA_CHANGES)' $(TESTFLAGS)
+e2e-nova-changes: nova-assets ## A server works through a new backup target, a rotation, a restart and an upgrade.
+	@UNMANAGED=1 $(FLEET_TEST) -run '$(NOVA_CHANGES)' $(TESTFLAGS)
+nova-assets: lab-assets real-operator
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance tempest compute >/dev/null
+
+.PHONY: e2e-setup
+e2e-setup: lab-assets real-operator ## Volume types, the catalog, notifications and the audit log from a manifest, with TLS everywhere behind Traefik.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance >/dev/null
+	@traefik="$$(command -v traefik || hack/conda-tool.sh traefik)"; TRAEFIK="$${traefik}" UNMANAGED=1 $(FLEET_TEST) -run TestSetup $(TESTFLAGS)
+
+.PHONY: e2e-quick-start
+e2e-quick-start: lab-assets e2e-operator ## The commands of docs/quick-start.md on real nodes, up to a volume (as root on Debian).
+	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; \
+	  $(REAL_ENV) CINDER_E2E_QUICK_START="$${images}" $(GOTEST) -v -count=1 -timeout 60m -run TestQuickStart $(TESTFLAGS) ./test/e2e/real
+
+.PHONY: e2e-release
+e2e-release: CURRENT = $(shell awk '$$1 == "appVersion:" { print $$2 }' charts/cinder-operator/Chart.yaml)
+e2e-release: lab-assets e2e-operator ## Install from the folder of make release alone, up to a volume, and push it to a local registry (as root on Debian).
+	@$(MAKE) release VERSION=$(CURRENT) REGISTRY=
+	@images="$$(test/e2e/real/images.sh node 2026.1 client)"; crane="$$(command -v crane || hack/conda-tool.sh crane)"; \
+	  PATH="$${PATH}:$${crane%/*}" CINDER_E2E_QUICK_START="$${images}" CINDER_E2E_RELEASE=$(OUTPUT)/release/$(CURRENT) $(FLEET_TEST) -run '^TestRelease$$' $(TESTFLAGS)
+
+.PHONY: e2e-flux
+e2e-flux: lab-assets e2e-operator build ## Flux's controllers run the GitOps sample: install, waves, a pause and a prune (as root on Debian).
+	@images="$$(test/e2e/real/images.sh source-controller kustomize-controller)"; \
+	  CINDER_E2E_FLUX="$${images}" $(E2E_ENV) $(GOTEST) -v -count=1 -timeout $(TEST_TIMEOUT) -run '^TestFlux$$' $(TESTFLAGS) ./test/e2e/lifecycle
+
+.PHONY: e2e-kind
+e2e-kind: ## Tilt with real kind clusters: a live update, each button, and make kind-up (with Docker, or as root on Debian).
+	@CINDER_E2E_KIND=1 test/e2e/tilt/with-kind.sh $(GOTEST) -v -count=1 -timeout 90m -run TestRealKind $(TESTFLAGS) ./test/e2e/tilt
+
+.PHONY: real-up
+real-up: real-assets ## Bring up the environment of e2e-real in LAB_DIR; lab-down ends it.
+	@LAB_DIR="$(abspath $(LAB_DIR))" test/e2e/real/up.sh
