@@ -10,7 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -79,22 +79,15 @@ func TestHTTPRoute_OnAGatewayAPIWithoutTimeouts(t *testing.T) {
 	for _, version := range crds[0].Spec.Versions {
 		delete(version.Schema.OpenAPIV3Schema.Properties["spec"].Properties["rules"].Items.Schema.Properties, "timeouts")
 	}
-	// startCluster writes to the suite, so no other test may run yet.
-	cfg, stop, err := startCluster("old-gateway-api", crds)
-	if err != nil {
+	server := testenv.Start(t, &testenv.Server{Environment: envtest.Environment{CRDs: crds}})
+	// addAccounts writes to the suite, so no other test may run yet.
+	if err := addAccounts("old-gateway-api", server); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
-		if err := stop(); err != nil {
-			t.Error(err)
-		}
-	})
 	t.Parallel()
 	f := newFixture(t)
 	f.target = "old-" + f.ns
-	if f.children, err = client.New(cfg, client.Options{Scheme: suite.scheme}); err != nil {
-		t.Fatal(err)
-	}
+	f.children = server.Client
 	f.create(f.children, namespace(f.ns))
 	f.register("old-gateway-api")
 	f.installPublished()

@@ -20,6 +20,8 @@
 // If the rule has a bound, the patch of "valid" sets the last value within it. In a manifest with
 // "protects", the word attacker marks the values that must not reach the pods.
 //
+// A new manifest gets the next number of its folder.
+//
 // Each manifest is sent as a new object, and as an update of base.yaml, or of the base of its
 // type, such as base-nfs.yaml. Three suffixes change this:
 //
