@@ -33,7 +33,7 @@ import (
 // accepted with these fields in place of its own.
 
 // languages are the permitted languages of a block. The tests run only console blocks.
-var languages = []string{"console", "yaml", "ini", "promql", "text"}
+var languages = []string{"console", "yaml", "ini", "promql", "text", "mermaid"}
 
 // block is one fenced block of a page.
 type block struct {
