@@ -125,7 +125,7 @@ tools: ## Build the development tools now rather than at first use.
 
 ##@ Tests
 
-# RACE=1 runs the packages with goroutines under the race detector, but of PARTLY_RACE only RACE_TESTS. RACE=all runs all of them.
+# RACE=1 runs the packages with goroutines under the race detector, but of PARTLY_RACE only RACE_TESTS, unless PACKAGES names them.
 RACE ?=
 # RACE_OPERATOR=1 builds the operator of the end-to-end tests with the race detector too.
 RACE_OPERATOR ?=
@@ -146,7 +146,7 @@ WITHOUT_GOROUTINES := ./api/admission ./api/catalog ./api/v1alpha1 ./config/... 
 # The race detector makes these packages several times as slow, and most of their tests use the same goroutines.
 PARTLY_RACE := ./controllers/cinder ./controllers/rollout
 RACE_TESTS := ^Test(Controller|Install_|Reporter_Shows|StateMetrics_|HealthCondition_|Upgrade_RunsItsFourPhases|Detach_RunsStageByStage|Change_WaitsFor)
-WITHOUT_RACE = $(call without,$(WITHOUT_GOROUTINES) $(if $(filter all,$(RACE)),,$(PARTLY_RACE)),./test/e2e/plugin ./test/testutil/...)
+WITHOUT_RACE = $(call without,$(WITHOUT_GOROUTINES) $(if $(PACKAGES),,$(PARTLY_RACE)),./test/e2e/plugin ./test/testutil/...)
 
 # $(call without,A,B): the packages of A that are not in B.
 without = $(filter-out $(shell go list -e $2),$(shell go list -e $1))
@@ -170,7 +170,11 @@ run-tests = KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WIT
 .PHONY: test
 test: lab-assets $(if $(PACKAGES),e2e-operator) ## Pure tests, the controllers and the corpora on real API servers, and the demo. For every change.
 	@$(call run-tests,$(or $(PACKAGES),$(TEST_PACKAGES)))
-	@$(if $(filter-out all,$(RACE)),$(if $(PACKAGES),,$(MAKE) suite RACE=all PACKAGES="$(PARTLY_RACE)" TESTFLAGS="$(TESTFLAGS) -run '$(RACE_TESTS)'"))
+	@$(if $(RACE),$(if $(PACKAGES),,$(MAKE) race-tests PACKAGES="$(PARTLY_RACE)"))
+
+.PHONY: race-tests
+race-tests:
+	@$(call run-tests,$(PACKAGES),-run '$(RACE_TESTS)')
 
 .PHONY: test-e2e
 test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, the lab itself, a small real Cinder and a small fleet.

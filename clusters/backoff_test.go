@@ -36,7 +36,7 @@ func TestCaches_ThatFailRepeatedlyAreRenewedWithBackoff(t *testing.T) {
 	f.register("edge", s.kubeconfig(t))
 	f.connected("edge")
 	start, began := time.Now(), f.probes("edge")
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if n := f.probes("edge") - began; n < probes {
 			return fmt.Errorf("%v probes", n)
 		}
@@ -70,7 +70,7 @@ func TestFailingCalls_WakeControllersLessAndLessOften(t *testing.T) {
 	const intervals = 20
 	messages := map[string]int{}
 	handled, first, began := -1, f.changed("edge"), time.Now()
-	testenv.Within(t, time.Minute, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, time.Minute, "wait", func(ctx context.Context) error {
 		if now := f.changed("edge"); now != handled {
 			handled = now
 			err := target.APIReader().Get(ctx, client.ObjectKey{Namespace: "default", Name: "cut"}, &corev1.ConfigMap{})

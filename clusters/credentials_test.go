@@ -76,7 +76,7 @@ func (a saToken) revoke(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		if err := c.Get(ctx, client.ObjectKey{Name: "default"}, &corev1.Namespace{}); !apierrors.IsUnauthorized(err) {
 			return fmt.Errorf("the old token still serves: %w", errors.Join(errNotYet, err))
 		}
@@ -96,7 +96,7 @@ func tokenOf(t *testing.T, sa *corev1.ServiceAccount) string {
 // awaitAccount waits until the connection uses the account.
 func awaitAccount(t *testing.T, target Target, account saToken) {
 	t.Helper()
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		review := &authenticationv1.SelfSubjectReview{}
 		if err := target.Client().Create(ctx, review); err != nil {
 			return err
@@ -120,7 +120,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, "", withToken(first.token)))
 	target := f.connected("edge")
 	f.reads(t, target, client.ObjectKeyFromObject(secret), "one")
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if f.saw("edge", "password", true) == 0 {
 			return errNotYet
 		}
@@ -143,7 +143,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if f.saw("edge", "edited", false) != 1 || f.saw("edge", "password", true) != 1 {
 			return errNotYet
 		}
@@ -270,7 +270,7 @@ func TestReconnect_HappensBeforeTheOldConnectionEnds(t *testing.T) {
 			}()
 			running := <-started
 			f.register("edge", change.kubeconfig, change.more)
-			testenv.Within(t, soon, "the expected state", func(context.Context) error {
+			testenv.Within(t, soon, "wait", func(context.Context) error {
 				now, err := f.resolve("edge", "default")
 				if err != nil {
 					t.Fatalf("between the two connections: %v", err)
@@ -302,7 +302,7 @@ func TestReconnect_HappensBeforeTheOldConnectionEnds(t *testing.T) {
 				}
 			}
 			f.stop()
-			testenv.Within(t, soon, "the expected state", func(context.Context) error {
+			testenv.Within(t, soon, "wait", func(context.Context) error {
 				if conns, _ := old.open(); conns != 0 {
 					return fmt.Errorf("%d sockets to the old server: %w", conns, errNotYet)
 				}
@@ -346,7 +346,7 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 	}
 	for i := 1; i <= rotations; i++ {
 		f.register("edge", rotation(i))
-		testenv.Within(t, soon, "the expected state", func(context.Context) error {
+		testenv.Within(t, soon, "wait", func(context.Context) error {
 			now, err := f.resolve("edge", "default")
 			if err != nil {
 				return err
@@ -364,7 +364,7 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 	var after resources
 	// The HTTP/2 client keeps the buffers of a closed connection until its next ping times out,
 	// after 45 s.
-	testenv.Eventually(t, "the expected state", func(context.Context) error {
+	testenv.Eventually(t, "wait", func(context.Context) error {
 		after = footprint(t, f)
 		heapGrew := soak.Enabled() && after.heap > before.heap+1<<20
 		if after.goroutines > before.goroutines+5 || after.sockets > before.sockets || heapGrew {

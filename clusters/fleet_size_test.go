@@ -48,7 +48,7 @@ func TestStart_ClustersThatWaitForTheirTurnAreNotReported(t *testing.T) {
 		f.register(fmt.Sprint("edge-", i), s.kubeconfig(t))
 	}
 	f.start()
-	testenv.Within(t, time.Minute, "the expected state", func(context.Context) error {
+	testenv.Within(t, time.Minute, "wait", func(context.Context) error {
 		causes := map[UnavailableCause]int{}
 		for i := range connectingAtOnce + waiting {
 			_, err := f.resolve(fmt.Sprint("edge-", i), "default")
@@ -90,7 +90,7 @@ func TestPermissions_AreReviewedSeldomUntilACallIsForbidden(t *testing.T) {
 	// count returns the reviews during the next 10 discoveries.
 	count := func() int64 {
 		before, end := reviews.Load(), discoveries.Load()+10
-		testenv.Within(t, time.Minute, "the expected state", func(context.Context) error {
+		testenv.Within(t, time.Minute, "wait", func(context.Context) error {
 			if discoveries.Load() < end {
 				return errNotYet
 			}
@@ -125,7 +125,7 @@ func TestChildren_ThatCannotBeWatchedAreNotReadFromMemory(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, time.Minute, "the expected state", read)
+	testenv.Within(t, time.Minute, "wait", read)
 }
 
 func TestGet_ReturnsAClusterWithCachedChildrenAndInformers(t *testing.T) {
@@ -140,7 +140,7 @@ func TestGet_ReturnsAClusterWithCachedChildrenAndInformers(t *testing.T) {
 	if err := provided.GetClient().Get(t.Context(), client.ObjectKeyFromObject(cm), cm); err != nil {
 		t.Error(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		informer, err := provided.GetCache().GetInformer(ctx, cm)
 		if err == nil && !informer.HasSynced() {
 			return errNotYet
@@ -161,7 +161,7 @@ func TestLists_UseSmallerPagesForLargeObjects(t *testing.T) {
 	}
 	f := newFleet(t, longTimeouts, func(o *Options) { o.Limits.Responses = 1536 << 10 })
 	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{v1alpha1.RegistrationKeyNamespaces: ns})
-	testenv.Within(t, time.Minute, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, time.Minute, "wait", func(ctx context.Context) error {
 		target, err := f.resolve("edge", ns)
 		list := &corev1.ConfigMapList{}
 		if err == nil {
@@ -192,7 +192,7 @@ func TestStart_KeepsTheStatusOfAClusterThatAnswersWhileItsCachesFill(t *testing.
 	})
 	stored.OwnerReferences = []metav1.OwnerReference{{UID: f.register("edge", s.kubeconfig(t)).UID}}
 	f.start()
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if !listed.Load() || f.changed("edge") < 2 { // the second change is the end of the grace period
 			return errNotYet
 		}
@@ -234,7 +234,7 @@ func TestStart_KeepsTheNameOfADuplicateThatConnectsLater(t *testing.T) {
 		o.ClustersNamespace, o.Stored = first.namespace, func(_ context.Context, name string) *v1alpha1.TargetCluster { return all[name] }
 	})
 	f.connected("edge")
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if !f.graceOver.Load() {
 			return errNotYet
 		}

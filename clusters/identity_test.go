@@ -54,7 +54,7 @@ func TestReplacedCluster_IsAnotherTarget(t *testing.T) {
 
 	r.lead(hubConfig)
 	r.cut()
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		now, err := f.resolve("edge", "default")
 		if err != nil {
 			return err
@@ -98,7 +98,7 @@ func TestClusterIdentity_FormerUIDStaysValid(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		now, err := f.resolve("edge", "default")
 		if err == nil && now == target {
 			err = errNotYet
@@ -133,7 +133,7 @@ func TestConnect_CancelledAttemptsLeakNothing(t *testing.T) {
 		sent := f.requests("edge", "200")
 		f.register("edge", config, map[string]string{"namespaces": lists[i%2]})
 		// The next attempt has started. It is cancelled at an arbitrary point.
-		testenv.Within(t, soon, "the expected state", func(context.Context) error {
+		testenv.Within(t, soon, "wait", func(context.Context) error {
 			if f.requests("edge", "200") < sent+float64(i) {
 				return errNotYet
 			}
@@ -141,7 +141,7 @@ func TestConnect_CancelledAttemptsLeakNothing(t *testing.T) {
 		})
 	}
 	f.waitForProbes(f.connected("edge"))
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if now := runtime.NumGoroutine(); now > before+2 {
 			return fmt.Errorf("%d goroutines, before %d", now, before)
 		}
@@ -183,7 +183,7 @@ func TestCheckIdentity(t *testing.T) {
 		}
 	}
 	// The last check requests a probe, which finds the other cluster. The operator connects to it.
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		now, err := f.resolve("edge", "default")
 		if err == nil && now.UID() != "another" {
 			err = errNotYet

@@ -39,7 +39,7 @@ func TestReferences_CacheOnlyTheStatus(t *testing.T) {
 		}
 		ns := newNamespace(t, admin)
 		var got *unstructured.Unstructured
-		testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+		testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 			var err error
 			if got, err = target.Inputs().Reference(ctx, gvkNamespace, types.NamespacedName{Name: ns}); err != nil {
 				return err
@@ -90,7 +90,7 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 		}
 	}
 	// Kinds that may be read but not watched are read live.
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		_, err := target.Inputs().Reference(ctx, gvkNamespace, key)
 		return err
 	})
@@ -98,7 +98,7 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		if f.saw("edge", ns, false) == 0 {
 			return errNotYet
 		}
@@ -130,7 +130,7 @@ func TestReferences_UnchangedStatusCausesNoEvent(t *testing.T) {
 	}
 	wantEvents := func(name string, want int) {
 		t.Helper()
-		testenv.Within(t, soon, "the expected state", func(context.Context) error {
+		testenv.Within(t, soon, "wait", func(context.Context) error {
 			if n := f.saw("edge", name, false); n != want {
 				return fmt.Errorf("%s has %d events, want %d", name, n, want)
 			}

@@ -83,7 +83,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	before := f.changed("edge")
 	remove := widgetCRD(t, targetConfig)
 	defer remove()
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if ok, err := target.Serves(widget); !ok {
 			return fmt.Errorf("not served (%w)", errors.Join(err, errNotYet))
 		}
@@ -92,7 +92,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	if err := targetAdmin.Create(t.Context(), newWidget(ns, "first")); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		if f.saw("edge", "first", false) == 0 {
 			return errNotYet
 		}
@@ -103,7 +103,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	}
 
 	remove()
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		if ok, err := target.Serves(widget); ok || err != nil {
 			return fmt.Errorf("still served (%w)", errors.Join(err, errNotYet))
 		}
@@ -143,7 +143,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 		t.Fatal(err)
 	}
 	var seen client.Object // the cached copy
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		for _, ev := range f.objects {
@@ -166,7 +166,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 		if err := targetAdmin.Update(t.Context(), mine); err != nil {
 			t.Fatal(err)
 		}
-		testenv.Within(t, soon, "the expected state", func(context.Context) error {
+		testenv.Within(t, soon, "wait", func(context.Context) error {
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			for _, ev := range f.objects {
@@ -218,7 +218,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 				t.Fatal(err)
 			}
 			f.reads(t, on.Target, key, "two")
-			testenv.Within(t, soon, "the expected state", func(context.Context) error {
+			testenv.Within(t, soon, "wait", func(context.Context) error {
 				if f.saw(on.Name(), "password", true) == 0 {
 					return errNotYet
 				}
@@ -227,7 +227,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 			if err := on.admin.Delete(t.Context(), secret); err != nil {
 				t.Fatal(err)
 			}
-			testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+			testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 				if _, err := on.Inputs().Secret(ctx, key); !apierrors.IsNotFound(err) {
 					return fmt.Errorf("%w: %w", errNotYet, err)
 				}
@@ -243,7 +243,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 func (f *fleet) reads(t *testing.T, from Target, key types.NamespacedName, want string) *corev1.Secret {
 	t.Helper()
 	var got *corev1.Secret
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		var err error
 		if got, err = from.Inputs().Secret(ctx, key); err != nil {
 			return err
@@ -279,7 +279,7 @@ func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
 		t.Errorf("identity of a cluster whose kube-system may not be read: %s", target.UID())
 	}
 	child(t, ns, "seen")
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		return target.Client().Get(ctx, client.ObjectKey{Namespace: ns, Name: "seen"}, &corev1.ConfigMap{})
 	})
 	err := target.Client().Get(t.Context(), client.ObjectKey{Namespace: ns, Name: "seen"}, &appsv1.Deployment{})
@@ -291,7 +291,7 @@ func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		err := target.Client().Get(ctx, client.ObjectKey{Namespace: ns, Name: "seen"}, &appsv1.Deployment{})
 		if !apierrors.IsNotFound(err) {
 			return fmt.Errorf("the right that was given is not noticed: %w", err)
@@ -336,7 +336,7 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 		children = append(children, large)
 	}
 	// With the race detector, each of these events takes seconds on a busy machine.
-	testenv.Eventually(t, "the expected state", func(context.Context) error {
+	testenv.Eventually(t, "wait", func(context.Context) error {
 		if u, ok := AsUnavailable(target.CheckSpace(full)); !ok || u.Cause != CauseNamespaceFull {
 			return errors.New("the namespace has space")
 		}
@@ -350,7 +350,7 @@ func TestCheckSpace_RefusesAFullNamespace(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	testenv.Eventually(t, "the expected state", func(context.Context) error { return target.CheckSpace(full) })
+	testenv.Eventually(t, "wait", func(context.Context) error { return target.CheckSpace(full) })
 }
 
 // Each Cinder has the same scripts. Together, the copies here are larger than the limit.
@@ -376,7 +376,7 @@ func TestCheckSpace_CountsEqualScriptsOnce(t *testing.T) {
 	}
 	last := client.ObjectKeyFromObject(child(t, ns, "last"))
 	for source, target := range map[string]Target{"a watch": watching, "a list": connect()} {
-		testenv.Within(t, time.Minute, "the expected state", func(ctx context.Context) error {
+		testenv.Within(t, time.Minute, "wait", func(ctx context.Context) error {
 			return target.Client().Get(ctx, last, &corev1.ConfigMap{})
 		})
 		if err := target.CheckSpace(ns); err != nil {
@@ -405,7 +405,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	if _, err := target.Inputs().ConfigMap(t.Context(), client.ObjectKeyFromObject(cm)); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		if f.saw("", "local", false) == 0 || f.saw("", "local", true) == 0 {
 			return errNotYet
 		}
@@ -414,7 +414,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	f.awaitChanged("", 0)
 	before := f.changed("")
 	defer widgetCRD(t, hubConfig)()
-	testenv.Within(t, soon, "the expected state", func(context.Context) error {
+	testenv.Within(t, soon, "wait", func(context.Context) error {
 		if ok, err := target.Serves(widget); !ok || f.changed("") == before {
 			return fmt.Errorf("a CRD that appeared on the hub is not noticed: %w", errors.Join(errNotYet, err))
 		}
@@ -444,7 +444,7 @@ func TestServiceProxy_DistinguishesAPIServerFromService(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	testenv.Within(t, soon, "the expected state", func(ctx context.Context) error {
+	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
 		resp, err := target.ServiceProxy(ctx, request)
 		if err != nil || resp.StatusCode != http.StatusServiceUnavailable || !resp.FromProxy || !strings.Contains(string(resp.Body), "no endpoints available") {
 			return fmt.Errorf("of a Service without endpoints: %d, from the API server %t, %s, %w", resp.StatusCode, resp.FromProxy, resp.Body, err)

@@ -9,7 +9,6 @@
 
 set -euo pipefail
 
-
 read -ra packages <<<"$1"
 shift
 go_test=(go test -vet=off -ldflags=-w "$@")

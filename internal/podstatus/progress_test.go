@@ -68,7 +68,7 @@ func TestProgressOf_NamesAPauseThatHoldsTheRollout(t *testing.T) {
 }
 
 // Kubernetes before 1.35 does not report the number of terminating pods.
-func TestRollout_WaitsForTerminatingPodsForALimitedTime(t *testing.T) {
+func TestProgress_WaitsForTerminatingPodsForALimitedTime(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	for name, c := range map[string]struct {

@@ -69,8 +69,7 @@ func (s *Server) start() error {
 	s.ControlPlaneStartTimeout = serverTimeout
 	s.ControlPlaneStopTimeout = serverTimeout
 	s.CRDInstallOptions.MaxTime = serverTimeout
-	// envtest would write to a scheme that other servers share.
-	s.Scheme = newScheme()
+	s.Scheme = Scheme
 	config, err := s.Start()
 	if err != nil {
 		return fmt.Errorf("start an API server from KUBEBUILDER_ASSETS=%q (run the tests with make suite): %w", os.Getenv("KUBEBUILDER_ASSETS"), err)

@@ -10,7 +10,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// Facts are the results of steps that other packages use. One step writes each of them. What only one package needs is in its Steps.
+// Facts are the results of steps that several packages use. One step writes each of them. What only one package needs is in its Steps.
 type Facts struct {
 	// These facts are the input of the renderers.
 	render.Facts
