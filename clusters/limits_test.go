@@ -102,7 +102,8 @@ func TestLimits_AllowALargeFleet(t *testing.T) {
 }
 
 // TestLimits_DisconnectTheCluster lets a cluster exceed each limit. The condition must name the
-// limit, and the cluster must be connected again when it no longer exceeds it.
+// limit, and the cluster must be connected again when it no longer exceeds it. The limits are small, because
+// a case sends 4 KiB for each object of its limit, and the race detector decodes that very slowly on a busy machine.
 func TestLimits_DisconnectTheCluster(t *testing.T) {
 	inUse := newNamespace(t, targetAdmin)
 	large := fmt.Sprintf(`{"metadata":{"name":"x","namespace":"default","annotations":{"x":%q}}}`, strings.Repeat("x", 256<<10))
@@ -181,30 +182,29 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 			message: informers.TooManyObjects(1000).Error(),
 		},
 		{
-			name: "deletions that claim to be larger than their objects", limits: Limits{Objects: 1024}, servesFirst: true, slowEvents: true,
+			name: "deletions that claim to be larger than their objects", limits: Limits{Objects: 256}, servesFirst: true, slowEvents: true,
 			act: watchConfigMaps(func(i int) string {
-				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(2*i, 1) + strings.Replace(configMapEvent(2*i, 128<<10), "ADDED", "DELETED", 1) + configMapEvent(2*i+1, 64<<10)
 			}),
-			message: informers.TooManyObjects(1024).Error(),
+			message: informers.TooManyObjects(256).Error(),
 		},
 		{
-			name: "many events with many empty elements", limits: Limits{Objects: 4096},
+			name: "many events with many empty elements", limits: Limits{Objects: 1024},
 			act:     watchConfigMaps(func(i int) string { return fmt.Sprintf(tooManyOwners, i) }),
-			message: informers.TooManyObjects(4096).Error(),
-		},
-		{
-			name: "a flood of events", limits: Limits{Objects: 1024},
-			act:     watchConfigMaps(func(i int) string { return configMapEvent(i, 64<<10) }),
 			message: informers.TooManyObjects(1024).Error(),
 		},
 		{
-			name: "slow events without end", limits: Limits{Objects: 1024}, servesFirst: true, slowEvents: true,
+			name: "a flood of events", limits: Limits{Objects: 256},
+			act:     watchConfigMaps(func(i int) string { return configMapEvent(i, 64<<10) }),
+			message: informers.TooManyObjects(256).Error(),
+		},
+		{
+			name: "slow events without end", limits: Limits{Objects: 256}, servesFirst: true, slowEvents: true,
 			act: watchConfigMaps(func(i int) string {
 				retry.Wait(t.Context(), 20*time.Millisecond, nil)
 				return configMapEvent(i, 64<<10)
 			}),
-			message: informers.TooManyObjects(1024).Error(),
+			message: informers.TooManyObjects(256).Error(),
 		},
 		{
 			name: "a list with endless pages", limits: Limits{Objects: 512},
@@ -264,8 +264,8 @@ func TestLimits_DisconnectTheCluster(t *testing.T) {
 	}
 }
 
-// withoutEventsUntil opens the watch of ConfigMaps, and holds its events back. On a busy machine they would otherwise exceed
-// the limit before the other kinds are listed, in each attempt to connect.
+// withoutEventsUntil opens the watch of ConfigMaps, and holds its events back. They could otherwise exceed the limit
+// before the other kinds are listed.
 func withoutEventsUntil(connected *atomic.Bool, act func(http.ResponseWriter, *http.Request) bool) func(http.ResponseWriter, *http.Request) bool {
 	return func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path == "/api/v1/configmaps" && r.URL.Query().Has("watch") {

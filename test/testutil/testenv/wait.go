@@ -15,9 +15,11 @@ const (
 	// Timeout is long, because a test must also pass on a busy machine.
 	Timeout = 2 * time.Minute
 
-	// The pause between two calls grows from firstPause to pollInterval.
-	firstPause   = 10 * time.Millisecond
-	pollInterval = 100 * time.Millisecond
+	// The pause between two calls is a part of the time so far, within these bounds. So a short wait ends soon, and a long
+	// one does not take the CPU from the servers.
+	shortestPause = 10 * time.Millisecond
+	longestPause  = 300 * time.Millisecond
+	pausePart     = 5
 )
 
 // Eventually calls ask until it returns nil. After Timeout, the test fails with the last error.
@@ -42,7 +44,7 @@ func Within(t testing.TB, timeout time.Duration, what string, ask func(context.C
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
-	if last := Poll(ctx, pollInterval, nil, ask); last != nil {
+	if last := Poll(ctx, longestPause, nil, ask); last != nil {
 		t.Fatalf("%s: not within %s: %v", what, timeout, last)
 	}
 }
@@ -50,10 +52,7 @@ func Within(t testing.TB, timeout time.Duration, what string, ask func(context.C
 // Poll calls ask at once, after each change, and after each pause. Without changes, the first pauses are shorter than
 // interval. Poll stops when ask returns nil or ctx ends, and returns the last error.
 func Poll(ctx context.Context, interval time.Duration, changed <-chan struct{}, ask func(context.Context) error) error {
-	pause := interval
-	if changed == nil {
-		pause = min(firstPause, interval)
-	}
+	began := time.Now()
 	var last error
 	for {
 		err := ask(ctx)
@@ -64,12 +63,15 @@ func Poll(ctx context.Context, interval time.Duration, changed <-chan struct{}, 
 		if last == nil || !strings.Contains(err.Error(), "context deadline") {
 			last = err
 		}
+		pause := interval
+		if changed == nil {
+			pause = min(max(time.Since(began)/pausePart, shortestPause), interval)
+		}
 		select {
 		case <-ctx.Done():
 			return last
 		case <-changed:
 		case <-time.After(pause):
 		}
-		pause = min(2*pause, interval)
 	}
 }
