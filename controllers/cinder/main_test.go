@@ -168,11 +168,11 @@ func startOperator(s *testenv.Suite, cfg *rest.Config) error {
 			HealthCheck: 200 * time.Millisecond, HealthCheckTTL: time.Second, Resync: time.Second, PodReadDelay: time.Millisecond,
 		},
 	}
-	if err = cinder.SetupWithManager(mgr, suite.deps); err != nil {
+	if err := cinder.SetupWithManager(mgr, suite.deps); err != nil {
 		return err
 	}
 	// The orphan count and the state metrics read the TargetClusters.
-	if err = targetcluster.SetupWithManager(mgr, targetcluster.Options{
+	if err := targetcluster.SetupWithManager(mgr, targetcluster.Options{
 		Client: mgr.GetLocalManager().GetClient(), Registry: registry, Namespace: clustersNamespace, Refresh: time.Second,
 		CountCinders: func(context.Context, string) (int, error) { return 0, nil },
 	}); err != nil {

@@ -92,7 +92,7 @@ func deploymentCause(ctx context.Context, p *pass.Pass, d *appsv1.Deployment) po
 	}
 	for i := range pods {
 		if podstatus.OnLostNode(&pods[i]) {
-			p.Facts.LostPods = append(p.Facts.LostPods, pass.LostPod{pods[i].Spec.NodeName, d.Labels[render.LabelComponent]})
+			p.Facts.LostPods = append(p.Facts.LostPods, pass.LostPod{Node: pods[i].Spec.NodeName, Component: d.Labels[render.LabelComponent]})
 		}
 	}
 	return cmp.Or(livepods.Explain(ctx, p, pods, d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType), podstatus.ReplicaFailure(d))
