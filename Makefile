@@ -49,7 +49,7 @@ build: ## Build the operator and everything else in cmd into _output/bin.
 	go build -buildvcs=auto $(if $(VERSION),-ldflags '-X main.version=$(VERSION)') -o $(BIN)/ ./cmd/...
 
 .PHONY: generate
-generate: ## Write everything that is generated: deep copies, CRDs, roles, webhooks.
+generate: ## Write everything that is generated: deep copies, CRDs, roles, webhooks, charts, reference pages.
 	hack/generate.sh
 
 .PHONY: fmt
@@ -61,7 +61,7 @@ run: lab ## Run the operator against the lab of lab-up, outside any cluster (ARG
 	hack/run.sh $(ARGS)
 
 .PHONY: demo
-demo: lab ## Hub, two targets, a Ready Cinder on each; stays until interrupted (DEMO_ONCE=1: shows and ends).
+demo: lab ## Hub, two targets, a Ready Cinder on each; stays until interrupted (DEMO_ONCE=1: prints the result and exits).
 	hack/demo.sh
 
 ##@ Release
@@ -90,7 +90,7 @@ verify-headers: ## Source files open with the licence lines.
 	@hack/verify/headers.sh
 verify-words: ## No line matches hack/verify/forbidden-words.txt.
 	@hack/verify/words.sh
-verify-checks: ## The three checks above refuse invalid files.
+verify-checks: ## Test verify-scripts, verify-headers and verify-words with invalid files.
 	@for name in shellcheck ruff mypy; do hack/conda-tool.sh "$${name}" >/dev/null || [[ $$? == 77 ]]; done
 	@$(GOTEST) -count=1 ./hack/verify
 verify-compatibility: ## What the releases of hack/releases.txt offered is still there.
@@ -146,7 +146,7 @@ WITHOUT_GOROUTINES := ./api/admission ./api/catalog ./api/v1alpha1 ./config/... 
 # The race detector makes these packages several times as slow, and most of their tests use the same goroutines.
 PARTLY_RACE := ./controllers/cinder ./controllers/rollout
 RACE_TESTS := ^Test(Controller|Install_|Reporter_Shows|StateMetrics_|HealthCondition_|Upgrade_RunsItsFourPhases|Detach_RunsStageByStage|Change_WaitsFor)
-WITHOUT_RACE = $(call without,$(WITHOUT_GOROUTINES) $(if $(PACKAGES),,$(PARTLY_RACE)),./test/e2e/plugin ./test/testutil/...)
+WITHOUT_RACE = $(call without,$(WITHOUT_GOROUTINES) $(if $(PACKAGES),,$(PARTLY_RACE)),./test/testutil/...)
 
 # $(call without,A,B): the packages of A that are not in B.
 without = $(filter-out $(shell go list -e $2),$(shell go list -e $1))
@@ -194,14 +194,14 @@ e2e-suites: lab-assets e2e-operator
 	@$(call run-tests,$(call without,$(E2E_PACKAGES),./test/e2e/real),-count=1)
 
 .PHONY: suite
-suite: lab-assets e2e-operator ## The tests of some packages of any tier (PACKAGES, TESTFLAGS).
+suite: lab-assets e2e-operator ## The tests of PACKAGES, also those below test/e2e (TESTFLAGS adds flags).
 	@$(call run-tests,$(or $(PACKAGES),./...))
 
 .PHONY: test-lab
 test-lab: lab-assets ## The lab's own suites.
 	@cd test/lab && $(if $(RACE),CGO_ENABLED=1 $(GOTEST) -race,$(GOTEST)) -timeout $(TEST_TIMEOUT) $(TESTFLAGS) ./...
 
-##@ Lab
+##@ Lab (real API servers on this machine, with fake nodes)
 
 .PHONY: lab
 lab: ## Build the lab's command line, _output/bin/lab.

@@ -48,9 +48,9 @@ FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=
 ALL_RELEASES_TEST = images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST)
 
 .PHONY: e2e-real e2e-model e2e-life e2e-drivers e2e-takeover
-e2e-real: ## The next four targets, which run a real Cinder (as root on Debian).
+e2e-real: ## e2e-model, e2e-life, e2e-drivers and e2e-takeover (as root on Debian).
 	@$(MAKE) -j1 e2e-model e2e-life e2e-drivers e2e-takeover
-e2e-model: lab-assets e2e-operator ## The corrections, and random operations against a model, also at once and during faults, on all releases.
+e2e-model: lab-assets e2e-operator ## The corrections, and random operations compared with a model: one by one, concurrent and during faults, on all releases.
 	@pods/tests/run 2025.1 2026.1 2026.2
 	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
 	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestModel $(TESTFLAGS)
@@ -70,14 +70,14 @@ e2e-takeover: real-assets e2e-operator ## The takeover of another Cinder, and th
 e2e-real-faults: ## e2e-outages, and then e2e-node-loss.
 	@$(MAKE) e2e-outages
 	@$(MAKE) e2e-node-loss
-e2e-node-loss: lab-assets real-operator ## A client works through lost nodes, a rollout, a drain and an upgrade. Prints its waits for one and for two replicas.
+e2e-node-loss: lab-assets real-operator ## A client keeps working during lost nodes, a rollout, a drain and an upgrade. Prints its waits for one and for two replicas.
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns locks >/dev/null
 	@UNMANAGED=1 $(FLEET_TEST) -run TestNodeLoss $(TESTFLAGS)
-e2e-outages: real-assets e2e-operator ## The same Cinder while its cluster, its operator, its servers or its storage fail.
+e2e-outages: real-assets e2e-operator ## The Cinder of e2e-life while its cluster, its operator, its servers or its storage fail.
 	@CINDER_E2E_IMAGES="$$($(SMALL_IMAGES))" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
 
 .PHONY: e2e-tempest
-e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the same Cinder, with Glance on Ceph.
+e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the Cinder of e2e-life, with Glance on Ceph.
 	@test/e2e/real/images.sh glance tempest >/dev/null
 	@$(FLEET_TEST) -run TestTempest $(TESTFLAGS)
 
@@ -91,11 +91,11 @@ NOVA_CHANGES := TestNova/^(encrypted_backups|rotation|restart|upgrade)
 e2e-servers: ## e2e-nova, and then e2e-storage-node.
 	@$(MAKE) e2e-nova
 	@$(MAKE) e2e-storage-node
-e2e-nova: ## The next two targets.
+e2e-nova: ## e2e-nova-volumes, and then e2e-nova-changes.
 	@$(MAKE) -j1 e2e-nova-volumes e2e-nova-changes
 e2e-nova-volumes: nova-assets ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones.
 	@UNMANAGED=1 $(FLEET_TEST) -run TestNova -skip '$(NOVA_CHANGES)' $(TESTFLAGS)
-e2e-nova-changes: nova-assets ## A server works through a new backup target, a rotation, a restart and an upgrade.
+e2e-nova-changes: nova-assets ## A server keeps working during a new backup target, a rotation, a restart and an upgrade.
 	@UNMANAGED=1 $(FLEET_TEST) -run '$(NOVA_CHANGES)' $(TESTFLAGS)
 nova-assets: lab-assets real-operator
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance tempest compute >/dev/null

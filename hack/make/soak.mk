@@ -8,13 +8,13 @@ SOAK_TEST = KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV) $(GO
 SOAKS := soak-random-kills soak-operator-kills soak-target-kills soak-clusters soak-updates
 
 .PHONY: soak $(SOAKS)
-soak: ## The next five targets. For a quiet machine.
+soak: ## All of soak-*. For a quiet machine.
 	@for target in $(SOAKS); do $(MAKE) "$${target}"; done
 soak-random-kills: lab-assets e2e-operator ## 50 lifecycles in which the operator is killed at random writes.
 	@$(SOAK_TEST) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults
 soak-operator-kills: lab-assets e2e-operator ## The operator is killed before and after each write of a lifecycle.
 	@$(SOAK_TEST) -run WhenKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
-soak-target-kills: lab-assets e2e-operator ## The same with the API server of the target.
+soak-target-kills: lab-assets e2e-operator ## The API server of the target is killed at each write of a lifecycle.
 	@$(SOAK_TEST) -run TargetIsKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
 soak-clusters: lab-assets e2e-operator ## Larger fleets with slow and broken targets, with limits on durations and memory.
 	@$(SOAK_TEST) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters

@@ -20,7 +20,7 @@
 // If the rule has a bound, the patch of "valid" sets the last value within it. In a manifest with
 // "protects", the word attacker marks the values that must not reach the pods.
 //
-// A new manifest gets the next number of its folder.
+// A new manifest gets the number after the highest one of its folder.
 //
 // Each manifest is sent as a new object, and as an update of base.yaml, or of the base of its
 // type, such as base-nfs.yaml. Three suffixes change this:
@@ -29,8 +29,8 @@
 //	NN-NAME.update.yaml   is sent as an update of NN-NAME.yaml, which is valid
 //	NN-NAME.status.yaml   is sent as an update of the status of NN-NAME.yaml, which is valid
 //
-// The folder compatible contains valid manifests for other operators that serve this API. They
-// contain each field of the API. The API server must accept them unchanged, with and without the
+// The folder compatible contains valid manifests for other operators that serve this API. A new
+// field needs no entry there. The API server must accept them unchanged, with and without the
 // webhooks.
 //
 // Two folders are Chainsaw tests, and test/e2e/admission runs them. A new manifest in the first one

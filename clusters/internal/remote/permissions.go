@@ -15,6 +15,7 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -81,11 +82,18 @@ func (c *Connection) reviewPermissions(ctx context.Context) bool {
 // and those that an incomplete rules review does not grant.
 func MissingPermissions(ctx context.Context, c client.Client, mapper meta.RESTMapper, required []Permission, namespaces []string) ([]v1alpha1.MissingPermission, error) {
 	var individual, byRules, lacking []Permission
+	// A mapper asks the cluster again for each question about a resource that is not served.
+	unserved := sets.New[schema.GroupResource]()
 	for _, p := range required {
+		resource := schema.GroupResource{Group: p.Group, Resource: p.Resource}
+		if unserved.Has(resource) {
+			continue
+		}
 		switch namespaced, ok, err := scopeOf(mapper, p); {
 		case err != nil:
 			return nil, err
 		case !ok:
+			unserved.Insert(resource)
 		case !namespaced, p.Namespace != "":
 			individual = append(individual, p)
 		default:

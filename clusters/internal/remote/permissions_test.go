@@ -67,3 +67,25 @@ func TestRule_GrantsWhatItNames(t *testing.T) {
 		})
 	}
 }
+
+// countingMapper knows no resource.
+type countingMapper struct {
+	meta.RESTMapper
+	questions int
+}
+
+func (m *countingMapper) KindsFor(resource schema.GroupVersionResource) ([]schema.GroupVersionKind, error) {
+	m.questions++
+	return nil, &meta.NoResourceMatchError{PartialResource: resource}
+}
+
+func TestMissingPermissions_AsksOnceForAResourceThatIsNotServed(t *testing.T) {
+	var required []Permission
+	for _, verb := range []string{"get", "list", "watch"} {
+		required = append(required, Permission{Verb: verb, Group: "example.org", Resource: "widgets"})
+	}
+	mapper := &countingMapper{}
+	if missing, err := MissingPermissions(t.Context(), nil, mapper, required, nil); err != nil || len(missing) > 0 || mapper.questions != 1 {
+		t.Errorf("%d questions, the result %v, and the error %v", mapper.questions, missing, err)
+	}
+}

@@ -233,7 +233,9 @@ func (u *operatorUpdate) restartAPI(c *v1alpha1.Cinder, before map[types.UID]run
 		c.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Threads: new(int32(7))}}
 	})
 	harness.Eventually(u, harness.ReadyTimeout, "the change of Cinder "+c.Name, harness.Seldom(func(context.Context) error {
-		if u.lab.Hub.Get(u, client.ObjectKeyFromObject(c), c); c.Status.Change == nil || c.Status.Change.State != v1alpha1.ChangeApplied {
+		u.lab.Hub.Get(u, client.ObjectKeyFromObject(c), c)
+		// The status may still show an earlier change.
+		if c.Status.ObservedGeneration != c.Generation || c.Status.Change == nil || c.Status.Change.State != v1alpha1.ChangeApplied {
 			return fmt.Errorf("the change is %+v", c.Status.Change)
 		}
 		return nil

@@ -22,7 +22,7 @@ import (
 
 const (
 	// ReadyTimeout is long, because several suites share the machine.
-	ReadyTimeout = 90 * time.Second
+	ReadyTimeout = 3 * time.Minute
 
 	databaseSecret  = "cinder-db"
 	messagingSecret = "cinder-rabbit"
