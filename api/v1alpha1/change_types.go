@@ -51,7 +51,8 @@ type MaintenanceSpec struct {
 
 	// waitForIdle is the longest time that such a change waits for running work, such
 	// as a backup. It needs the reporter: without a report, the change waits for the
-	// whole time. By default a change does not wait for running work.
+	// whole time. By default a change does not wait for running work, and a stop waits
+	// for one hour.
 	// +optional
 	WaitForIdle Duration `json:"waitForIdle,omitempty"`
 }
@@ -93,6 +94,8 @@ const (
 	ChangeWaitingForIdle ChangeState = ReasonWaitingForIdle
 	// ChangePaused means that the Cinder is paused.
 	ChangePaused ChangeState = ReasonPaused
+	// ChangeStopped means that the Cinder is stopped.
+	ChangeStopped ChangeState = ReasonStopped
 	// ChangeTargetClusterUnavailable means that the operator cannot reach the cluster.
 	ChangeTargetClusterUnavailable ChangeState = ReasonTargetClusterUnavailable
 	// ChangeInProgress means that the change has begun, and that a migration or a rollout has not ended.
@@ -111,7 +114,7 @@ type ChangeStatus struct {
 
 	// state is ChangeInProgress or Applied, or says what the change waits for:
 	// WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
-	// Paused or TargetClusterUnavailable.
+	// Paused, Stopped or TargetClusterUnavailable.
 	// +optional
 	State ChangeState `json:"state,omitempty"`
 

@@ -201,6 +201,12 @@ type CinderSpec struct {
 	// +optional
 	DBPurge *DBPurgeSpec `json:"dbPurge,omitempty"`
 
+	// dbBackup names your CronJob that backs up the database. The operator runs it
+	// before it changes the schema, and reports the age of the last backup. By default
+	// it migrates without a backup.
+	// +optional
+	DBBackup *DBBackupSpec `json:"dbBackup,omitempty"`
+
 	// gateway publishes the API through a Gateway. It requires keystoneEndpoint,
 	// because the operator does not publish an API without authentication.
 	// +optional
@@ -265,6 +271,12 @@ type CinderSpec struct {
 	// +optional
 	Maintenance *MaintenanceSpec `json:"maintenance,omitempty"`
 
+	// stopped stops all services and Jobs, for example to restore the database. Running
+	// work finishes first, and attached volumes keep working. It needs no maintenance
+	// window. All other changes wait for the start. Defaults to false.
+	// +optional
+	Stopped *bool `json:"stopped,omitempty"`
+
 	// deletionProtection makes the API server refuse the deletion of this Cinder,
 	// of its backends and backup targets, and of its namespace on the hub. Set it to
 	// false before you delete one of them. The condition DeletionProtected says
@@ -285,7 +297,7 @@ type CinderStatus struct {
 	// conditions describe the state of each part. Ready is True when all other
 	// conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
 	// VolumesHealthy, Upgradeable, UpToDate, Registered, VolumeTypesReady,
-	// InternalTenantReady and NotificationsReady.
+	// InternalTenantReady, NotificationsReady and DBBackupReady.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -301,6 +313,10 @@ type CinderStatus struct {
 	// cinder.openstack.c5c3.io/paused.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
+
+	// stop is the progress of spec.stopped. The stop has ended when reason is Stopped.
+	// +optional
+	Stop *StopStatus `json:"stop,omitempty"`
 
 	// causes classify conditions that are not True, where a program needs more than
 	// the reason.
@@ -365,6 +381,16 @@ type CinderStatus struct {
 	// first schema migration has succeeded.
 	// +optional
 	Schema *SchemaStatus `json:"schema,omitempty"`
+
+	// lastDBBackupTime is the end of the last successful run of the CronJob of
+	// spec.dbBackup.
+	// +optional
+	LastDBBackupTime *metav1.Time `json:"lastDBBackupTime,omitempty"`
+
+	// dbBackups are the backups from before the last three migrations, the newest last.
+	// +optional
+	// +listType=atomic
+	DBBackups []DBBackupStatus `json:"dbBackups,omitempty"`
 
 	// connections are digests of the database, the virtual hosts of the message bus
 	// and the NFS exports for volumes that the services use. Two Cinders must not
@@ -491,6 +517,7 @@ type TargetClusterStatusRef struct {
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Paused",type=boolean,JSONPath=`.status.paused`
 // +kubebuilder:printcolumn:name="Phase",type=string,priority=1,JSONPath=`.status.upgradePhase`
+// +kubebuilder:printcolumn:name="DB-Backup",type=date,priority=1,JSONPath=`.status.lastDBBackupTime`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=='Ready')].message`
 type Cinder struct {
 	metav1.TypeMeta `json:",inline"`

@@ -21,6 +21,10 @@ const (
 	// ReasonPaused: the Cinder is paused by annotation. Ready has this reason also when it is True. Any other condition
 	// has it when a child is missing that the operator does not create while the Cinder is paused.
 	ReasonPaused = "Paused"
+	// ReasonStopping: spec.stopped is true, and a service or a Job still runs.
+	ReasonStopping = "Stopping"
+	// ReasonStopped: spec.stopped has ended all services and Jobs.
+	ReasonStopped = "Stopped"
 	// ReasonCapabilityProbeFailed: it could not be found out whether the cluster serves the kind.
 	ReasonCapabilityProbeFailed = "CapabilityProbeFailed"
 )
@@ -73,6 +77,20 @@ const (
 	ReasonExpandFailed          = "ExpandFailed"
 	ReasonMigrateFailed         = "MigrateFailed"
 	ReasonContractFailed        = "ContractFailed"
+	ReasonDBBackupInProgress    = "DBBackupInProgress"
+	ReasonDBBackupFailed        = "DBBackupFailed"
+	ReasonSchemaCheckInProgress = "SchemaCheckInProgress"
+	ReasonSchemaCheckFailed     = "SchemaCheckFailed"
+	ReasonSchemaEmpty           = "SchemaEmpty"
+	ReasonSchemaOlder           = "SchemaOlder"
+	ReasonSchemaNewer           = "SchemaNewer"
+)
+
+// Reasons of DBBackupReady.
+const (
+	ReasonDBBackupRecent  = "DBBackupRecent"
+	ReasonDBBackupOverdue = "DBBackupOverdue"
+	ReasonCronJobUnusable = "CronJobUnusable"
 )
 
 // Reasons of SchedulerReady.
@@ -205,7 +223,7 @@ const (
 	ReasonStaleServices   = "StaleServices"
 )
 
-// Reasons of UpToDate. It can also have the reasons Paused and TargetClusterUnavailable.
+// Reasons of UpToDate. It can also have the reasons Paused, Stopped and TargetClusterUnavailable.
 const (
 	ReasonUpToDate         = "UpToDate"
 	ReasonChangeInProgress = "ChangeInProgress"

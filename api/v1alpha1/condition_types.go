@@ -30,6 +30,10 @@ const (
 	// ConditionUpToDate is True when no change waits or is in progress. It is outside the aggregate: a Cinder works
 	// while a change waits.
 	ConditionUpToDate = "UpToDate"
+
+	// ConditionDBBackupReady is True when the CronJob of spec.dbBackup has made a recent backup. It is outside the aggregate, and
+	// a Cinder has it only with that field.
+	ConditionDBBackupReady = "DBBackupReady"
 )
 
 // Condition types of a Cinder that come from its reporter. They are outside the aggregate: they describe what happens

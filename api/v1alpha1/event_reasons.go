@@ -8,6 +8,8 @@ const (
 	EventDatabaseSynced                = "DatabaseSynced"
 	EventDBSyncFailed                  = "DBSyncFailed"
 	EventDatabaseChanged               = "DatabaseChanged"
+	EventDatabaseAccepted              = "DatabaseAccepted"
+	EventDBBackupComplete              = "DBBackupComplete"
 	EventDBPurgeJobFailed              = "DBPurgeJobFailed"
 	EventFinalizingDatabase            = "FinalizingDatabase"
 	EventDatabaseFinalized             = "DatabaseFinalized"

@@ -39,6 +39,10 @@ const (
 	// one a Cinder was created on, and lets the Cinder be created anew there.
 	AnnotationAcceptCluster = "cinder.openstack.c5c3.io/accept-cluster"
 
+	// AnnotationAcceptDatabase, on a Cinder that starts after a stop, accepts a restored database for the release of the spec,
+	// also for an earlier one. StopStatus.Acceptance returns the value, which counts for one start.
+	AnnotationAcceptDatabase = "cinder.openstack.c5c3.io/accept-database"
+
 	// AnnotationIgnoreStaleServices, with the value "true" on a Cinder, lets an upgrade start although Upgradeable is False.
 	AnnotationIgnoreStaleServices = "cinder.openstack.c5c3.io/ignore-stale-services"
 

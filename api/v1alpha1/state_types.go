@@ -62,6 +62,8 @@ const (
 	ServiceFull ServiceState = "Full"
 	// ServiceUnknownToScheduler means that the service is up, but the scheduler has no pool of it.
 	ServiceUnknownToScheduler ServiceState = "UnknownToScheduler"
+	// ServiceStopped means that spec.stopped stops the service.
+	ServiceStopped ServiceState = "Stopped"
 	// ServiceUnknown means that the cluster of the service is unavailable.
 	ServiceUnknown ServiceState = "Unknown"
 )
@@ -78,7 +80,7 @@ type ServiceStatus struct {
 
 	// state is Up if Cinder gives the service new work, and Running if its pod is
 	// ready and no report says more. The other states are NotReady, Down, Disabled,
-	// Frozen, Full, UnknownToScheduler and Unknown.
+	// Frozen, Full, UnknownToScheduler, Stopped and Unknown.
 	// +optional
 	State ServiceState `json:"state,omitempty"`
 

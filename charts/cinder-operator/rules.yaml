@@ -155,6 +155,9 @@ groups:
     expr: |-
       label_replace(max by (cluster) (cinder_operator_target_cluster_up) == 1, "target_cluster", "$1", "cluster", "(.+)")
       or vector(1)
+  - record: cinder_operator:stopped_cinders
+    expr: |-
+      count by (namespace, cinder, target_cluster) (cinder_operator_cinder_unmet_condition_timestamp_seconds{type="Ready", reason=~"Stopping|Stopped"})
   # Only what has worked counts, so that an installation wakes nobody. The alert itself carries that on after the hour.
   # A restart that waits for running work fails no request, and a deleted backend stops on purpose.
   # If the pods of the API are ready, only the operator's probe may be at fault.
@@ -183,6 +186,7 @@ groups:
       and on (target_cluster) cinder_operator:connected_clusters
       unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
       unless on (namespace, cinder) cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
+      unless on (namespace, cinder) cinder_operator:stopped_cinders
     for: 3m
     keep_firing_for: 5m
     labels:
@@ -199,12 +203,13 @@ groups:
       count by (namespace, cinder, target_cluster) (
         cinder_operator_cinder_unmet_condition_timestamp_seconds{
           type=~"SecretsReady|BackendsReady|BackupBackendReady|DatabaseReady|SchedulerReady|VolumeServicesReady|BackupServiceReady|DeploymentReady|DBPurgeReady|HTTPRouteReady|CinderAPIReady|HPAReady|VPAReady|NetworkPolicyReady",
-          reason!~"(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices|DBPurgeJobFailed|ServiceRemoveJobFailed"
+          reason!~"(DBBackup|Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices|DBPurgeJobFailed|ServiceRemoveJobFailed"
         }
       )
       and on (target_cluster) cinder_operator:connected_clusters
       unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
       unless on (namespace, cinder) cinder_operator_cinder_unmet_condition_timestamp_seconds{type="ServicesUp", reason="DatabaseReadOnly"}
+      unless on (namespace, cinder) cinder_operator:stopped_cinders
       unless on (namespace, cinder) ALERTS{alertname="CinderUnavailable", alertstate="firing"}
     for: 15m
     keep_firing_for: 5m
@@ -217,6 +222,18 @@ groups:
         {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='Ready', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
         Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderNotReady.md
+  # A stop silences the two alerts above, so nobody may forget it.
+  - alert: CinderStopped
+    expr: cinder_operator:stopped_cinders and on (target_cluster) cinder_operator:connected_clusters
+    for: 4h
+    labels:
+      severity: warning
+    annotations:
+      summary: Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is stopped
+      description: >-
+        Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has been stopped for 4 hours, so its users cannot get volumes.
+        Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
+      runbook_url: docs/runbooks/CinderStopped.md
   # The types are the optional conditions of the API. They can follow from the fault of a Cinder that is not Ready.
   - alert: CinderSetupIncomplete
     expr: |-
@@ -227,6 +244,7 @@ groups:
       )
       and on (target_cluster) cinder_operator:connected_clusters
       unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+      unless on (namespace, cinder) cinder_operator:stopped_cinders
       unless on (namespace, cinder) ALERTS{alertname=~"CinderNotReady|CinderUnavailable", alertstate="firing"}
     for: 20m
     keep_firing_for: 5m
@@ -244,11 +262,11 @@ groups:
     expr: |-
       (
         time() - max by (namespace, cinder, target_cluster) (
-          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DatabaseReady", reason=~"(Expand|Migrate|Contract)InProgress|UpgradeRollingUpdate"}
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DatabaseReady", reason=~"(DBBackup|Expand|Migrate|Contract)InProgress|UpgradeRollingUpdate"}
         ) > 60 * 60
         or
         time() - max by (namespace, cinder, target_cluster) (
-          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DatabaseReady", reason=~"(Expand|Migrate|Contract)Failed|Upgrade(PathInvalid|TargetChanged)|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices"}
+          cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DatabaseReady", reason=~"(DBBackup|Expand|Migrate|Contract)Failed|Upgrade(PathInvalid|TargetChanged)|DowngradeNotSupported|VersionParseError|ImageReleaseMismatch|StaleServices"}
         ) > 10 * 60
       )
       and on (target_cluster) cinder_operator:connected_clusters
@@ -266,6 +284,23 @@ groups:
         {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='DatabaseReady', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
         The installed release goes on serving. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderUpgradeStuck.md
+  - alert: CinderDBBackupOverdue
+    expr: |-
+      count by (namespace, cinder, target_cluster) (
+        cinder_operator_cinder_unmet_condition_timestamp_seconds{type="DBBackupReady", reason=~"DBBackupOverdue|CronJobUnusable"}
+      )
+      and on (target_cluster) cinder_operator:connected_clusters
+      unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+    for: 15m
+    keep_firing_for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The database of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has no recent backup
+      description: >-
+        The CronJob that backs up the database of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is overdue or cannot be used.
+        A restore would forget all newer volumes. Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
+      runbook_url: docs/runbooks/CinderDBBackupOverdue.md
   # The purge runs once a day by default: a second run has failed as well.
   - alert: CinderDBPurgeFailing
     expr: |-

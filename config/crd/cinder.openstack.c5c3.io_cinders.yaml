@@ -44,6 +44,10 @@ spec:
       name: Phase
       priority: 1
       type: string
+    - jsonPath: .status.lastDBBackupTime
+      name: DB-Backup
+      priority: 1
+      type: date
     - jsonPath: .status.conditions[?(@.type=='Ready')].message
       name: Message
       priority: 1
@@ -2456,6 +2460,37 @@ spec:
                 - message: credentialsMode Dynamic requires clusterRef (managed mode)
                   rule: '!has(self.credentialsMode) || self.credentialsMode != ''Dynamic''
                     || has(self.clusterRef)'
+              dbBackup:
+                description: |-
+                  dbBackup names your CronJob that backs up the database. The operator runs it
+                  before it changes the schema, and reports the age of the last backup. By default
+                  it migrates without a backup.
+                properties:
+                  cronJobName:
+                    description: |-
+                      cronJobName is the name of your CronJob, in the namespace of the Cinder on the
+                      cluster where the pods run. It needs the label
+                      cinder.openstack.c5c3.io/db-backup-for, with the name of the Cinder as its value.
+                      At most 52 characters.
+                    maxLength: 52
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be the name of a CronJob: lower-case letters,
+                        digits, hyphens and dots, with a letter or digit at both ends'
+                      rule: self.matches(r'^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                  maxAge:
+                    description: |-
+                      maxAge is the age of the last backup at which the condition DBBackupReady
+                      becomes False. Defaults to 26h.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a duration in days, hours, minutes and seconds,
+                        such as 1d, 4h, 90m or 1h30m
+                      rule: size(self) > 0 && self.matches(r'^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$')
+                required:
+                - cronJobName
+                type: object
               dbPurge:
                 description: |-
                   dbPurge configures the CronJob that removes old soft-deleted rows from the
@@ -3375,7 +3410,8 @@ spec:
                     description: |-
                       waitForIdle is the longest time that such a change waits for running work, such
                       as a backup. It needs the reporter: without a report, the change waits for the
-                      whole time. By default a change does not wait for running work.
+                      whole time. By default a change does not wait for running work, and a stop waits
+                      for one hour.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -5086,6 +5122,12 @@ spec:
                 required:
                 - secretRef
                 type: object
+              stopped:
+                description: |-
+                  stopped stops all services and Jobs, for example to restore the database. Running
+                  work finishes first, and attached volumes keep working. It needs no maintenance
+                  window. All other changes wait for the start. Defaults to false.
+                type: boolean
               supplementalGroups:
                 description: |-
                   supplementalGroups are additional group IDs of the pods that mount an NFS export.
@@ -6320,7 +6362,7 @@ spec:
                     description: |-
                       state is ChangeInProgress or Applied, or says what the change waits for:
                       WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
-                      Paused or TargetClusterUnavailable.
+                      Paused, Stopped or TargetClusterUnavailable.
                     type: string
                   until:
                     description: |-
@@ -6360,7 +6402,7 @@ spec:
                   conditions describe the state of each part. Ready is True when all other
                   conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
                   VolumesHealthy, Upgradeable, UpToDate, Registered, VolumeTypesReady,
-                  InternalTenantReady and NotificationsReady.
+                  InternalTenantReady, NotificationsReady and DBBackupReady.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -6486,6 +6528,40 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              dbBackups:
+                description: dbBackups are the backups from before the last three
+                  migrations, the newest last.
+                items:
+                  description: |-
+                    DBBackupStatus is a backup of the database that the operator runs before a
+                    migration.
+                  properties:
+                    completionTime:
+                      description: |-
+                        completionTime is the time at which the Job succeeded. The migration waits until
+                        it is set.
+                      format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                      type: string
+                    job:
+                      description: job is the name of the Job.
+                      type: string
+                    release:
+                      description: release is the OpenStack release of the data in
+                        the backup.
+                      type: string
+                    targetImage:
+                      description: targetImage is the image of that migration.
+                      type: string
+                    targetRelease:
+                      description: targetRelease is the release of the migration that
+                        follows the backup.
+                      type: string
+                  required:
+                  - job
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               endpoint:
                 description: endpoint is the URL of the API.
                 type: string
@@ -6493,6 +6569,13 @@ spec:
                 description: |-
                   installedRelease is the OpenStack release of the database schema and the
                   services.
+                type: string
+              lastDBBackupTime:
+                description: |-
+                  lastDBBackupTime is the end of the last successful run of the CronJob of
+                  spec.dbBackup.
+                format: date-time
+                pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               observedGeneration:
                 description: observedGeneration is the generation of the spec that
@@ -6552,7 +6635,7 @@ spec:
                     description: |-
                       state is ChangeInProgress or Applied, or says what the change waits for:
                       WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
-                      Paused or TargetClusterUnavailable.
+                      Paused, Stopped or TargetClusterUnavailable.
                     type: string
                   until:
                     description: |-
@@ -6646,7 +6729,7 @@ spec:
                     description: |-
                       state is ChangeInProgress or Applied, or says what the change waits for:
                       WaitingForWindow, WaitingForWave, WaitingForIdle, InvalidWindow, UpgradeHeld,
-                      Paused or TargetClusterUnavailable.
+                      Paused, Stopped or TargetClusterUnavailable.
                     type: string
                   until:
                     description: |-
@@ -6740,7 +6823,7 @@ spec:
                       description: |-
                         state is Up if Cinder gives the service new work, and Running if its pod is
                         ready and no report says more. The other states are NotReady, Down, Disabled,
-                        Frozen, Full, UnknownToScheduler and Unknown.
+                        Frozen, Full, UnknownToScheduler, Stopped and Unknown.
                       type: string
                     type:
                       description: type is Scheduler, Volume or Backup.
@@ -6748,6 +6831,23 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              stop:
+                description: stop is the progress of spec.stopped. The stop has ended
+                  when reason is Stopped.
+                properties:
+                  apiStoppedAt:
+                    description: apiStoppedAt is the time at which the API had no
+                      pod any more.
+                    format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                    type: string
+                  stoppedAt:
+                    description: stoppedAt is the time at which all services and Jobs
+                      had ended.
+                    format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                    type: string
+                type: object
               targetCluster:
                 description: |-
                   targetCluster is the cluster that has the objects of this Cinder. The operator

@@ -657,3 +657,24 @@ tests:
   - {series: 'cinder_operator_target_cluster_up{cluster="edge-1", source="Secret"}', values: '0x60'}
   promql_expr_test:
   - {eval_time: 50m, expr: *firing, exp_samples: [{labels: '{alertname="CinderRolloutStopped"}', value: 1}, {labels: '{alertname="CinderTargetClusterDown"}', value: 1}]}
+
+- name: CinderStopped fires after 4 hours, and a stop fires no other alert
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x300'}
+  - {series: 'cinder_operator_cinder_condition{namespace="os", cinder="c", target_cluster="", type="CinderAPIReady"}', values: '1x9 0x290'}
+  - {series: 'cinder_operator_cinder_condition{namespace="os", cinder="c", target_cluster="", type="DeploymentReady"}', values: '1x9 0x290'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{namespace="os", cinder="c", target_cluster="", type="Ready", reason="Stopped"}', values: '_x10 600x290'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{namespace="os", cinder="c", target_cluster="", type="DeploymentReady", reason="Stopped"}', values: '_x10 600x290'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{namespace="os", cinder="c", target_cluster="", type="NotificationsReady", reason="Stopped"}', values: '_x10 600x290'}
+  promql_expr_test:
+  - {eval_time: 249m, expr: *firing}
+  - {eval_time: 250m, expr: *firing, exp_samples: [{labels: '{alertname="CinderStopped"}', value: 1}]}
+
+- name: CinderDBBackupOverdue fires after 15 minutes, and not before the first backup is due
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x60'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{namespace="os", cinder="c", target_cluster="", type="DBBackupReady", reason="Pending"}', values: '0x19 stale'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{namespace="os", cinder="c", target_cluster="", type="DBBackupReady", reason="DBBackupOverdue"}', values: '_x20 1200x40'}
+  promql_expr_test:
+  - {eval_time: 34m, expr: *firing}
+  - {eval_time: 35m, expr: *firing, exp_samples: [{labels: '{alertname="CinderDBBackupOverdue"}', value: 1}]}

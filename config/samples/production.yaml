@@ -29,6 +29,8 @@ spec:
     tls:
       mode: verify-full
       caBundleSecretRef: {name: company-ca}
+  # production-db-backup.yaml has this CronJob. The operator runs it before each upgrade.
+  dbBackup: {cronJobName: cinder-db-backup}
   messaging:
     secretRef: {name: cinder-messaging}
     tls:

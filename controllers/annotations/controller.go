@@ -30,13 +30,14 @@ import (
 // SetupWithManager adds the controller to the manager of the hub.
 func SetupWithManager(mgr manager.Manager) error {
 	annotated := predicate.NewPredicateFuncs(func(obj client.Object) bool {
-		return slices.ContainsFunc(keys, func(key string) bool { return obj.GetAnnotations()[key] != "" })
+		c, isCinder := obj.(*v1alpha1.Cinder)
+		return isCinder && c.Stopped() || slices.ContainsFunc(keys, func(key string) bool { return obj.GetAnnotations()[key] != "" })
 	})
 	err := builder.ControllerManagedBy(mgr).
 		Named("annotations").
 		Watches(&v1alpha1.Cinder{}, &handler.EnqueueRequestForObject{}).
 		Watches(&v1alpha1.CinderBackend{}, &handler.EnqueueRequestForObject{}).
-		WithEventFilter(predicate.And(annotated, predicate.AnnotationChangedPredicate{})).
+		WithEventFilter(predicate.And(annotated, predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, predicate.GenerationChangedPredicate{}))).
 		Complete(&reconciler{client: mgr.GetClient(), reader: mgr.GetAPIReader()})
 	if err != nil {
 		return fmt.Errorf("set up the controller of annotations: %w", err)
@@ -64,34 +65,33 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 
 func (r *reconciler) share(ctx context.Context, kind string, key client.ObjectKey) error {
 	gvk := v1alpha1.GroupVersion.WithKind(kind)
-	stored := &metav1.PartialObjectMetadata{}
+	stored := &unstructured.Unstructured{}
 	stored.SetGroupVersionKind(gvk)
 	if err := r.reader.Get(ctx, key, stored); err != nil {
 		return err
 	}
-	return keep(ctx, r.client, gvk, stored)
+	stopped, _, _ := unstructured.NestedBool(stored.Object, "spec", "stopped")
+	return keep(ctx, r.client, gvk, stored, stopped)
 }
 
 // KeepOnRollout does for a CinderRollout what the controller does for other kinds. The controller cannot watch
 // CinderRollouts: it would not start while the hub lacks their CRD or their role. r must have its managed fields.
 func KeepOnRollout(ctx context.Context, c client.Client, r *v1alpha1.CinderRollout) error {
 	// After a conflict, the caller gets the newer object.
-	if err := keep(ctx, c, v1alpha1.GroupVersion.WithKind(v1alpha1.KindCinderRollout), r); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+	if err := keep(ctx, c, v1alpha1.GroupVersion.WithKind(v1alpha1.KindCinderRollout), r, false); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 		return fmt.Errorf("become a field manager of the annotations of CinderRollout %s: %w", client.ObjectKeyFromObject(r), err)
 	}
 	return nil
 }
 
-func keep(ctx context.Context, c client.Client, gvk schema.GroupVersionKind, stored metav1.Object) error {
-	annotations, err := toApply(stored)
-	if err != nil || annotations == nil {
+func keep(ctx context.Context, c client.Client, gvk schema.GroupVersionKind, stored metav1.Object, stopped bool) error {
+	obj, err := toApply(stored, stopped)
+	if err != nil || obj == nil {
 		return err
 	}
-	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(gvk)
 	obj.SetNamespace(stored.GetNamespace())
 	obj.SetName(stored.GetName())
-	obj.SetAnnotations(annotations)
 	// Without these preconditions, the apply could bring back a removed annotation or a deleted object.
 	obj.SetUID(stored.GetUID())
 	obj.SetResourceVersion(stored.GetResourceVersion())

@@ -6,9 +6,12 @@ package annotations
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -16,18 +19,20 @@ import (
 const fieldManager = "cinder-operator-annotations"
 
 var keys = []string{
-	v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster,
+	v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster, v1alpha1.AnnotationAcceptDatabase,
 	v1alpha1.AnnotationAbandonChildren, v1alpha1.AnnotationDetachWithVolumes, v1alpha1.AnnotationIgnoreStaleServices,
 	v1alpha1.AnnotationApplyNow, v1alpha1.AnnotationApplyNowWithoutUpgrade, v1alpha1.AnnotationForgetRollout,
 	v1alpha1.AnnotationSuspended, v1alpha1.AnnotationApprove, v1alpha1.AnnotationResume,
 }
 
-// toApply returns the annotations that the operator must apply, or nil if it need not write.
+// toApply returns an object with the fields that the operator must apply, or nil if it need not write. stopped is the value of
+// spec.stopped.
 //
 // It leaves out those that only a server-side apply has set. Their manager removes them by leaving them
 // out of its next apply, and a second manager would prevent that.
-func toApply(obj metav1.Object) (map[string]string, error) {
-	out, ours := map[string]string{}, map[string]bool{}
+func toApply(obj metav1.Object, stopped bool) (*unstructured.Unstructured, error) {
+	const keyStopped = "spec.stopped"
+	wanted, ours := sets.New[string](), sets.New[string]()
 	for _, entry := range obj.GetManagedFields() {
 		byKubectl := entry.Operation == metav1.ManagedFieldsOperationUpdate && strings.HasPrefix(entry.Manager, "kubectl")
 		if entry.FieldsV1 == nil || !byKubectl && entry.Manager != fieldManager {
@@ -37,24 +42,37 @@ func toApply(obj metav1.Object) (map[string]string, error) {
 			Metadata struct {
 				Annotations map[string]struct{} `json:"f:annotations"`
 			} `json:"f:metadata"`
+			Spec struct {
+				Stopped *struct{} `json:"f:stopped"`
+			} `json:"f:spec"`
 		}
 		if err := json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields); err != nil {
 			return nil, fmt.Errorf("read the fields of manager %s: %w", entry.Manager, err)
 		}
-		for _, key := range keys {
-			_, managed := fields.Metadata.Annotations["f:"+key]
-			value, set := obj.GetAnnotations()[key]
-			if !managed || !set {
-				continue
-			}
-			out[key] = value
-			if !byKubectl {
-				ours[key] = true
-			}
+		managed := slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
+			_, owned := fields.Metadata.Annotations["f:"+key]
+			_, set := obj.GetAnnotations()[key]
+			return !owned || !set
+		})
+		if stopped && fields.Spec.Stopped != nil {
+			managed = append(managed, keyStopped)
+		}
+		wanted.Insert(managed...)
+		if !byKubectl {
+			ours.Insert(managed...)
 		}
 	}
-	if len(out) == len(ours) {
+	if wanted.Equal(ours) {
 		return nil, nil
 	}
+	out, annotations := &unstructured.Unstructured{Object: map[string]any{}}, map[string]string{}
+	for key := range wanted {
+		if key == keyStopped {
+			out.Object["spec"] = map[string]any{"stopped": true}
+		} else {
+			annotations[key] = obj.GetAnnotations()[key]
+		}
+	}
+	out.SetAnnotations(annotations)
 	return out, nil
 }

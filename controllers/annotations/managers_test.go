@@ -38,7 +38,11 @@ func TestToApply(t *testing.T) {
 		"a manager that Flux leaves": {entries{entry("helm", update, paused)}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := toApply(&metav1.ObjectMeta{ManagedFields: tc.entries, Annotations: map[string]string{paused: "true", reason: "why", "other": "x"}})
+			obj, err := toApply(&metav1.ObjectMeta{ManagedFields: tc.entries, Annotations: map[string]string{paused: "true", reason: "why", "other": "x"}}, false)
+			var got map[string]string
+			if obj != nil {
+				got = obj.GetAnnotations()
+			}
 			if diff := cmp.Diff(tc.want, got); err != nil || diff != "" {
 				t.Errorf("error %v, annotations (-want +got):\n%s", err, diff)
 			}

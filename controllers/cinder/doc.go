@@ -17,5 +17,5 @@
 // and the pass goes on.
 //
 // After the steps, observers update the conditions of those that did not run. The pass of a paused
-// Cinder ends after the steps of the credentials, and writes nothing.
+// Cinder ends after the steps of the credentials, and writes nothing. For a stopped Cinder, package stop replaces all steps.
 package cinder

@@ -21,6 +21,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
@@ -65,6 +66,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	res, err = r.observeAfter(ctx, p, res, err)
 	s.state.Update(ctx, p)
 	p.RestoreSpec()
+	database.ReportLastBackup(ctx, p)
 	r.applied.ReportBlocked(ctx, p)
 	return r.finish(ctx, p, status, res, err)
 }
@@ -114,7 +116,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, s *steps
 	if p.Facts.HostAccessRefusal, err = clusters.HostAccessRefusal(r.Registry, p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err != nil {
 		return r.endPass(ctx, p, err)
 	}
-	if err := p.Cinder.DecodeErrors.Spec(); err != nil {
+	if err := p.Cinder.DecodeErrors.Spec(); err != nil && !p.Cinder.Stopped() {
 		return r.holdUndecodable(ctx, p, err)
 	}
 	return r.runSteps(ctx, p, s)

@@ -8,12 +8,14 @@ import (
 	"errors"
 
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/stop"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
@@ -28,7 +30,12 @@ func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass, s *steps) (ctrl
 	database.Retain(ctx, p)
 	withdrawErr := backends.WithdrawHostAccess(ctx, p)
 	out := &outcome{}
-	r.runPlan(ctx, p, s, out)
+	if p.Cinder.Stopped() {
+		r.probes.Forget(client.ObjectKeyFromObject(p.Cinder))
+		r.failed(ctx, p, out, v1alpha1.ConditionSecretsReady, stop.Run(ctx, p, r.reports.Last(p.Cinder)))
+	} else {
+		r.runPlan(ctx, p, s, out)
+	}
 	r.failed(ctx, p, out, v1alpha1.ConditionBackendsReady, withdrawErr)
 	if out.err != nil {
 		return ctrl.Result{}, out.err

@@ -37,7 +37,7 @@ func (r *Reconciler) newSteps() *steps {
 	s.exposure = &exposure.Steps{OperatorNamespace: r.OperatorNamespace, ProbesDirectly: r.probes.Direct}
 	s.credentials = &credentials.Steps{Namespace: r.Namespace, BrokerSecrets: r.brokerSecrets, Exposure: s.exposure}
 	s.configuration = &configuration.Steps{Credentials: s.credentials, SetupOptions: r.setup.Options}
-	s.database = &database.Steps{Reconciler: r.database}
+	s.database = &database.Steps{Reconciler: r.database, LastReport: r.reports.Last}
 	s.state = &state.Steps{Reports: r.reports}
 	return s
 }

@@ -110,9 +110,9 @@ func (r *Reconciler) acceptCluster(ctx context.Context, p *pass.Pass) bool {
 	p.QueueEvent(corev1.EventTypeWarning, v1alpha1.EventRemoteChildrenAbandoned, r.abandonedChildrenNote(ctx, p.Cinder, deletionDecision{abandonedOn: formerClusterName(left)}))
 	p.SetCluster()
 	probes.Reset(p)
-	if _, local := address.DatabaseID(p.Cinder); local {
-		// The same host name leads to another database there.
-		p.Cinder.Status.Schema = nil
+	if _, local := address.DatabaseID(p.Cinder); local && p.Cinder.Status.Schema != nil {
+		// The same host name leads to another database there, so the db-sync Job must read its schema.
+		p.Cinder.Status.Schema.Image = ""
 	}
 	return true
 }

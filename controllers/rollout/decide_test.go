@@ -239,6 +239,25 @@ func TestDecide_Failures(t *testing.T) {
 			s.Causes = nil
 			f.want(stopped, "")
 		}},
+		{"a failed backup of the database counts at once", "a1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1", "new")
+			f.wait(settle)
+			failure := metav1.Condition{Type: v1alpha1.ConditionDatabaseReady, Status: isFalse, Reason: v1alpha1.ReasonDBBackupFailed, ObservedGeneration: 1}
+			meta.SetStatusCondition(&f.cinder("a1").Status.Conditions, failure)
+			f.begin("a1")
+			f.want(stopped, "")
+			f.wantMessage("the backup of its database has failed")
+		}},
+		{"a Cinder that stops in its change is neither a failure nor evidence", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 b1", "new")
+			f.wait(settle)
+			f.begin("a1")
+			f.cinder("a1").Spec.Stopped = new(true)
+			f.health("a1", isFalse, isUnknown)
+			f.wait(day)
+			f.want(approving, "")
+			f.wantCounts(counts{Waiting: 1, Skipped: 1})
+		}},
 		{"Unknown in the soak is neither success nor failure, and False is a failure", "a1 b1", func(f *fleet, a, _ *v1alpha1.RolloutWave) {
 			a.Soak = "10m"
 			f.change("a1 b1", "new")

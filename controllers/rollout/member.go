@@ -70,6 +70,8 @@ func (m *member) follow(change *v1alpha1.ChangeStatus) {
 
 func (m *member) whyAway() why {
 	switch cinder := m.cinder; {
+	case cinder.Stopped(), cinder.Status.Stop != nil, m.in(v1alpha1.ChangeStopped):
+		return whyCinderStopped
 	case cinder.Paused(), cinder.Status.Paused, m.in(v1alpha1.ChangePaused):
 		return whyPaused
 	case cinder.Status.Reason == v1alpha1.ReasonTargetClusterUnavailable, m.in(v1alpha1.ChangeTargetClusterUnavailable):
@@ -213,12 +215,18 @@ func (m *member) symptom() string {
 	return "UpToDate: " + m.condition(v1alpha1.ConditionUpToDate).Reason
 }
 
-// schemaFailed reports whether a schema Job has failed for another cause than its connection to the database.
-func (m *member) schemaFailed() bool {
+// migrationFailure says why the migration has failed. A Job that could not connect to the database does not count.
+func (m *member) migrationFailure() why {
 	c := m.condition(v1alpha1.ConditionDatabaseReady)
-	switch c.Reason {
-	case v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonExpandFailed, v1alpha1.ReasonMigrateFailed, v1alpha1.ReasonContractFailed:
-		return c.ObservedGeneration == m.cinder.Generation && m.cinder.Status.CauseOf(c.Type) != v1alpha1.CauseDatabaseUnreachable
+	if c.ObservedGeneration != m.cinder.Generation || m.cinder.Status.CauseOf(c.Type) == v1alpha1.CauseDatabaseUnreachable {
+		return whyNone
 	}
-	return false
+	switch c.Reason {
+	case v1alpha1.ReasonDBBackupFailed:
+		return whyDBBackup
+	case v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonExpandFailed, v1alpha1.ReasonMigrateFailed, v1alpha1.ReasonContractFailed,
+		v1alpha1.ReasonSchemaEmpty, v1alpha1.ReasonSchemaOlder, v1alpha1.ReasonSchemaNewer:
+		return whySchema
+	}
+	return whyNone
 }

@@ -219,8 +219,8 @@ func (d *decision) watchChange(m *member) {
 	switch {
 	case m.applied() && m.healthy():
 		m.set(soaking, whyNone, d.now)
-	case m.schemaFailed() && !m.has(follows): // otherwise the Job may be that of the earlier change
-		d.fail(m, whySchema)
+	case m.migrationFailure() != whyNone && !m.has(follows): // otherwise the Job may be that of the earlier change
+		d.fail(m, m.migrationFailure())
 	case m.applied() && m.volumeTypes().Status == metav1.ConditionFalse:
 		d.fail(m, whyVolumeTypes)
 	case d.reached(m.since().Add(m.wave.deadline)) && d.warm(m.wave):

@@ -113,6 +113,8 @@ const (
 	whyNoEvidence
 	whyNoRollout
 	whyVolumeTypes
+	whyCinderStopped
+	whyDBBackup
 )
 
 var reasons = map[why]string{
@@ -127,6 +129,7 @@ var reasons = map[why]string{
 	whySlot:          "the wave has no free slot",
 	whyIdle:          "the change waits for running work",
 	whyPaused:        "the Cinder is paused",
+	whyCinderStopped: "the Cinder is stopped",
 	whyUnreachable:   "its cluster is unavailable",
 	whyNoCluster:     "its TargetCluster is missing, so its wave is unknown",
 	whyUpgradeHeld:   "its upgrade is held; DatabaseReady says why",
@@ -137,6 +140,7 @@ var reasons = map[why]string{
 	whyNoReport:      "its health is unknown",
 	whyDeadline:      "it was not ready, with its services up, within the progress deadline",
 	whySchema:        "the migration of the schema has failed",
+	whyDBBackup:      "the backup of its database has failed",
 	whyVolumeTypes:   "its volume types could not be applied",
 	whySoak:          "it became unhealthy during the soak",
 	whyOtherRollout:  "the change has waited for another rollout, so it needs an approval",

@@ -76,6 +76,11 @@ e2e-node-loss: lab-assets real-operator ## A client keeps working during lost no
 e2e-outages: real-assets e2e-operator ## The Cinder of e2e-life while its cluster, its operator, its servers or its storage fail.
 	@CINDER_E2E_IMAGES="$$($(SMALL_IMAGES))" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
 
+.PHONY: e2e-way-back
+e2e-way-back: lab-assets real-operator ## A backup before an upgrade, the return to the earlier release, a lost database, and the audit.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns >/dev/null
+	@UNMANAGED=1 $(FLEET_TEST) -run TestWayBack $(TESTFLAGS)
+
 .PHONY: e2e-tempest
 e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the Cinder of e2e-life, with Glance on Ceph.
 	@test/e2e/real/images.sh glance tempest >/dev/null

@@ -12,7 +12,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// Blocked is all that is known of a Cinder that is paused, or whose cluster is unavailable. Its record cannot be read or written.
+// Blocked is all that is known of a Cinder that is paused or stopped, or whose cluster is unavailable. Its record is not read or written.
 type Blocked struct {
 	Now    time.Time
 	Status *v1alpha1.CinderStatus

@@ -15,7 +15,7 @@ func TestRunningWork_IgnoresAReadThatOverlapsTheStartOfTheWait(t *testing.T) {
 	since := time.Now()
 	for after, wantIdle := range map[time.Duration]bool{4 * time.Second: false, 10 * time.Second: true} {
 		r := &report.Report{Work: report.Work{Part: report.Part{ReadAt: since.Add(after)}}}
-		if why := runningWork(r, since, since.Add(time.Minute)); (why == "") != wantIdle {
+		if why := RunningWork(r, since, since.Add(time.Minute)); (why == "") != wantIdle {
 			t.Errorf("a read that ends after %s gives %q; want idle: %t", after, why, wantIdle)
 		}
 	}

@@ -62,7 +62,7 @@ func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
 // aborts reports whether the change takes an upgrade back. A user who does that in two steps leaves specs in the
 // record that cannot be served.
 func (in *Input) aborts(applied Specs) bool {
-	if in.Upgrade.Action == upgrade.Abort {
+	if in.Upgrade.Action == upgrade.Abort || in.Upgrade.Action == upgrade.GoBack {
 		return true
 	}
 	if in.Record.Specs == nil || !in.atRest() || in.installs(applied) {

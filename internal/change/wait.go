@@ -58,7 +58,7 @@ func decideWait(s situation) decision {
 			since = s.now
 		}
 		until := since.Add(s.maintenance.WaitForIdle.Or(0))
-		if why := runningWork(s.report, since, s.now); why != "" && s.now.Before(until) {
+		if why := RunningWork(s.report, since, s.now); why != "" && s.now.Before(until) {
 			why += "; this wait ends at " + admission.FormatTime(until.In(opens.Location()))
 			if !opens.IsZero() {
 				why += ", or begins again in the next window"
@@ -80,9 +80,9 @@ func decideWait(s situation) decision {
 // are rounded to seconds.
 const readMargin = 5 * time.Second
 
-// runningWork says why Cinder may have running work; empty if it has none. A report from before the wait does
+// RunningWork says why Cinder may have running work; empty if it has none. A report from before the wait does
 // not count: the user may have started a backup just before the change.
-func runningWork(r *report.Report, since, now time.Time) string {
+func RunningWork(r *report.Report, since, now time.Time) string {
 	if r == nil || !r.Work.Fresh(now) || r.Work.Error != "" || !r.Work.ReadAt.After(since.Add(readMargin)) {
 		return "no new report shows yet whether Cinder has running work"
 	}

@@ -51,6 +51,8 @@ const (
 	// AnnotationRerunKey is the reason for which a Job runs. A Job that succeeded runs again when
 	// the value changes.
 	AnnotationRerunKey = "cinder.c5c3.io/rerun-key"
+	// AnnotationCopiedFrom is the name of the user's CronJob from which a Job has its pod.
+	AnnotationCopiedFrom = "cinder.c5c3.io/copied-from"
 	// AnnotationLastCheck is the time at which the predecessor of a db-sync Job found heartbeats.
 	AnnotationLastCheck = "cinder.c5c3.io/last-heartbeat-check"
 	// AnnotationAdminSecretVersion is the resourceVersion that the administrator's Secret had at the start of a Job.

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"strings"
+	"time"
 )
 
 // Limits on the length of names.
@@ -98,6 +99,16 @@ func DBMigrateName(cinder string) string { return FitName(MaxName, cinder, "db-m
 
 // DBContractName returns the name of the Job for the contract phase of an upgrade.
 func DBContractName(cinder string) string { return FitName(MaxName, cinder, "db-contract") }
+
+// DBCheckName returns the name of the Job that reads the schema after a stop.
+func DBCheckName(cinder string) string { return FitName(MaxName, cinder, "db-check") }
+
+// DBBackupName returns the name of a Job that backs up the database before a migration. It leaves room for a prefix, so
+// that the Job which restores the backup can be named after it.
+func DBBackupName(cinder string, at time.Time) string {
+	const prefix, stamp = "restore-", "-20060102-150405"
+	return FitName(MaxName-len(prefix+stamp), cinder, "db-backup") + at.UTC().Format(stamp)
+}
 
 // DBPurgeName returns the name of the CronJob that purges deleted rows.
 func DBPurgeName(cinder string) string { return FitName(MaxCronJobName, cinder, "db-purge") }

@@ -64,6 +64,7 @@ func (r *Report) Summary(now time.Time) string {
 	}
 	note(r.Services.ReadOnly, r.Services.Items)
 	note(r.Corrections.Items)
+	note(r.Schema.Fresh(now), r.Schema.ID, r.Schema.State)
 	note(r.TypeDigests.Items, r.UnservedTypes.Items)
 	note(r.Notifications.Fresh(now), r.Notifications.Error, r.Notifications.Consumed)
 	for _, pool := range r.Pools.Items {

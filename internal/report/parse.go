@@ -43,6 +43,7 @@ func Parse(body []byte, now time.Time) (*Report, error) {
 	r.Pools.clean(now)
 	r.Work.clean(now)
 	r.Corrections.clean(now)
+	r.Schema.clean(now)
 	for _, part := range r.parts() {
 		part.clean(now)
 	}

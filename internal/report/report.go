@@ -6,6 +6,8 @@ package report
 import (
 	"slices"
 	"time"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 const (
@@ -27,7 +29,18 @@ type Report struct {
 	Work     Work     `json:"work"`
 	// Corrections is empty in the report of an older reporter.
 	Corrections Corrections `json:"corrections"`
+	// Schema is empty in the report of an older reporter.
+	Schema Schema `json:"schema"`
 	Optional
+}
+
+// Schema compares the schema of the database with that of the reporter's image.
+type Schema struct {
+	Part
+	// ID is the result of workload.SchemaID for the reporter. Compare it, but never print it.
+	ID string `json:"id"`
+	// State may be any text. Print only known states.
+	State v1alpha1.SchemaState `json:"state"`
 }
 
 // Complete reports whether the reporter has tried to read every part that it has.

@@ -26,6 +26,8 @@ const (
 	Continue Action = "continue"
 	// Abort aborts the running upgrade.
 	Abort Action = "abort"
+	// GoBack installs the earlier release of the spec, for which the user has restored and accepted the database.
+	GoBack Action = "go back"
 	// Hold installs nothing until the cause is gone.
 	Hold Action = "hold"
 )
@@ -60,6 +62,8 @@ func Of(c *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) Verdict {
 		return hold(v1alpha1.ReasonImageReleaseMismatch, "%s", mismatch)
 	case !running && (installed == "" || installed == wanted):
 		return Verdict{Action: Sync}
+	case !running && wanted < installed && c.Status.Stop != nil:
+		return goBack(c, backends)
 	case !running:
 		return start(c, backends)
 	}
@@ -82,16 +86,46 @@ func start(c *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) Verdict {
 			"spec.database (now %s) and the release were changed together; change one at a time: set spec.openStackRelease and spec.image back to %s and move the database first, or set spec.database back to %s and upgrade to %s first",
 			to, installed, from, wanted)
 	}
+	if mismatch := imageMismatches(backends, wanted); mismatch != "" {
+		return hold(v1alpha1.ReasonImageReleaseMismatch, "the upgrade to %s waits, because %s; set the image of the new release there", wanted, mismatch)
+	}
+	if c.Status.Stop != nil {
+		return hold(v1alpha1.ReasonPending, "the upgrade waits until the services have started again")
+	}
+	return checkStaleServices(c)
+}
+
+// goBack says whether a stopped Cinder may start with an earlier release.
+func goBack(c *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) Verdict {
+	installed, wanted := c.Status.InstalledRelease, c.Spec.OpenStackRelease
+	if mismatch := imageMismatches(backends, wanted); mismatch != "" {
+		return hold(v1alpha1.ReasonImageReleaseMismatch, "the return to %s waits, because %s; set the image of that release there", wanted, mismatch)
+	}
+	if c.AcceptedSchema() == "" {
+		return hold(v1alpha1.ReasonDowngradeNotSupported,
+			"release %[1]s is installed, so %[2]s needs a database from before the upgrade; restore one and run: %[3]s. Or set spec.openStackRelease back to %[1]s",
+			installed, wanted, AcceptCommand(c, v1alpha1.SchemaCurrent))
+	}
+	return Verdict{Action: GoBack}
+}
+
+// AcceptCommand returns the command that starts a stopped Cinder, and accepts its database in a state.
+func AcceptCommand(c *v1alpha1.Cinder, state v1alpha1.SchemaState) string {
+	command := fmt.Sprintf("kubectl cinder start %s -n %s --accept-database", c.Name, c.Namespace)
+	if state != v1alpha1.SchemaCurrent {
+		command += "=" + string(state)
+	}
+	return command
+}
+
+func imageMismatches(backends []v1alpha1.CinderBackend, release string) string {
 	var images []string
 	for i := range backends {
-		if mismatch := backends[i].ImageMismatch(wanted); mismatch != "" {
+		if mismatch := backends[i].ImageMismatch(release); mismatch != "" {
 			images = append(images, mismatch)
 		}
 	}
-	if len(images) > 0 {
-		return hold(v1alpha1.ReasonImageReleaseMismatch, "the upgrade to %s waits, because %s; set the image of the new release there", wanted, strings.Join(images, ", and "))
-	}
-	return checkStaleServices(c)
+	return strings.Join(images, ", and ")
 }
 
 // DatabaseChange returns the database that was migrated last, and the one of the spec. Before the first migration they are equal.

@@ -47,6 +47,11 @@ func TestOf(t *testing.T) {
 		g.cinder.Annotations = map[string]string{v1alpha1.AnnotationIgnoreStaleServices: "true"}
 	}
 	noReporter := func(g *given) { g.cinder.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: new(false)} }
+	stopped := func(g *given) { g.cinder.Status.Stop = &v1alpha1.StopStatus{StoppedAt: new(metav1.Unix(0, 0))} }
+	accepted := func(value string) func(*given) {
+		return func(g *given) { g.cinder.Annotations = map[string]string{v1alpha1.AnnotationAcceptDatabase: value} }
+	}
+	back, restored := release("2025.1"), accepted("Current@1970-01-01T00:00:00Z")
 	for name, c := range map[string]struct {
 		given        edits
 		action       Action
@@ -62,6 +67,11 @@ func TestOf(t *testing.T) {
 		"the next release":                        {edits{next}, Start, "", ""},
 		"a skipped release":                       {edits{release("2027.1")}, Hold, v1alpha1.ReasonUpgradePathInvalid, "2026.2 first"},
 		"a downgrade":                             {edits{release("2025.2")}, Hold, v1alpha1.ReasonDowngradeNotSupported, "2026.1"},
+		"a return after a restore":                {edits{back, stopped, restored}, GoBack, "", ""},
+		"a return without a stop":                 {edits{back, restored}, Hold, v1alpha1.ReasonDowngradeNotSupported, "2026.1"},
+		"an acceptance of an earlier stop":        {edits{back, stopped, accepted("Current@1969-01-01T00:00:00Z")}, Hold, v1alpha1.ReasonDowngradeNotSupported, "--accept-database"},
+		"a return with a later backend":           {edits{back, stopped, restored, oldBackend}, Hold, v1alpha1.ReasonImageReleaseMismatch, "CinderBackend"},
+		"an acceptance is no upgrade":             {edits{next, stopped, restored}, Hold, v1alpha1.ReasonPending, "started again"},
 		"an installed release of no form":         {edits{installed("latest")}, Hold, v1alpha1.ReasonVersionParseError, "latest"},
 		"the next release with another database":  {edits{next, moved}, Hold, v1alpha1.ReasonUpgradePathInvalid, "old:3306/cinder"},
 		"a backend with the old image":            {edits{next, oldBackend}, Hold, v1alpha1.ReasonImageReleaseMismatch, "CinderBackend"},

@@ -5,12 +5,12 @@
 import importlib.util
 
 HAS_CINDER = importlib.util.find_spec("cinder") is not None
-collect_ignore = [] if HAS_CINDER else ["corrections", "jobs"]
+collect_ignore = [] if HAS_CINDER else ["audit", "corrections", "jobs"]
 
 
 def pytest_report_header():
     return (
         None
         if HAS_CINDER
-        else "Cinder is not installed: corrections and jobs are left out"
+        else "Cinder is not installed: audit, corrections and jobs are left out"
     )

@@ -6,6 +6,7 @@ package corpus
 import (
 	"path/filepath"
 	"reflect"
+	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -146,8 +147,8 @@ func TestSamplesAreAccepted(t *testing.T) {
 		t.Fatalf("list the samples of drivers: %v", err)
 	}
 	for _, file := range append(files, drivers...) {
-		// production.yaml has several objects. test/e2e/lifecycle applies it.
-		if name := filepath.Base(file); name == "kustomization.yaml" || name == "production.yaml" {
+		// The samples for production have several objects. test/e2e/lifecycle applies them.
+		if name := filepath.Base(file); name == "kustomization.yaml" || strings.HasPrefix(name, "production") {
 			continue
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {

@@ -48,6 +48,8 @@ func problems() string {
     or
     ` + unmet(`type="UpToDate", reason="InvalidWindow"`) + `
     or
+    ` + unmet(`type="DBBackupReady", reason=~"DBBackupOverdue|CronJobUnusable"`) + `
+    or
     label_replace(` + detaching + `, "reason", "Detaching $1", "name", "(.*)")
     or
     ` + set(unmet(`type="ServicesUp"`)+" and "+withoutBackend, "reason", "NoBackendAvailable", "reason", "ServiceDisabled|BackendFull") + `
@@ -62,8 +64,10 @@ func problems() string {
 // remedies say which runbook serves, by a label of the problem. A later line wins.
 var remedies = []struct{ runbook, label, value string }{
 	{"CinderNotReady", "", ""},
-	{"CinderUpgradeStuck", "reason", "(Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|StaleServices"},
+	{"CinderUpgradeStuck", "reason", "(DBBackup|Expand|Migrate|Contract)(InProgress|Failed)|Upgrade.+|DowngradeNotSupported|VersionParseError|StaleServices"},
 	{"CinderDBPurgeFailing", "reason", "DBPurgeJobFailed"},
+	{"CinderDBBackupOverdue", "reason", "DBBackupOverdue|CronJobUnusable"},
+	{"CinderStopped", "reason", "Stopping|Stopped"},
 	{"CinderDeletionStuck", "reason", "Deleting"},
 	{"CinderBackendDetachStuck", "reason", "Detaching .*"},
 	{"CinderServiceDown", "reason", "DatabaseReadOnly|LockServerUnavailable|ServiceDown|SchedulerNotAnswering|BackendUnknownToScheduler"},

@@ -101,7 +101,7 @@ func (s storage) numbers() []*stat.PanelBuilder {
 var (
 	backendColumn = column{"backend", "Backend", nil}
 	stateColumn   = column{"state", "State", []dashboard.DynamicConfigValue{filled(), thresholds("transparent"), property("mappings", []dashboard.ValueMapping{
-		means("Up", "Up", blue), means("Running", "Running", blue), means("Unknown", "Unknown", grey),
+		means("Up", "Up", blue), means("Running", "Running", blue), means("Unknown", "Unknown", grey), means("Stopped", "Stopped", grey),
 		means("Disabled", "Disabled", orange), means("Frozen", "Frozen", orange), means("Full", "Full", vermilion),
 		means("Down", "Down", vermilion), means("NotReady", "NotReady", vermilion), means("UnknownToScheduler", "UnknownToScheduler", vermilion),
 	})}}

@@ -4,6 +4,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -25,10 +26,11 @@ type Waiting struct {
 	Timeout time.Duration
 }
 
-// AddFlags adds --wait and --timeout. until completes the sentence "Wait until the operator".
+// AddFlags adds --wait and --timeout. until completes the sentence "Wait until the operator". The timeout
+// defaults to the value of the field, or else to one minute.
 func (w *Waiting) AddFlags(flags *pflag.FlagSet, until string) {
 	flags.BoolVar(&w.Wait, "wait", true, "Wait until the operator "+until)
-	flags.DurationVar(&w.Timeout, "timeout", time.Minute, "How long to wait")
+	flags.DurationVar(&w.Timeout, "timeout", cmp.Or(w.Timeout, time.Minute), "How long to wait")
 }
 
 // Annotate sets annotations of an object, and removes those whose value is empty. It changes nothing else,

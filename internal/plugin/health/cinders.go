@@ -62,7 +62,7 @@ func (c *checker) checkCinder(ctx context.Context, cinder *v1alpha1.Cinder) {
 		c.upgrading++
 		return
 	}
-	if c.now.Sub(patienceStart(cinder, cause)) >= patience {
+	if c.now.Sub(patienceStart(cinder, cause)) >= patience && !cinder.Stopped() {
 		f.Level = Critical
 	}
 	f.Message = fmt.Sprintf("Cinder %s/%s is not ready for %s: %s", cinder.Namespace, cinder.Name, c.env.Age(cause.Since), cause.Message)

@@ -37,7 +37,10 @@ func (c *checker) checkState(cinder *v1alpha1.Cinder) {
 	}
 	// The conditions are Unknown for one reason, so one finding is enough.
 	unknown := inspect.ReportConditions(cinder, metav1.ConditionUnknown)
-	long := slices.IndexFunc(unknown, func(u metav1.Condition) bool { return c.now.Sub(u.LastTransitionTime.Time) >= patience })
+	long := slices.IndexFunc(unknown, func(u metav1.Condition) bool {
+		// The first backup may be due only tomorrow.
+		return u.Type != v1alpha1.ConditionDBBackupReady && c.now.Sub(u.LastTransitionTime.Time) >= patience
+	})
 	if long >= 0 && inspect.Ready(cinder) {
 		u := unknown[long]
 		add(Warning, "Report", status, "Cinder %s has %s Unknown for %s: %s", name, u.Type, c.env.Age(u.LastTransitionTime), u.Message)
@@ -66,7 +69,7 @@ func (c *checker) checkState(cinder *v1alpha1.Cinder) {
 var conditionChecks = map[string]string{
 	v1alpha1.ConditionServicesUp: "Services", v1alpha1.ConditionVolumesHealthy: "Volumes", v1alpha1.ConditionUpgradeable: "Upgrade",
 	v1alpha1.ConditionRegistered: "Setup", v1alpha1.ConditionVolumeTypesReady: "Setup", v1alpha1.ConditionInternalTenantReady: "Setup",
-	v1alpha1.ConditionNotificationsReady: "Notifications",
+	v1alpha1.ConditionNotificationsReady: "Notifications", v1alpha1.ConditionDBBackupReady: "Backup",
 }
 
 // reportLag is how long a report may still show a service as down after its pod has become ready.

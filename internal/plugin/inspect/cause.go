@@ -150,6 +150,16 @@ func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 		return fmt.Sprintf("kubectl describe cinderbackupbackends -n %s", c.Namespace), ""
 	case v1alpha1.ReasonDBSyncFailed, v1alpha1.ReasonDBSyncInProgress, v1alpha1.ReasonDatabaseInUse:
 		return job(render.DBSyncName(c.Name))
+	case v1alpha1.ReasonStopped:
+		return fmt.Sprintf("kubectl cinder start %s -n %s", c.Name, c.Namespace), ""
+	case v1alpha1.ReasonSchemaEmpty, v1alpha1.ReasonSchemaOlder, v1alpha1.ReasonSchemaNewer:
+		return fmt.Sprintf("kubectl cinder stop %s -n %s", c.Name, c.Namespace), ""
+	case v1alpha1.ReasonSchemaCheckFailed, v1alpha1.ReasonSchemaCheckInProgress:
+		return job(render.DBCheckName(c.Name))
+	case v1alpha1.ReasonDBBackupFailed, v1alpha1.ReasonDBBackupInProgress:
+		if all := c.Status.DBBackups; len(all) > 0 && !usesNoCronJob(c) {
+			return job(all[len(all)-1].Job)
+		}
 	case v1alpha1.ReasonExpandFailed, v1alpha1.ReasonExpandInProgress:
 		return job(render.DBExpandName(c.Name))
 	case v1alpha1.ReasonMigrateFailed, v1alpha1.ReasonMigrateInProgress:
@@ -169,4 +179,9 @@ func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 		return allPods, target
 	}
 	return fmt.Sprintf("kubectl describe cinder -n %s %s", c.Namespace, c.Name), ""
+}
+
+func usesNoCronJob(c *v1alpha1.Cinder) bool {
+	backups := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionDBBackupReady)
+	return backups == nil || backups.Reason == v1alpha1.ReasonCronJobUnusable
 }

@@ -59,6 +59,7 @@ var changeStates = map[v1alpha1.ChangeState]string{
 	v1alpha1.ChangeInvalidWindow:            "a maintenance window is invalid",
 	v1alpha1.ChangeUpgradeHeld:              "the upgrade is held",
 	v1alpha1.ChangePaused:                   "the Cinder is paused",
+	v1alpha1.ChangeStopped:                  "the Cinder is stopped",
 	v1alpha1.ChangeTargetClusterUnavailable: "the target cluster is unavailable",
 	v1alpha1.ChangeInProgress:               "it is in progress",
 }

@@ -42,6 +42,14 @@ func (p *Progress) Warn(format string, args ...any) {
 	p.line(Warn, "! ", format, args...)
 }
 
+// Note prints a line during a wait.
+func (p *Progress) Note(format string, args ...any) {
+	if p.live {
+		fmt.Fprint(p.w, clearLine)
+	}
+	p.line(Faint, "… ", format, args...)
+}
+
 func (p *Progress) line(style Style, mark, format string, args ...any) {
 	if p.live {
 		fmt.Fprint(p.w, p.painter.Paint(style, mark))

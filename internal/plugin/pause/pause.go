@@ -15,8 +15,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -103,8 +101,7 @@ for some, it resumes the others, and exits with 1.`,
 // succeeded, and adds an error to failed for the others.
 type options struct {
 	cli.Waiting
-	selector      string
-	allNamespaces bool
+	selection cli.Selection
 
 	env    *cli.Env
 	hub    *cli.Cluster
@@ -113,8 +110,7 @@ type options struct {
 
 func (o *options) addFlags(flags *pflag.FlagSet, until string) {
 	o.AddFlags(flags, until)
-	flags.StringVarP(&o.selector, "selector", "l", "", "Select the Cinders with these labels, such as region=west")
-	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "With --selector, select Cinders in all namespaces")
+	o.selection.AddFlags(flags)
 }
 
 func (o *options) annotate(ctx context.Context, cinders []*v1alpha1.Cinder, annotations map[string]string) []*v1alpha1.Cinder {
@@ -189,53 +185,9 @@ func unconfirmed(cinder *v1alpha1.Cinder, paused bool) (string, error) {
 	return "the operator has not confirmed the end of the pause" + cli.Unconfirmed, nil
 }
 
-// find returns the Cinder that args names, or those that the selector matches.
-func (o *options) find(ctx context.Context, args []string) ([]*v1alpha1.Cinder, error) {
-	selector, err := labels.Parse(o.selector)
-	switch named := len(args) > 0; {
-	case err != nil:
-		return nil, fmt.Errorf("--selector is invalid: %w", err)
-	case named && (o.selector != "" || o.allNamespaces):
-		return nil, errors.New("--selector and --all-namespaces cannot be used with the name of a Cinder")
-	case !named && selector.Empty():
-		// An unset variable in a script must not select the whole fleet.
-		return nil, errors.New("give the name of a Cinder, or select Cinders with --selector")
-	}
+func (o *options) find(ctx context.Context, args []string) (_ []*v1alpha1.Cinder, err error) {
 	if o.hub, err = o.env.Hub(); err != nil {
 		return nil, err
 	}
-	namespace, err := o.env.Namespace()
-	if err != nil {
-		return nil, err
-	}
-	if len(args) > 0 {
-		key, cinder := client.ObjectKey{Namespace: namespace, Name: args[0]}, &v1alpha1.Cinder{}
-		if err := o.hub.Get(ctx, key, cinder); err != nil {
-			return nil, readError("get Cinder "+key.String(), err)
-		}
-		return []*v1alpha1.Cinder{cinder}, nil
-	}
-	where := "in namespace " + namespace
-	if o.allNamespaces {
-		namespace, where = "", "on the hub"
-	}
-	list := &v1alpha1.CinderList{}
-	if err := o.hub.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return nil, readError("list the Cinders "+where, err)
-	}
-	if len(list.Items) == 0 {
-		return nil, fmt.Errorf("no Cinder %s matches the selector %s", where, selector)
-	}
-	cinders := make([]*v1alpha1.Cinder, len(list.Items))
-	for i := range list.Items {
-		cinders[i] = &list.Items[i]
-	}
-	return cinders, nil
-}
-
-func readError(what string, err error) error {
-	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("this cluster is not a hub: it does not serve the kind Cinder. Choose the context of the hub with --context: %w", err)
-	}
-	return fmt.Errorf("%s: %w", what, err)
+	return o.selection.Find(ctx, o.env, o.hub, args)
 }

@@ -68,6 +68,10 @@ func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 		return cmp.Or(cmp.Compare(urgency(&b), urgency(&a)), strings.Compare(a.Namespace+"/"+a.Name, b.Namespace+"/"+b.Name))
 	})
 	t := &output.Table{Header: []string{"NAMESPACE", "NAME", "READY", "CLUSTER", "RELEASE", "SERVICES", "FULLEST", "AGE"}}
+	backedUp := slices.ContainsFunc(cinders, func(c v1alpha1.Cinder) bool { return c.Spec.DBBackup != nil })
+	if backedUp {
+		t.Header = append(t.Header, "DB BACKUP")
+	}
 	changing := slices.ContainsFunc(cinders, func(c v1alpha1.Cinder) bool { return len(inspect.Changes(&c)) > 0 })
 	if changing {
 		t.Header = append(t.Header, "CHANGE")
@@ -85,6 +89,9 @@ func cinderTable(env *cli.Env, cinders []v1alpha1.Cinder) *output.Table {
 			why = []any{"-", problem.Reason, cut(problem.Message)}
 		}
 		row := []any{c.Namespace, c.Name, ready, cmp.Or(inspect.ClusterName(c), "<hub>"), release(c), servicesCell(c), fullestCell(c), env.Age(c.CreationTimestamp)}
+		if backedUp {
+			row = append(row, dbBackupCell(env, c))
+		}
 		if changing {
 			row = append(row, changeCell(c))
 		}

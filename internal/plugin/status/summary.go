@@ -18,21 +18,23 @@ type summaries struct {
 
 // summary is the output of -o json for one Cinder.
 type summary struct {
-	Namespace      string                       `json:"namespace"`
-	Name           string                       `json:"name"`
-	TargetCluster  string                       `json:"targetCluster,omitempty"`
-	Ready          bool                         `json:"ready"`
-	Paused         bool                         `json:"paused"`
-	Release        string                       `json:"release,omitempty"`
-	TargetRelease  string                       `json:"targetRelease,omitempty"`
-	UpgradePhase   v1alpha1.UpgradePhase        `json:"upgradePhase,omitempty"`
-	Cause          *causeSummary                `json:"cause,omitempty"`
-	Services       []v1alpha1.ServiceStatus     `json:"services,omitempty"`
-	Corrections    []v1alpha1.CorrectionsStatus `json:"corrections,omitempty"`
-	Problems       []problemSummary             `json:"problems,omitempty"`
-	Change         *v1alpha1.ChangeStatus       `json:"change,omitempty"`
-	PreviousChange *v1alpha1.ChangeStatus       `json:"previousChange,omitempty"`
-	OperatorUpdate *v1alpha1.ChangeStatus       `json:"operatorUpdate,omitempty"`
+	Namespace        string                       `json:"namespace"`
+	Name             string                       `json:"name"`
+	TargetCluster    string                       `json:"targetCluster,omitempty"`
+	Ready            bool                         `json:"ready"`
+	Paused           bool                         `json:"paused"`
+	Release          string                       `json:"release,omitempty"`
+	TargetRelease    string                       `json:"targetRelease,omitempty"`
+	UpgradePhase     v1alpha1.UpgradePhase        `json:"upgradePhase,omitempty"`
+	Cause            *causeSummary                `json:"cause,omitempty"`
+	Services         []v1alpha1.ServiceStatus     `json:"services,omitempty"`
+	Corrections      []v1alpha1.CorrectionsStatus `json:"corrections,omitempty"`
+	Problems         []problemSummary             `json:"problems,omitempty"`
+	Change           *v1alpha1.ChangeStatus       `json:"change,omitempty"`
+	PreviousChange   *v1alpha1.ChangeStatus       `json:"previousChange,omitempty"`
+	OperatorUpdate   *v1alpha1.ChangeStatus       `json:"operatorUpdate,omitempty"`
+	LastDBBackupTime *metav1.Time                 `json:"lastDBBackupTime,omitempty"`
+	DBBackups        []v1alpha1.DBBackupStatus    `json:"dbBackups,omitempty"`
 }
 
 // problemSummary is a condition from the reporter that is not True.
@@ -67,6 +69,7 @@ func summarize(c *v1alpha1.Cinder) summary {
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
 		Cause: (*causeSummary)(inspect.CauseOf(c)), Services: c.Status.Services, Corrections: c.Status.Corrections, Problems: problems,
 		Change: changes[inspect.SpecChange], PreviousChange: changes[inspect.PreviousChange], OperatorUpdate: changes[inspect.OperatorUpdate],
+		LastDBBackupTime: c.Status.LastDBBackupTime, DBBackups: c.Status.DBBackups,
 	}
 }
 

@@ -82,6 +82,7 @@ func tree(env *cli.Env, s *inspect.Subject) *output.Node {
 	t.satellites(root)
 	t.services(root)
 	t.volumeTypes(root)
+	t.dbBackups(root)
 	t.corrections(root)
 	if c.Spec.TargetClusterRef == nil {
 		t.children(root.Add(output.Plain, "On the hub"))
@@ -121,6 +122,8 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 			pending++
 		case c.Status == metav1.ConditionTrue:
 			good++
+		case typ != v1alpha1.ConditionSecretsReady && (c.Reason == v1alpha1.ReasonStopping || c.Reason == v1alpha1.ReasonStopped):
+			pending++
 		default:
 			t.condition(parent, c.Type+" is", c)
 		}
@@ -140,7 +143,7 @@ func (t *treeBuilder) conditions(parent *output.Node) {
 			return c.Message == first.Message
 		})
 		switch {
-		case first.Reason == v1alpha1.ReasonPending:
+		case first.Reason == v1alpha1.ReasonPending, first.Reason == v1alpha1.ReasonStopped:
 			pending += len(types)
 		case len(types) == 1:
 			t.condition(parent, first.Type+" is", &first)

@@ -52,7 +52,7 @@ var restartsNothing = slices.Concat(
 	// The account in a MariaDB, and what the operator does when.
 	below("Cinder.database", "burstConnections", "deletionPolicy"),
 	below("Cinder.maintenance", "windows.0.schedule", "windows.0.duration", "windows.0.timeZone", "waitForIdle"),
-	below("Cinder", "secretStoreRef.kind", "secretStoreRef.name", "deletionProtection"),
+	below("Cinder", "secretStoreRef.kind", "secretStoreRef.name", "deletionProtection", "stopped", "dbBackup.cronJobName", "dbBackup.maxAge"),
 	// No renderer reads them.
 	below("Cinder", "database.replicas", "database.storageSize", "cache.backend", "cache.replicas", "messaging.replicas"),
 	below("Cinder", "database.tls.clientCertSecretRef.key"),

@@ -22,6 +22,7 @@ const correctionsDir = "corrections/"
 const (
 	BackendUsage    = "cinder_jobs/backend_usage.py"
 	CheckHeartbeats = "cinder_jobs/check_heartbeats.py"
+	CheckSchema     = "check_schema.py"
 	RemoveReplicas  = "cinder_jobs/remove_replicas.py"
 	ServerLimits    = "cinder_jobs/server_limits.py"
 	UsageAudit      = "cinder_jobs/usage_audit.py"
@@ -87,13 +88,15 @@ var runBy = []struct {
 	{"corrections/_refusals.py", in(api, volume, backup)},
 	{"start sudo sitecustomize.py corrections/*", in(api, scheduler, volume, backup)},
 	{BackendUsage, running(BackendUsage)},
-	{CheckHeartbeats, running(CheckHeartbeats)},
+	{CheckHeartbeats, running(CheckHeartbeats, CheckSchema)},
+	{CheckSchema, running(CheckSchema)},
 	{RemoveReplicas, running(RemoveReplicas)},
-	{ServerLimits, running(ServerLimits, CheckHeartbeats)},
+	{ServerLimits, running(ServerLimits, CheckHeartbeats, CheckSchema)},
 	{UsageAudit, running(UsageAudit)},
-	{"cinder_jobs/__init__.py", running(BackendUsage, CheckHeartbeats, RemoveReplicas, ServerLimits, UsageAudit)},
+	{"cinder_jobs/__init__.py", running(BackendUsage, CheckHeartbeats, CheckSchema, RemoveReplicas, ServerLimits, UsageAudit)},
 	{"cinder_setup/*", running(Setup)},
 	{"reporter/type_digests.py", running(Setup, Reporter)},
+	{"reporter/schema.py", running(CheckSchema, Reporter)},
 	{"reporter/*", running(Reporter)},
 }
 

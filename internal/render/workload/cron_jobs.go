@@ -66,6 +66,8 @@ func cronJob(c *v1alpha1.Cinder, f render.Facts, schedule string, intent jobInte
 		Spec: batchv1.CronJobSpec{
 			Schedule:          schedule,
 			ConcurrencyPolicy: batchv1.ForbidConcurrent,
+			// A stop sets the field, so the start must reset it.
+			Suspend: new(false),
 			JobTemplate: batchv1.JobTemplateSpec{
 				ObjectMeta: metav1.ObjectMeta{Labels: template.Labels},
 				Spec:       template.Spec,

@@ -109,6 +109,7 @@ func objects(c *v1alpha1.Cinder, f render.Facts) map[string]object {
 		"scheduler":   workload.Scheduler(c, f),
 		"reporter":    workload.Reporter(c, f, "token"),
 		"db-sync":     workload.DBSync(c, f),
+		"db-check":    workload.DBCheck(c, f, "2026-05-04T02:00:00Z", v1alpha1.SchemaCurrent),
 		"db-expand":   workload.DBExpand(c, f, "2026.1", "2026.2"),
 		"db-migrate":  workload.DBMigrate(c, f, "2026.1", "2026.2"),
 		"db-contract": workload.DBContract(c, f, "2026.1", "2026.2"),

@@ -75,8 +75,8 @@ const backendUsage = render.ScriptsDir + "/" + scripts.BackendUsage
 const checkHeartbeats = render.ScriptsDir + "/" + scripts.CheckHeartbeats
 
 // exitInUse is the exit code of backendUsage if the host still has volumes or snapshots, of checkHeartbeats if it finds
-// any, and of a setup Job that refuses an item. A retry would give the same result. So the Job fails at once, with the
-// reason batchv1.JobReasonPodFailurePolicy.
+// any, of checkSchema for another schema, and of a setup Job that refuses an item. A retry would give the same result. So the
+// Job fails at once, with the reason batchv1.JobReasonPodFailurePolicy.
 const exitInUse int32 = 10
 
 // detachDeadline is the number of seconds that a Job may take while a backend is detached. A Job
@@ -87,7 +87,10 @@ const detachDeadline int64 = 600
 // DBSync renders the Job that applies all pending schema migrations. After the Job succeeded, it
 // runs again only for another image or another database. This Job and the Jobs of an upgrade have
 // no deadline, because an interrupted schema migration may not be repeatable.
-func DBSync(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job { return job(c, f, syncIntent(c, f)) }
+// With allowed states, the Job migrates no schema in another state: see RefusedSchema.
+func DBSync(c *v1alpha1.Cinder, f render.Facts, allowed ...v1alpha1.SchemaState) *batchv1.Job {
+	return job(c, f, syncIntent(c, f).onlyWith(allowed...))
+}
 
 // FirstDBSync is DBSync for a database that the services have not used yet. The Job migrates nothing while
 // the database has a service with a heartbeat, except on ownHosts. It then fails at once: see FoundHeartbeats.
@@ -126,12 +129,12 @@ func connectsWith(digest string) map[string]string {
 }
 
 // DBExpand renders the Job for the expand phase of an upgrade. Cinder has no separate command for
-// this phase, so the Job runs `db sync`.
+// this phase, so the Job runs `db sync`. It fills no empty database.
 func DBExpand(c *v1alpha1.Cinder, f render.Facts, installed, target string) *batchv1.Job {
 	return job(c, f, jobIntent{
 		name: render.DBExpandName(c.Name), command: manage("db", "sync"), rerun: installed + "-" + target,
 		annotations: connectsWith(f.DBConnectionHash),
-	})
+	}.onlyWith(v1alpha1.SchemaCurrent, v1alpha1.SchemaOlder))
 }
 
 // DBMigrate renders the Job for the migrate phase of an upgrade. The Job runs the upgrade check and

@@ -78,7 +78,7 @@ func TestCommandsOfJobs(t *testing.T) {
 		want string
 	}{
 		{workload.DBSync(c, f), manage + "db sync"},
-		{workload.DBExpand(c, f, "2026.1", "2026.2"), manage + "db sync"},
+		{workload.DBExpand(c, f, "2026.1", "2026.2"), "/etc/cinder/scripts/check_schema.py Current,Older " + manage + "db sync"},
 		{workload.DBContract(c, f, "2026.1", "2026.2"), manage + "db online_data_migrations"},
 	} {
 		if got := strings.Join(c.job.Spec.Template.Spec.Containers[0].Command, " "); got != c.want {

@@ -38,6 +38,7 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token string) *appsv1.Deployme
 			Command: append([]string{"python3", "-m", scripts.Reporter}, sharedConfAlone()...),
 			Env: append(connections(c),
 				scriptsPath,
+				corev1.EnvVar{Name: "REPORT_SCHEMA_ID", Value: SchemaID(c, f)},
 				corev1.EnvVar{Name: "REPORT_PORT", Value: strconv.Itoa(int(render.APIPort))},
 				corev1.EnvVar{Name: "REPORT_TOKEN_SHA256", Value: fmt.Sprintf("%x", sha256.Sum256([]byte(token)))}),
 			Ports: []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},

@@ -50,7 +50,7 @@ func TestCredentialsComeFromSecretsInTheEnvironment(t *testing.T) {
 				return ""
 			}
 			database := "cinder-db-connection/connection"
-			if name == "db-sync" {
+			if name == "db-sync" || name == "db-check" {
 				database = "cinder-db-connection/migration"
 			}
 			if got := from("OS_DATABASE__CONNECTION"); got != database {

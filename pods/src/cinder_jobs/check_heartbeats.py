@@ -19,9 +19,10 @@ import os
 import signal
 import sys
 import time
+from collections.abc import Callable
 from datetime import datetime, timezone
 from itertools import pairwise
-from typing import Any, NoReturn
+from typing import Any, NoReturn, TypeVar
 from urllib.parse import unquote
 
 MESSAGE_FILE = os.environ.get("TERMINATION_LOG", "/dev/termination-log")
@@ -33,7 +34,9 @@ DEADLINE = 30
 RETRIES, RETRY_PAUSE = 10, SILENCE / 15
 # The error codes of MySQL and MariaDB for a missing or lost connection.
 NO_CONNECTION = (1047, 1927, 2002, 2003, 2006, 2013)
-IN_USE = 10
+REFUSED = 10
+
+T = TypeVar("T")
 
 # The count and the time of the last heartbeat, by the ID and the name of a service.
 Rows = dict[tuple[int, str], tuple[int, datetime | None]]
@@ -68,12 +71,10 @@ def read(url: str, own_hosts: list[str]) -> Rows:
         "SELECT id, `binary`, host, report_count, COALESCE(updated_at, created_at) "
         "FROM services WHERE deleted = 0"
     )
-    signal.alarm(DEADLINE)
     with engine.connect() as connection:
         rows = []
         if "services" in sqlalchemy.inspect(connection).get_table_names():
             rows = connection.execute(sqlalchemy.text(query)).fetchall()
-    signal.alarm(0)
     return {
         (number, f"{binary} {host}"): (count, at)
         for number, binary, host, count, at in rows
@@ -88,22 +89,25 @@ def is_outage(error: Exception) -> bool:
     )
 
 
-def read_patiently(url: str, own_hosts: list[str]) -> Rows:
+def patiently(look: Callable[[], T]) -> T:
     """Wait for a database that cannot be reached, as long as cinder-manage does."""
-    for _ in range(RETRIES):
+    retries = RETRIES
+    while True:
+        signal.alarm(DEADLINE)
         try:
-            return read(url, own_hosts)
+            return look()
         except Exception as error:
-            signal.alarm(0)
-            if not is_outage(error):
+            if retries == 0 or not is_outage(error):
                 raise
+        finally:
+            signal.alarm(0)
+        retries -= 1
         time.sleep(RETRY_PAUSE)
-    return read(url, own_hosts)
 
 
 def with_heartbeat(url: str, own_hosts: list[str]) -> list[str]:
     """Return the names of the services that have a heartbeat."""
-    first = read_patiently(url, own_hosts)
+    first = patiently(lambda: read(url, own_hosts))
     if not first:
         return []
     now = datetime.now(timezone.utc).replace(tzinfo=None)
@@ -113,7 +117,7 @@ def with_heartbeat(url: str, own_hosts: list[str]) -> list[str]:
     changed = False
     while True:
         time.sleep(PAUSE)
-        rows = read_patiently(url, own_hosts)
+        rows = patiently(lambda: read(url, own_hosts))
         if not changed and rows.items() - first.items():
             # Wait for the other services, so that each check names the same ones.
             changed, end = True, time.monotonic() + SHORTEST
@@ -137,17 +141,23 @@ def too_slow(*_: object) -> NoReturn:
     raise TimeoutError(f"the database gives no answer within {DEADLINE} seconds")
 
 
-def main(own_hosts: str, *command: str) -> None:
+def run_unless(check: Callable[[str], str], command: tuple[str, ...]) -> None:
+    """Run the command, unless check returns a refusal for the URL of the database."""
     signal.signal(signal.SIGALRM, too_slow)
     # The first process of a container gets only the signals that it handles.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     try:
-        names = with_heartbeat(database_url(command), own_hosts.split(","))
+        refusal = check(database_url(command))
     except Exception as error:  # noqa: BLE001 - a traceback could show the password
         fail(1, describe(error))
-    if names:
-        fail(IN_USE, "\n".join(names))
+    if refusal:
+        fail(REFUSED, refusal)
     os.execvp(command[0], command)
+
+
+def main(own_hosts: str, *command: str) -> None:
+    hosts = own_hosts.split(",")
+    run_unless(lambda url: "\n".join(with_heartbeat(url, hosts)), command)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ main thread serves HTTP. They share only results, so none of them waits for anot
     main       configuration and wiring
     readers    when each part is read
     queries    services, corrections and work, as SQL
+    schema     whether the schema is that of the image
     capacity   pools, as the scheduler's capacity filter sees them
     report     the last result of each part, and its JSON
     server     HTTP

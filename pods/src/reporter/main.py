@@ -18,7 +18,15 @@ from typing import Any
 
 from oslo_config import cfg
 
-from . import locks, notifications, scheduler, server, type_digests, unserved_types
+from . import (
+    locks,
+    notifications,
+    scheduler,
+    schema,
+    server,
+    type_digests,
+    unserved_types,
+)
 from .database import Database
 from .readers import BusCall, DatabaseReader, PoolReader, read_part
 from .report import Report, describe
@@ -62,6 +70,15 @@ def repeat(often: list[Step], seldom: list[Step]) -> None:
         for step in often + (seldom if count % SELDOM == 0 else []):
             step()
         time.sleep(Report.INTERVAL)
+
+
+def schema_step(report: Report, database: Database) -> Step:
+    """Return the step for the schema. The hub recognizes the image and the database by the ID."""
+    part = report.add("schema")
+    own = {"id": os.environ.get("REPORT_SCHEMA_ID", "")}
+    return lambda: read_part(
+        part, lambda: {**own, "state": schema.read(database.query)}, "database"
+    )
 
 
 def type_steps(report: Report, database: Database, pools: PoolReader) -> list[Step]:
@@ -134,9 +151,10 @@ def main() -> int:
     get_pools = scheduler.Scheduler(conf).get_pools
     pools = PoolReader(report, get_pools, ratio, scheduler.DEADLINE)
     types = type_steps(report, database, pools)
+    rows = DatabaseReader(report, database, down_time)
     listener = server.listen(int(os.environ.get("REPORT_PORT", "8776")))
     for steps in (
-        ([DatabaseReader(report, database, down_time).step], types),
+        ([schema_step(report, database), rows.step], types),
         ([pools.step], []),
         ([], notification_steps(report, conf)),
         ([], lock_steps(report, conf)),

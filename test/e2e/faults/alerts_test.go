@@ -96,6 +96,10 @@ func TestEachAlertFires(t *testing.T) {
 		hub.Delete(t, obj)
 	}
 
+	stopped := harness.Cinder(ns, "stopped", "")
+	stopped.Spec.Stopped, stopped.Spec.DBBackup = new(true), &v1alpha1.DBBackupSpec{CronJobName: "missing"}
+	hub.Create(t, stopped)
+
 	// The Cinder of this child does not exist.
 	lab.Targets["edge-2"].Create(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "orphan", Namespace: ns, Labels: map[string]string{
 		projection.LabelOwnerKind: v1alpha1.KindCinder, projection.LabelOwnerName: "gone", projection.LabelOwnerNamespace: ns,
@@ -130,6 +134,8 @@ func TestEachAlertFires(t *testing.T) {
 		{"CinderTargetClusterUnstable", "cluster", "unstable"},
 		{"CinderChildrenAbandoned", "cluster", "orphans"},
 		{"CinderNotReady", "namespace", ns, "cinder", "unready"},
+		{"CinderStopped", "namespace", ns, "cinder", "stopped"},
+		{"CinderDBBackupOverdue", "namespace", ns, "cinder", "stopped"},
 		{"CinderUpgradeStuck", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderDBPurgeFailing", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},
 		{"CinderServiceDown", "namespace", ns, "cinder", "cinder", "target_cluster", "healthy"},

@@ -127,7 +127,10 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 	lab.Remove(t, backend)
 
 	setJobEnd(t, lab.Hub, ns, "local-db-migrate", "--hold")
-	harness.Change(t, lab.Hub, upgraded, func(c *v1alpha1.Cinder) { c.Spec.OpenStackRelease, c.Spec.Image.Tag = "2026.2", "2026.2" })
+	createTemporary(t, lab.Hub, backupCronJob(upgraded))
+	harness.Change(t, lab.Hub, upgraded, func(c *v1alpha1.Cinder) {
+		c.Spec.OpenStackRelease, c.Spec.Image.Tag, c.Spec.DBBackup = "2026.2", "2026.2", &v1alpha1.DBBackupSpec{CronJobName: "dump"}
+	})
 	lab.WaitFor(t, harness.ReadyTimeout, upgraded, harness.Want{Type: v1alpha1.ConditionDatabaseReady, Reason: v1alpha1.ReasonMigrateInProgress})
 	// The detach of this backend waits for the end of the upgrade.
 	lab.Hub.Delete(t, held.DeepCopy())

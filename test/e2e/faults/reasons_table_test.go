@@ -127,6 +127,13 @@ var reasonTable = slices.Concat(
 	isTrue(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonBusAvailable),
 	isFalse(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonBusUnavailable, v1alpha1.ReasonNoConsumer, v1alpha1.ReasonUsageAuditFailed),
 
+	isTrue(v1alpha1.ConditionDBBackupReady, v1alpha1.ReasonDBBackupRecent),
+	isFalse(v1alpha1.ConditionDBBackupReady, v1alpha1.ReasonDBBackupOverdue, v1alpha1.ReasonCronJobUnusable),
+	isFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBBackupInProgress, v1alpha1.ReasonDBBackupFailed, v1alpha1.ReasonSchemaCheckInProgress,
+		v1alpha1.ReasonSchemaCheckFailed, v1alpha1.ReasonSchemaEmpty, v1alpha1.ReasonSchemaOlder, v1alpha1.ReasonSchemaNewer),
+	// Other conditions repeat these two reasons.
+	isUnknown(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonStopping, v1alpha1.ReasonStopped),
+
 	isFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForCertificate),
 	isFalse(v1alpha1.ConditionHTTPRouteReady, v1alpha1.ReasonBackendTLSNotAccepted),
 

@@ -48,6 +48,7 @@ func TestProductionSample_BecomesReady(t *testing.T) {
 	lab.StartOperator(t)
 
 	t.Cleanup(f.removeProtected)
+	f.edge.ApplySample(t, "production-db-backup.yaml")
 	lab.Hub.ApplySample(t, "production.yaml")
 	f.acceptRoute()
 	for _, obj := range []client.Object{f.backend, f.backup, f.cinder} {
@@ -57,6 +58,7 @@ func TestProductionSample_BecomesReady(t *testing.T) {
 	for _, typ := range []string{v1alpha1.ConditionRegistered, v1alpha1.ConditionVolumeTypesReady, v1alpha1.ConditionUpToDate} {
 		lab.WaitFor(t, harness.ReadyTimeout, f.cinder, harness.Want{Type: typ, Status: metav1.ConditionTrue})
 	}
+	lab.WaitFor(t, harness.ReadyTimeout, f.cinder, harness.Want{Type: v1alpha1.ConditionDBBackupReady, Message: "has made no backup yet"})
 	for _, replica := range []string{"cinder-volume2-rbd-a", "cinder-backup2"} {
 		harness.Eventually(t, harness.ReadyTimeout, "Deployment "+replica, func(ctx context.Context) error {
 			return f.edge.Client.Get(ctx, f.key(replica), &appsv1.Deployment{})

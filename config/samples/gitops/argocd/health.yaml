@@ -16,6 +16,9 @@ data:
     if status.observedGeneration ~= obj.metadata.generation or ready == nil then
       return {status = "Progressing", message = "The operator has not seen this spec yet"}
     end
+    if status.reason == "Stopped" and obj.kind == "Cinder" then
+      return {status = "Suspended", message = ready.message}
+    end
     if ready.status == "False" and obj.kind == "CinderRollout" then
       return {status = "Degraded", message = ready.message}
     end

@@ -99,7 +99,7 @@ func waitingMessage(cr *v1alpha1.Cinder, subject string, c *change.Change) strin
 		message += ": " + c.Why
 	}
 	switch c.State {
-	case v1alpha1.ChangeUpgradeHeld, v1alpha1.ChangePaused, v1alpha1.ChangeTargetClusterUnavailable:
+	case v1alpha1.ChangeUpgradeHeld, v1alpha1.ChangePaused, v1alpha1.ChangeStopped, v1alpha1.ChangeTargetClusterUnavailable:
 		return message
 	}
 	how := "to apply it now"
@@ -119,8 +119,8 @@ func list(items []string) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:maxListed], ", "), len(items)-maxListed)
 }
 
-// ReportBlocked updates the status of a Cinder that is paused or whose cluster is unavailable. It reads only the hub. The pass
-// must have the spec of the hub.
+// ReportBlocked updates the status of a Cinder that is paused or stopped, or whose cluster is unavailable. It reads only the hub.
+// The pass must have the spec of the hub.
 func (c *Reconciler) ReportBlocked(ctx context.Context, p *pass.Pass) {
 	cr := p.Cinder
 	blocked := change.Blocked{Now: p.Now(), Status: &cr.Status}
@@ -131,6 +131,8 @@ func (c *Reconciler) ReportBlocked(ctx context.Context, p *pass.Pass) {
 		blocked.State, blocked.Why = v1alpha1.ChangePaused, "this Cinder is paused"
 	case secrets != nil && secrets.Reason == v1alpha1.ReasonTargetClusterUnavailable:
 		blocked.State, blocked.Why = v1alpha1.ChangeTargetClusterUnavailable, "the cluster is unavailable; SecretsReady says why"
+	case cr.Stopped():
+		blocked.State, blocked.Why = v1alpha1.ChangeStopped, "this Cinder is stopped"
 	default:
 		return
 	}

@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/report"
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
@@ -28,6 +29,9 @@ type Reconciler struct {
 // Steps are the steps of this package, for one pass.
 type Steps struct {
 	*Reconciler
+	// LastReport returns the last report of a Cinder, or nil.
+	LastReport func(*v1alpha1.Cinder) *report.Report
+
 	// sharedDatabase names the other Cinders that use the same database.
 	sharedDatabase string
 }
@@ -52,7 +56,8 @@ const suffixDBSync = "db-sync"
 func (s *Steps) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionDatabaseReady
 	p.Facts.InstalledRelease = p.Cinder.Status.InstalledRelease
-	if ready, res, err := provisionDatabase(ctx, p); err != nil || !ready {
+	ready, res, err := provisionDatabase(ctx, p)
+	if err != nil || !res.IsZero() {
 		return res, err
 	}
 	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
@@ -61,7 +66,19 @@ func (s *Steps) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "there is no valid configuration yet; SecretsReady says why")
 		return wait, nil
 	}
-	switch verdict := upgrade.Of(p.Cinder, p.Backends); verdict.Action {
+	verdict := upgrade.Of(p.Cinder, p.Backends)
+	if p.Cinder.Status.Stop != nil && verdict.Action != upgrade.Abort {
+		return start(ctx, p, verdict)
+	}
+	if !ready {
+		return ctrl.Result{}, nil
+	}
+	if verdict.Action == upgrade.Sync || verdict.Action == upgrade.Continue {
+		if waits, err := awaitBackup(ctx, p); err != nil || waits {
+			return upgradeWait(p), err
+		}
+	}
+	switch verdict.Action {
 	case upgrade.Hold:
 		reportHold(p, verdict)
 		return upgradeWait(p), nil
@@ -89,7 +106,9 @@ func (s *Steps) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	}
 	if text := schemaUpToDateMessage(p.Cinder); text != "" {
 		setInstalledRelease(p)
-		setSynced(text)
+		if !reportSchema(p, s.LastReport(p.Cinder)) {
+			setSynced(text)
+		}
 		return ctrl.Result{}, nil
 	}
 	job, err := syncJob(ctx, p)
@@ -99,7 +118,7 @@ func (s *Steps) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if reportHeartbeats(ctx, p, job) {
+	if usesNewDatabase(p.Cinder) && reportHeartbeats(ctx, p, job) {
 		return wait, nil
 	}
 	if job == nil {
@@ -109,6 +128,14 @@ func (s *Steps) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	}
 	if !jobstatus.Ended(job) {
 		setWaiting(p, v1alpha1.ReasonDBSyncInProgress, jobs.Progress(ctx, p, job, "migrates the schema").Within("", move))
+		return wait, nil
+	}
+	switch state := refusedSchema(ctx, p, job); {
+	case state == v1alpha1.SchemaOlder && needsBackup(p.Cinder):
+		requestBackup(p)
+		p.SetFalse(typ, v1alpha1.ReasonDBBackupInProgress, "the new image changes the schema, so a backup of the database begins")
+		return ctrl.Result{RequeueAfter: p.Intervals.NextPass}, nil
+	case setWrongSchema(p, state):
 		return wait, nil
 	}
 	firstReport, err := jobs.Report{Kind: suffixDBSync, DeferredEvent: v1alpha1.EventDBSyncEmissionDeferred, Metrics: s.syncMetrics}.Once(ctx, p, job)

@@ -34,7 +34,7 @@ func usesNewDatabase(cr *v1alpha1.Cinder) bool {
 // services. If it finds some, another Job replaces it after a pause.
 func syncJob(ctx context.Context, p *pass.Pass) (*batchv1.Job, error) {
 	if !usesNewDatabase(p.Cinder) {
-		return workload.DBSync(p.Cinder, p.Facts.Facts), nil
+		return workload.DBSync(p.Cinder, p.Facts.Facts, migratableSchemas(p.Cinder)...), nil
 	}
 	last, err := jobs.Get(ctx, p, render.DBSyncName(p.Cinder.Name))
 	if err != nil {

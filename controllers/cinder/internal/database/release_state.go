@@ -5,32 +5,36 @@ package database
 
 import (
 	"encoding/json"
-	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // maxReleaseState limits the text of a record, because the status and messages repeat it.
-const maxReleaseState = 4096
+const maxReleaseState = 8192
 
 // releaseState is the part of the status that the operator cannot observe again. A ConfigMap beside
 // the other children records it, so that it survives the hub: see release_record.go.
 type releaseState struct {
-	Installed string                 `json:"installedRelease"`
-	Target    string                 `json:"targetRelease,omitempty"`
-	Phase     v1alpha1.UpgradePhase  `json:"upgradePhase,omitempty"`
-	Schema    *v1alpha1.SchemaStatus `json:"schema,omitempty"`
+	Installed string                    `json:"installedRelease"`
+	Target    string                    `json:"targetRelease,omitempty"`
+	Phase     v1alpha1.UpgradePhase     `json:"upgradePhase,omitempty"`
+	Schema    *v1alpha1.SchemaStatus    `json:"schema,omitempty"`
+	Backups   []v1alpha1.DBBackupStatus `json:"dbBackups,omitempty"`
 }
 
 func releaseStateOf(status *v1alpha1.CinderStatus) releaseState {
-	return releaseState{status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema.DeepCopy()}
+	return releaseState{status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema.DeepCopy(), slices.Clone(status.DBBackups)}
 }
 
 func (s releaseState) copyTo(status *v1alpha1.CinderStatus) {
 	status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema = s.Installed, s.Target, s.Phase, s.Schema.DeepCopy()
+	status.DBBackups = slices.Clone(s.Backups)
 }
 
-func (s releaseState) equal(other releaseState) bool { return reflect.DeepEqual(s, other) }
+func (s releaseState) equal(other releaseState) bool { return equality.Semantic.DeepEqual(s, other) }
 
 // newestRelease returns the newest release that may have changed the schema.
 func (s releaseState) newestRelease() string {

@@ -63,6 +63,9 @@ func startUpgrade(p *pass.Pass) ctrl.Result {
 	}
 	status := &p.Cinder.Status
 	status.UpgradePhase, status.TargetRelease = v1alpha1.UpgradePhaseExpanding, p.Cinder.Spec.OpenStackRelease
+	if p.Cinder.Spec.DBBackup != nil {
+		requestBackup(p)
+	}
 	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonExpandInProgress, "%s begins", upgradeName(p))
 	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventUpgradeInitiated, upgradeName(p)+" begins")
 	return upgradeWait(p)
@@ -86,6 +89,7 @@ func runUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	switch {
 	case jobstatus.Succeeded(job):
 		return phase.finish(ctx, p)
+	case setWrongSchema(p, refusedSchema(ctx, p, job)):
 	case jobstatus.Failed(job):
 		failure := jobs.Failure(ctx, p, job)
 		setWaiting(p, phase.failed, failure.Within("Job "+job.Name+" failed (",
@@ -167,7 +171,7 @@ func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 			return upgradeWait(p), nil
 		}
 	}
-	for _, job := range []string{render.DBExpandName(name), render.DBMigrateName(name), render.DBContractName(name)} {
+	for _, job := range upgradeJobs(name) {
 		obj := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: job, Namespace: p.Cinder.Namespace}}
 		if _, err := p.Scope.Delete(ctx, obj, metav1.DeletePropagationBackground); err != nil {
 			return ctrl.Result{}, err
@@ -177,11 +181,20 @@ func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		}
 	}
 	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventUpgradeAborted, fmt.Sprintf("%s was aborted in phase %s", upgradeName(p), p.Cinder.Status.UpgradePhase))
-	recordSchemaRelease(p.Cinder, p.Cinder.Status.TargetRelease)
+	if pendingBackup(p.Cinder) == nil {
+		recordSchemaRelease(p.Cinder, p.Cinder.Status.TargetRelease)
+	} else if err := cancelBackup(ctx, p); err != nil {
+		return ctrl.Result{}, err
+	}
 	p.Cinder.Status.UpgradePhase, p.Cinder.Status.TargetRelease = "", ""
 	p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBSyncInProgress,
 		"the upgrade was aborted; release %s stays installed", p.Cinder.Status.InstalledRelease)
 	return upgradeWait(p), nil
+}
+
+// upgradeJobs returns the names of the Jobs of all phases.
+func upgradeJobs(cinder string) []string {
+	return []string{render.DBExpandName(cinder), render.DBMigrateName(cinder), render.DBContractName(cinder)}
 }
 
 func upgradeWait(p *pass.Pass) ctrl.Result {

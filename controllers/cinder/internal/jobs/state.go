@@ -10,6 +10,7 @@ import (
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -17,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 // State is all that conditions say about a Job.
@@ -134,7 +136,12 @@ func problem(ctx context.Context, p *pass.Pass, job *batchv1.Job) (why podstatus
 	if why := rememberSidecar(p, job, podstatus.Sidecar(pods, time.Time{})); why.Kind != "" {
 		return why, true
 	}
-	return livepods.Explain(ctx, p, pods, false), false
+	why = livepods.Explain(ctx, p, pods, false)
+	if crashed := why.Kind == podstatus.Crashed || why.Kind == podstatus.DatabaseUnreachable; crashed && metav1.HasAnnotation(job.ObjectMeta, render.AnnotationCopiedFrom) {
+		// The operator does not know the credentials of this pod, so it cannot hide them in its message.
+		why = podstatus.Cause{Kind: podstatus.Crashed, Message: "a pod has failed, and its log says why"}
+	}
+	return why, false
 }
 
 // StuckSidecar says that only a sidecar has kept a Job running for longer than grace; else it returns

@@ -4,6 +4,8 @@
 package metrics
 
 import (
+	"slices"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,7 +34,7 @@ func (m Conditions) Observe(cr *v1alpha1.Cinder) {
 	for _, c := range cr.Status.Conditions {
 		m.WithLabelValues(cr.Name, cr.Namespace, pass.ClusterName(cr), c.Type).Set(conditionValues[c.Status])
 	}
-	for _, typ := range append(v1alpha1.CinderOptionalConditions(), state.Conditions...) {
+	for _, typ := range slices.Concat(v1alpha1.CinderOptionalConditions(), state.Conditions, []string{v1alpha1.ConditionDBBackupReady}) {
 		if meta.FindStatusCondition(cr.Status.Conditions, typ) == nil {
 			m.DeleteLabelValues(cr.Name, cr.Namespace, pass.ClusterName(cr), typ)
 		}

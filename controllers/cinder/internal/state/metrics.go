@@ -25,6 +25,7 @@ func describe(name, help string, labels ...string) *prometheus.Desc {
 
 var (
 	infoMetric        = describe("cinder_info", "The installed OpenStack release of a Cinder; always 1.", "release")
+	dbBackupMetric    = describe("db_backup_timestamp_seconds", "Unix time of the last backup of the database, as in status.lastDBBackupTime.")
 	causeMetric       = describe("cinder_condition_cause", "The cause of a condition that is not True, as in status.causes; always 1.", "type", "cause")
 	serviceMetric     = describe("service_state", "The state of a service, as in status.services; always 1. The service is scheduler, volume or backup.", "service", "backend", "state")
 	capacityMetric    = describe("backend_capacity_bytes", "Size of the storage of a backend. Backends on the same storage report the same space, so do not add them up.", "backend")
@@ -58,6 +59,9 @@ func Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	}
 	if release := c.Status.InstalledRelease; release != "" {
 		send(infoMetric, 1, release)
+	}
+	if at := c.Status.LastDBBackupTime; at != nil {
+		send(dbBackupMetric, float64(at.Unix()))
 	}
 	for _, cause := range c.Status.Causes {
 		send(causeMetric, 1, cause.Condition, string(cause.Cause))

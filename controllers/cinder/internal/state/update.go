@@ -35,13 +35,14 @@ func (r *Steps) Update(ctx context.Context, p *pass.Pass) {
 	case cr.Status.InstalledRelease == "":
 	case secrets != nil && secrets.Reason == v1alpha1.ReasonTargetClusterUnavailable:
 		r.Reports.Forget(client.ObjectKeyFromObject(cr))
-		for i, s := range cr.Status.Services {
-			cr.Status.Services[i] = v1alpha1.ServiceStatus{Type: s.Type, Backend: s.Backend, State: v1alpha1.ServiceUnknown}
+		replaceState(p, v1alpha1.ServiceUnknown, v1alpha1.ReasonTargetClusterUnavailable, "the cluster of the services is unavailable; SecretsReady says why")
+	case cr.Status.Stop != nil:
+		if cr.Status.Stop.StoppedAt == nil && p.Scope != nil {
+			pass.LogUnread(ctx, r.update(ctx, p)) // the stop needs the reports
+		} else {
+			r.Reports.Forget(client.ObjectKeyFromObject(cr))
 		}
-		cr.Status.Corrections = nil
-		for _, typ := range Conditions {
-			p.SetUnknown(typ, v1alpha1.ReasonTargetClusterUnavailable, "the cluster of the services is unavailable; SecretsReady says why")
-		}
+		replaceState(p, v1alpha1.ServiceStopped, v1alpha1.ReasonStopped, "this waits for the start of the Cinder; Ready says more")
 	case p.Scope != nil:
 		pass.LogUnread(ctx, r.update(ctx, p))
 	}
@@ -52,6 +53,18 @@ func (r *Steps) Update(ctx context.Context, p *pass.Pass) {
 		for _, typ := range Conditions {
 			meta.RemoveStatusCondition(p.Conditions(), typ)
 		}
+	}
+}
+
+// replaceState removes all that came from a report.
+func replaceState(p *pass.Pass, state v1alpha1.ServiceState, reason, message string) {
+	status := &p.Cinder.Status
+	for i, s := range status.Services {
+		status.Services[i] = v1alpha1.ServiceStatus{Type: s.Type, Backend: s.Backend, State: state}
+	}
+	status.Corrections = nil
+	for _, typ := range Conditions {
+		p.SetUnknown(typ, reason, message)
 	}
 }
 
@@ -87,7 +100,7 @@ func (r *Steps) update(ctx context.Context, p *pass.Pass) error {
 	for i, s := range v.services {
 		was := cr.Status.ServiceOf(s.typ, s.backend)
 		statuses[i] = v1alpha1.ServiceStatus{Type: s.typ, Backend: s.backend, State: v.state(s), Capacity: v.capacity(s, was.Capacity)}
-		if pending && s.ready && !slices.Contains([]v1alpha1.ServiceState{"", v1alpha1.ServiceNotReady, v1alpha1.ServiceUnknown}, was.State) {
+		if pending && s.ready && !slices.Contains([]v1alpha1.ServiceState{"", v1alpha1.ServiceNotReady, v1alpha1.ServiceStopped, v1alpha1.ServiceUnknown}, was.State) {
 			statuses[i] = was
 		}
 	}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: f96a19e58a5bb6537830bc83e7caa111bb16a3759002d91bee79b96890435c13
+    cinder.c5c3.io/job-spec-hash: 00d3e48c4e56f549b726a1ee60defc8e7a64c2b6991634e1ba0be8e61acccc1c
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -20,6 +20,12 @@ spec:
       onPodConditions:
       - status: "True"
         type: DisruptionTarget
+    - action: FailJob
+      onExitCodes:
+        containerName: cinder-manage
+        operator: In
+        values:
+        - 10
   template:
     metadata:
       annotations:
@@ -42,6 +48,8 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
+        - /etc/cinder/scripts/check_schema.py
+        - Current,Older
         - cinder-manage
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf
@@ -109,6 +117,9 @@ spec:
         - mountPath: /etc/rabbitmq-ca
           name: rabbitmq-ca
           readOnly: true
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       nodeSelector:
         role: control
@@ -159,4 +170,8 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: bus-ca
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: 42c7ae81f24b265dc370fd2da4e98ba23e9004c39d3f5acefc41ea9dc879c912
+    cinder.c5c3.io/job-spec-hash: 48515607e30aae80d5acbac5c5cecde7f6f70d8311ebea5b98efb25a74e6e245
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -20,6 +20,12 @@ spec:
       onPodConditions:
       - status: "True"
         type: DisruptionTarget
+    - action: FailJob
+      onExitCodes:
+        containerName: cinder-manage
+        operator: In
+        values:
+        - 10
   template:
     metadata:
       annotations:
@@ -35,6 +41,8 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
+        - /etc/cinder/scripts/check_schema.py
+        - Current,Older
         - cinder-manage
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf
@@ -96,6 +104,9 @@ spec:
           name: state
         - mountPath: /tmp
           name: tmp
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -117,4 +128,8 @@ spec:
         name: state
       - emptyDir: {}
         name: tmp
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

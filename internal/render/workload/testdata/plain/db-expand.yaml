@@ -3,7 +3,7 @@ kind: Job
 metadata:
   annotations:
     cinder.c5c3.io/db-connection-hash: aaaa
-    cinder.c5c3.io/job-spec-hash: eb61d87fa01da6639fd2caef1c3318f3846abb92ec56044a558ef0782c736093
+    cinder.c5c3.io/job-spec-hash: 2d48fad2a0e0e61af96dcf67c73d3d4ae76f25ce78210f0ffdd7a7d20571986c
     cinder.c5c3.io/rerun-key: 2026.1-2026.2
   labels:
     app.kubernetes.io/component: job
@@ -20,6 +20,12 @@ spec:
       onPodConditions:
       - status: "True"
         type: DisruptionTarget
+    - action: FailJob
+      onExitCodes:
+        containerName: cinder-manage
+        operator: In
+        values:
+        - 10
   template:
     metadata:
       annotations:
@@ -35,6 +41,8 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
+        - /etc/cinder/scripts/check_schema.py
+        - Current,Older
         - cinder-manage
         - --config-file
         - /etc/cinder/cinder.conf.d/cinder.conf
@@ -81,6 +89,9 @@ spec:
           name: state
         - mountPath: /tmp
           name: tmp
+        - mountPath: /etc/cinder/scripts
+          name: scripts
+          readOnly: true
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -102,4 +113,8 @@ spec:
         name: state
       - emptyDir: {}
         name: tmp
+      - configMap:
+          defaultMode: 365
+          name: cinder-script-files
+        name: scripts
 status: {}

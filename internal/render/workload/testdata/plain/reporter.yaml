@@ -56,6 +56,8 @@ spec:
               name: cinder-transport-url
         - name: PYTHONPATH
           value: /etc/cinder/scripts
+        - name: REPORT_SCHEMA_ID
+          value: 6297dde744cfc63b
         - name: REPORT_PORT
           value: "8776"
         - name: REPORT_TOKEN_SHA256

@@ -1,0 +1,124 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# The backups of the database of production.yaml. Replace the address and the image, and apply this file on the target cluster.
+# docs/recover/restore-the-database.md explains it.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: cinder-db-backup
+  namespace: openstack
+spec:
+  # Choose a storage class that depends neither on this Cinder nor on the disks of the database.
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: {storage: 20Gi}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cinder-db-backup
+  namespace: openstack
+data:
+  settings: |
+    set -euo pipefail
+    cd /backups
+    database=cinder
+    login=(--host=mariadb.example.org --user="$DB_USER" --ssl-ca=/ca/ca.crt --ssl-verify-server-cert)
+  backup: |
+    source /scripts/settings
+    # The dump of an emptied database must not count as a backup.
+    mariadb "${login[@]}" --execute='SELECT 1 FROM volumes LIMIT 1' "$database" >/dev/null
+    mariadb-dump "${login[@]}" --single-transaction --no-tablespaces --add-drop-database --databases "$database" | gzip >"$JOB.part"
+    sync "$JOB.part"
+    mv "$JOB.part" "$JOB.sql.gz"
+    find . -maxdepth 1 -type f -mtime +30 '(' -name '*.sql.gz' -o -name '*.part' ')' -delete
+    ls -lt -- *.sql.gz
+  # The Job restore-NAME restores the backup of the Job NAME, and restore-latest the newest one.
+  restore: |
+    source /scripts/settings
+    ls -lt -- *.sql.gz
+    case $JOB in
+      restore-latest) file=$(ls -t -- *.sql.gz | sed -n 1p) ;;
+      restore-*) file=${JOB#restore-}.sql.gz ;;
+      *) echo "name this Job restore-latest or restore-NAME" >&2 && exit 1 ;;
+    esac
+    gzip --test "$file"
+    gzip --decompress --stdout "$file" | mariadb "${login[@]}"
+    echo "restored $file"
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: cinder-db-backup
+  namespace: openstack
+  labels:
+    cinder.openstack.c5c3.io/db-backup-for: cinder # lets that Cinder run this CronJob
+spec:
+  schedule: "30 1 * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 2
+      activeDeadlineSeconds: 3600
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          securityContext: {runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999, seccompProfile: {type: RuntimeDefault}}
+          containers:
+          - name: mariadb
+            image: registry.example.org/mariadb:11.8
+            command: [bash, /scripts/backup]
+            env:
+            - {name: JOB, valueFrom: {fieldRef: {fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"}}}
+            - {name: DB_USER, valueFrom: {secretKeyRef: {name: cinder-database, key: username}}}
+            - {name: MYSQL_PWD, valueFrom: {secretKeyRef: {name: cinder-database, key: password}}}
+            resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 512Mi}}
+            securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+            volumeMounts:
+            - {name: scripts, mountPath: /scripts}
+            - {name: backups, mountPath: /backups}
+            - {name: ca, mountPath: /ca}
+          volumes:
+          - {name: scripts, configMap: {name: cinder-db-backup}}
+          - {name: backups, persistentVolumeClaim: {claimName: cinder-db-backup}}
+          - {name: ca, secret: {secretName: company-ca}}
+---
+# This CronJob never runs by itself. It is the template for "kubectl create job".
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: cinder-db-restore
+  namespace: openstack
+spec:
+  suspend: true
+  schedule: "@yearly"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      ttlSecondsAfterFinished: 3600
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          securityContext: {runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999, seccompProfile: {type: RuntimeDefault}}
+          containers:
+          - name: mariadb
+            image: registry.example.org/mariadb:11.8
+            command: [bash, /scripts/restore]
+            env:
+            - {name: JOB, valueFrom: {fieldRef: {fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"}}}
+            - {name: DB_USER, valueFrom: {secretKeyRef: {name: cinder-database, key: username}}}
+            - {name: MYSQL_PWD, valueFrom: {secretKeyRef: {name: cinder-database, key: password}}}
+            resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 512Mi}}
+            securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+            volumeMounts:
+            - {name: scripts, mountPath: /scripts}
+            - {name: backups, mountPath: /backups}
+            - {name: ca, mountPath: /ca}
+          volumes:
+          - {name: scripts, configMap: {name: cinder-db-backup}}
+          - {name: backups, persistentVolumeClaim: {claimName: cinder-db-backup}}
+          - {name: ca, secret: {secretName: company-ca}}

@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cinder_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+)
+
+// backupCronJob creates the user's CronJob, and names it in the Cinder.
+func (f *fixture) backupCronJob(forCinder string) *batchv1.CronJob {
+	f.Helper()
+	cron := &batchv1.CronJob{
+		ObjectMeta: metav1.ObjectMeta{Name: "dump", Namespace: f.ns, Labels: map[string]string{v1alpha1.LabelDBBackupFor: forCinder}},
+		Spec: batchv1.CronJobSpec{Schedule: "@daily", JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{
+			Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
+				RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "dump", Image: "registry.example.org/mariadb"}},
+			}},
+		}}},
+	}
+	f.create(f.children, cron)
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.DBBackup = &v1alpha1.DBBackupSpec{CronJobName: cron.Name} })
+	return cron
+}
+
+// awaitBackupJob returns the name of the Job for which a migration waits.
+func (f *fixture) awaitBackupJob() string {
+	f.Helper()
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDBBackupInProgress, "Job cinder-db-backup-")
+	all := f.get().Status.DBBackups
+	return all[len(all)-1].Job
+}
+
+func TestDBBackup_HoldsTheUpgradeUntilItHasSucceeded(t *testing.T) {
+	t.Parallel()
+	places(t, func(f *fixture) {
+		const typ = v1alpha1.ConditionDatabaseReady
+		f.install()
+		cron := f.backupCronJob("another")
+		f.awaitCondition(v1alpha1.ConditionDBBackupReady, metav1.ConditionFalse, v1alpha1.ReasonCronJobUnusable)
+		f.bump()
+		f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonDBBackupFailed, "lacks the label")
+		f.absent(&batchv1.Job{}, f.get().Status.DBBackups[0].Job)
+
+		cron.Labels[v1alpha1.LabelDBBackupFor] = cinderName
+		if err := f.children.Update(f.Context(), cron); err != nil {
+			f.Fatal(err)
+		}
+		// The CronJob has no watch, and these tests do not poll.
+		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.DBBackup.MaxAge = "2d" })
+		name := f.awaitBackupJob()
+		failed := f.failJob(name, batchv1.JobReasonBackoffLimitExceeded, "the root password", time.Now())
+		if message := f.awaitCondition(typ, metav1.ConditionFalse, v1alpha1.ReasonDBBackupFailed); strings.Contains(message, "root password") {
+			f.Errorf("the condition quotes a pod of the user: %s", message)
+		}
+		f.absent(&batchv1.Job{}, "cinder-db-expand")
+
+		if err := f.children.Delete(f.Context(), failed, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
+			f.Fatal(err)
+		}
+		f.endNextJob(name)
+		f.awaitChild(&batchv1.Job{}, "cinder-db-expand")
+		f.awaitCondition(v1alpha1.ConditionDBBackupReady, metav1.ConditionTrue, v1alpha1.ReasonDBBackupRecent)
+		all := f.get().Status.DBBackups
+		if len(all) != 1 || all[0].Job != name || all[0].Release != "2026.1" || all[0].TargetRelease != "2026.2" || all[0].CompletionTime == nil {
+			f.Errorf("the backups are %+v", all)
+		}
+	})
+}
+
+func TestDBBackup_AnAbortBeforeItsEndLeavesTheSchemaAlone(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.install()
+	f.backupCronJob(cinderName)
+	f.bump()
+	name := f.awaitBackupJob()
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.OpenStackRelease, cr.Spec.Image.Tag = "2026.1", "2026.1" })
+	f.awaitReady()
+	f.awaitGone(&batchv1.Job{}, name)
+	if s := f.get().Status; len(s.DBBackups) > 0 || s.Schema.Release != "2026.1" {
+		t.Errorf("the backups are %+v, and the schema is %+v", s.DBBackups, s.Schema)
+	}
+}
+
+func TestDBBackup_RunsForAnImageThatChangesTheSchema(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.install()
+	f.backupCronJob(cinderName)
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.1-p1" })
+	f.awaitAllowed(syncJob, "Current")
+	f.refuseSchema(syncJob, v1alpha1.SchemaOlder)
+	f.endJob(f.awaitBackupJob(), true)
+	f.awaitAllowed(syncJob, "Current,Older")
+	f.endJob(syncJob, true)
+	f.awaitReady()
+}

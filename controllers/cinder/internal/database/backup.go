@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"context"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+// maxBackups is the number of entries in status.dbBackups.
+const maxBackups = 3
+
+// pendingBackup returns the backup for which a migration waits, or nil.
+func pendingBackup(cr *v1alpha1.Cinder) *v1alpha1.DBBackupStatus {
+	if all := cr.Status.DBBackups; len(all) > 0 && all[len(all)-1].CompletionTime == nil {
+		return &all[len(all)-1]
+	}
+	return nil
+}
+
+// needsBackup reports whether the image of the spec must not change the schema yet. An upgrade always has its own backup.
+func needsBackup(cr *v1alpha1.Cinder) bool {
+	all := cr.Status.DBBackups
+	return cr.Spec.DBBackup != nil && (len(all) == 0 || all[len(all)-1].TargetImage != cr.Spec.Image.Reference())
+}
+
+// requestBackup notes a backup before the migration to the image of the spec. End the pass after it, so that the record has the
+// name of the Job before that Job exists.
+func requestBackup(p *pass.Pass) {
+	cr := p.Cinder
+	cr.Status.DBBackups = append(cr.Status.DBBackups, v1alpha1.DBBackupStatus{
+		Job: render.DBBackupName(cr.Name, p.Now()), Release: cr.Status.InstalledRelease,
+		TargetRelease: cr.Spec.OpenStackRelease, TargetImage: cr.Spec.Image.Reference(),
+	})
+}
+
+// cancelBackup forgets the pending backup.
+func cancelBackup(ctx context.Context, p *pass.Pass) error {
+	status := &p.Cinder.Status
+	if err := jobs.Delete(ctx, p, pendingBackup(p.Cinder).Job); err != nil {
+		return err
+	}
+	status.DBBackups = status.DBBackups[:len(status.DBBackups)-1]
+	return nil
+}
+
+// awaitBackup runs the pending backup, and sets DatabaseReady while the migration waits for it.
+func awaitBackup(ctx context.Context, p *pass.Pass) (waits bool, _ error) {
+	cr, backup := p.Cinder, pendingBackup(p.Cinder)
+	if backup == nil {
+		return false, nil
+	}
+	if reverted := cr.Status.UpgradePhase == "" && backup.TargetImage != cr.Spec.Image.Reference(); reverted || cr.Spec.DBBackup == nil {
+		// The migration begins only when the record has this, or an abort would take the schema for unchanged.
+		p.PollAfter(p.Intervals.NextPass)
+		return true, cancelBackup(ctx, p)
+	}
+	job, problem, err := runBackup(ctx, p, backup.Job)
+	const ways = "To go on without a backup, remove spec.dbBackup. To abort, set the release and the image back"
+	switch {
+	case err != nil:
+		return true, err
+	case problem != "":
+		failBackup(p, jobs.Description{Message: problem + ". " + ways, Fault: true})
+	case job == nil:
+		setWaiting(p, v1alpha1.ReasonDBBackupInProgress, jobs.Description{Message: "the migration waits for the end of an earlier Job " + backup.Job})
+	case jobstatus.Failed(job):
+		failBackup(p, jobs.Failure(ctx, p, job).Within("Job "+job.Name+" failed (", "); fix the cause, then delete "+jobs.Handle(job)+" to retry. "+ways))
+	case !jobstatus.Succeeded(job):
+		setWaiting(p, v1alpha1.ReasonDBBackupInProgress, jobs.Progress(ctx, p, job, "backs up the database").Within("before the migration, ", ""))
+	default:
+		p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBBackupInProgress, "Job %s has backed up the database, and the migration begins", job.Name)
+		p.PollAfter(p.Intervals.NextPass)
+		return true, completeBackup(ctx, p, job)
+	}
+	return true, nil
+}
+
+// runBackup returns the Job, or says why the CronJob cannot be used.
+func runBackup(ctx context.Context, p *pass.Pass, name string) (job *batchv1.Job, problem string, err error) {
+	if job, err = jobs.Get(ctx, p, name); err != nil || jobstatus.Succeeded(job) {
+		return job, "", err
+	}
+	cron, problem, err := backupCronJob(ctx, p)
+	if err != nil || problem != "" {
+		return nil, problem, err
+	}
+	job, err = jobs.Ensure(ctx, p, workload.DBBackup(p.Cinder, name, cron))
+	return job, "", err
+}
+
+func failBackup(p *pass.Pass, why jobs.Description) {
+	why = why.Within("the migration waits for a backup of the database, and the services keep running: ", "")
+	setWaiting(p, v1alpha1.ReasonDBBackupFailed, why)
+	if p.ConditionChanged(v1alpha1.ConditionDatabaseReady) {
+		p.QueueEvent(corev1.EventTypeWarning, v1alpha1.ReasonDBBackupFailed, why.Message)
+	}
+}
+
+// completeBackup notes the end of the pending backup, and deletes the Jobs of those that leave the status.
+func completeBackup(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
+	status := &p.Cinder.Status
+	for ; len(status.DBBackups) > maxBackups; status.DBBackups = status.DBBackups[1:] {
+		if err := jobs.Delete(ctx, p, status.DBBackups[0].Job); err != nil {
+			return err
+		}
+	}
+	backup := pendingBackup(p.Cinder)
+	backup.CompletionTime = new(metav1.NewTime(jobstatus.EndTime(job)))
+	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDBBackupComplete, fmt.Sprintf(
+		"Job %s has backed up the database of release %s, before its migration to %s", job.Name, backup.Release, backup.TargetRelease))
+	return nil
+}
+
+// backupCronJob reads the CronJob of spec.dbBackup, or says why this Cinder cannot use it. It is no child, so no cache has it.
+func backupCronJob(ctx context.Context, p *pass.Pass) (cron *batchv1.CronJob, problem string, _ error) {
+	cr, cron := p.Cinder, &batchv1.CronJob{}
+	name := cr.Spec.DBBackup.CronJobName
+	switch found, err := p.GetLive(ctx, name, cron); {
+	case err != nil:
+		return nil, "", err
+	case !found:
+		return nil, fmt.Sprintf("CronJob %s/%s does not exist on %s; create it, or correct spec.dbBackup.cronJobName", cr.Namespace, name, p.Target), nil
+	case cron.Labels[v1alpha1.LabelDBBackupFor] != cr.Name:
+		return nil, fmt.Sprintf("CronJob %s/%s on %s lacks the label %s=%s; ask its owner to add it", cr.Namespace, name, p.Target, v1alpha1.LabelDBBackupFor, cr.Name), nil
+	}
+	return cron, "", nil
+}

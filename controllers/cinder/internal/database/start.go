@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package database
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/upgrade"
+)
+
+// start runs in place of the migration after a stop, and always ends the pass. It clears status.stop when a Job has found a schema
+// that the services can use. The next pass then starts them.
+func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Result, error) {
+	const typ = v1alpha1.ConditionDatabaseReady
+	cr, status := p.Cinder, &p.Cinder.Status
+	wait, next := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}, ctrl.Result{RequeueAfter: p.Intervals.NextPass}
+	switch {
+	case status.Stop.StoppedAt == nil, status.InstalledRelease == "":
+		// Nobody could restore the database, or the first migration takes it as it is.
+		status.Stop = nil
+		return next, nil
+	case verdict.Action == upgrade.Hold && !verdict.Pending():
+		reportHold(p, verdict)
+		return wait, nil
+	case p.WantedSpec().OpenStackRelease < status.InstalledRelease && verdict.Action != upgrade.GoBack:
+		// The services of the later release must not write into a database that was restored for the earlier one. ReportHold
+		// replaces this message with the cause.
+		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "the services do not start while spec.openStackRelease is before release %s", status.InstalledRelease)
+		return wait, nil
+	}
+	var accepted v1alpha1.SchemaState
+	if verdict.Action == upgrade.Sync || verdict.Action == upgrade.GoBack {
+		accepted = cr.AcceptedSchema()
+	}
+	if passed, err := checkSchema(ctx, p, startableSchemas(cr, accepted)); err != nil || !passed {
+		return wait, err
+	}
+	p.SetFalse(typ, v1alpha1.ReasonSchemaCheckInProgress, "the schema is checked, and the services start")
+	if accepted != "" {
+		if stored, err := accept(ctx, p, accepted); err != nil || !stored {
+			return next, err
+		}
+		p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseAccepted, fmt.Sprintf(
+			"the database is accepted for release %s; to compare it with the storage, run: kubectl cinder audit %s -n %s", status.InstalledRelease, cr.Name, cr.Namespace))
+	}
+	status.Stop = nil
+	return next, nil
+}
+
+// startableSchemas returns the states with which a Cinder may start.
+func startableSchemas(cr *v1alpha1.Cinder, accepted v1alpha1.SchemaState) []v1alpha1.SchemaState {
+	schema, phase := cr.Status.Schema, cr.Status.UpgradePhase
+	migratesNext := phase == v1alpha1.UpgradePhaseExpanding || phase == "" && (schema == nil || schema.Image != cr.Spec.Image.Reference())
+	states := []v1alpha1.SchemaState{v1alpha1.SchemaCurrent}
+	switch {
+	case accepted == v1alpha1.SchemaCurrent:
+	case accepted != "":
+		states = append(states, accepted)
+	case mayBeNewer(cr):
+		states = append(states, v1alpha1.SchemaNewer)
+	case migratesNext:
+		states = append(states, v1alpha1.SchemaOlder)
+	}
+	return states
+}
+
+// checkSchema runs the Job, and sets DatabaseReady until it has succeeded. A failed Job does not run again by itself: it could
+// then succeed in the middle of a restore.
+func checkSchema(ctx context.Context, p *pass.Pass, allowed []v1alpha1.SchemaState) (passed bool, _ error) {
+	stop := p.Cinder.Status.Stop.StoppedAt.UTC().Format(time.RFC3339)
+	job, err := jobs.Ensure(ctx, p, workload.DBCheck(p.Cinder, p.Facts.Facts, stop, allowed...))
+	switch {
+	case err != nil, jobstatus.Succeeded(job):
+		return err == nil, err
+	case job == nil:
+		setWaiting(p, v1alpha1.ReasonSchemaCheckInProgress, jobs.Description{Message: "the start waits for the end of an earlier check of the schema"})
+	case !jobstatus.Ended(job):
+		setWaiting(p, v1alpha1.ReasonSchemaCheckInProgress, jobs.Progress(ctx, p, job, "reads the schema").Within("before the services start, ", ""))
+	case !setWrongSchema(p, refusedSchema(ctx, p, job)):
+		setWaiting(p, v1alpha1.ReasonSchemaCheckFailed, jobs.Failure(ctx, p, job).Within("the services do not start, because Job "+job.Name+" could not read the schema (",
+			"); fix the cause, then delete "+jobs.Handle(job)))
+	}
+	return false, nil
+}
+
+// accept makes the release of the spec the installed one, and deletes the Jobs whose results describe the former database. It
+// returns true if an earlier pass has done and stored all that. Otherwise a crash could start the services of the wrong release.
+func accept(ctx context.Context, p *pass.Pass, state v1alpha1.SchemaState) (stored bool, _ error) {
+	cr, status := p.Cinder, &p.Cinder.Status
+	stored = true
+	for _, name := range append(upgradeJobs(cr.Name), render.DBSyncName(cr.Name)) {
+		job, err := jobs.Get(ctx, p, name)
+		if err == nil && job != nil {
+			stored, err = false, jobs.Delete(ctx, p, name)
+		}
+		if err != nil {
+			return false, err
+		}
+	}
+	before := releaseStateOf(status)
+	setInstalledRelease(p)
+	if state == v1alpha1.SchemaEmpty {
+		status.Schema = nil // the db-sync Job then fills the database
+	} else {
+		release := status.InstalledRelease
+		if state == v1alpha1.SchemaNewer {
+			release, _ = v1alpha1.NextRelease(release)
+		}
+		recordSchemaRelease(cr, release)
+		status.Schema.Image = cr.Spec.Image.Reference()
+	}
+	return stored && before.equal(releaseStateOf(status)), nil
+}

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package stop
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/inspect"
+	"c5c3.io/cinder-operator/internal/plugin/output"
+)
+
+// refusals are the reasons of a start that waits for the user.
+var refusals = []string{
+	v1alpha1.ReasonSchemaEmpty, v1alpha1.ReasonSchemaOlder, v1alpha1.ReasonSchemaNewer, v1alpha1.ReasonSchemaCheckFailed,
+	v1alpha1.ReasonDowngradeNotSupported, v1alpha1.ReasonImageReleaseMismatch,
+}
+
+// wait follows one Cinder after the patch.
+type wait struct {
+	*options
+	key      client.ObjectKey
+	progress *output.Progress
+	// outdated is the message of Ready until the operator has seen a new annotation, which does not change the generation.
+	outdated string
+	// shown is the message that the command has printed last.
+	shown string
+}
+
+func newWait(o *options, before, after *v1alpha1.Cinder) *wait {
+	w := &wait{options: o, key: client.ObjectKeyFromObject(after), progress: output.NewProgress(o.env.ErrOut)}
+	if before.Generation == after.Generation && before.Status.Stop != nil && before.AcceptedSchema() != after.AcceptedSchema() {
+		w.outdated = inspect.ReadyCondition(before, before.Status.Conditions).Message
+	}
+	return w
+}
+
+func (w *wait) run(ctx context.Context) error {
+	what, begun, ended := "the start", "starting", "ready"
+	if w.stopped {
+		what, begun, ended = "the stop", "stopping", "stopped"
+	}
+	if !w.Wait {
+		fmt.Fprintf(w.env.Out, "Cinder %s is %s\n", w.key, begun)
+		return nil
+	}
+	if err := w.progress.Wait(ctx, w.Timeout, what+" of Cinder "+w.key.String(), w.ask); err != nil {
+		return fmt.Errorf("Cinder %s is not %s: %w", w.key, ended, err)
+	}
+	fmt.Fprintf(w.env.Out, "Cinder %s is %s\n", w.key, ended)
+	return nil
+}
+
+// ask returns what the Cinder waits for. A stop can take hours, so a failed read is repeated.
+func (w *wait) ask(ctx context.Context) (string, error) {
+	c := &v1alpha1.Cinder{}
+	switch err := w.hub.Get(ctx, w.key, c); {
+	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
+		return "", err
+	case err != nil:
+		return inspect.Short(err), nil
+	case c.Stopped() != w.stopped:
+		return "", errors.New("another client has changed spec.stopped; if it comes from Git, change it there")
+	}
+	ready := inspect.ReadyCondition(c, c.Status.Conditions)
+	if c.Status.ObservedGeneration != c.Generation || ready.Message == w.outdated {
+		return "the operator has not seen the change; check that it runs: kubectl cinder health", nil
+	}
+	w.outdated = ""
+	switch {
+	case w.stopped && c.Status.Reason == v1alpha1.ReasonStopped, !w.stopped && inspect.Ready(c):
+		return "", nil
+	case !w.stopped && slices.Contains(refusals, c.Status.Reason):
+		return "", errors.New(ready.Message)
+	case ready.Message != w.shown && c.Status.Reason != v1alpha1.ReasonPending:
+		w.shown = ready.Message
+		w.progress.Note("%s", ready.Message)
+	}
+	return ready.Message, nil
+}
