@@ -6,7 +6,5 @@
 // The command creates a Job beside the Cinder, which runs volumes.py. The result comes back in the
 // termination message, because the account of a registration cannot read logs.
 //
-// The Job is no child of the Cinder: it has no owner labels, so neither the operator nor the search
-// for orphans sees it. An owner reference to a child removes it with the Cinder. If the command is
-// interrupted, the Job finishes the test, and Kubernetes removes it.
+// The Job is one of the package tempjob. If the command is interrupted, the Job finishes the test.
 package selftest

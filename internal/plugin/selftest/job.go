@@ -6,7 +6,6 @@ package selftest
 import (
 	_ "embed" // for the script
 	"fmt"
-	"maps"
 	"strconv"
 	"strings"
 	"time"
@@ -19,6 +18,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/tempjob"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -28,9 +28,6 @@ var script string
 
 // labelRun is on all objects of a run. Its value is the name of the Job.
 const labelRun = "cinder.c5c3.io/test-run"
-
-// keepSeconds is how long a Job stays after its end, if the command does not delete it.
-const keepSeconds int32 = 600
 
 // runTime returns the longest duration of a Job. Its steps are the start of the pod, the login, the
 // removal of old volumes, and the creation and the deletion on each backend.
@@ -42,18 +39,13 @@ func runTime(step time.Duration, backends int) time.Duration {
 // newJob renders the Job from the pod template of the purge. That template has the image, the
 // configuration, the credentials and the pod settings that the operator gives to Jobs, whichever
 // version of the operator runs.
-func (r *run) newJob(name string) *batchv1.Job {
+func (r *run) newJob() *tempjob.Job {
 	c, purge := r.s.Cinder, r.purge
 	hosts := make([]string, len(r.backends))
 	for i, backend := range r.backends {
 		hosts[i] = backend.ServiceHost() + "#" + backend.EffectiveNames().VolumeBackendName
 	}
-	labels := render.SelectorLabels(c.Name, render.ComponentJob)
-	labels[labelRun] = name
 	template := purge.Spec.JobTemplate.Spec.Template.DeepCopy()
-	for key, value := range labels {
-		metav1.SetMetaDataLabel(&template.ObjectMeta, key, value)
-	}
 	container := workload.OwnContainer(&template.Spec)
 	if len(r.types) > 0 {
 		container.Env = append(container.Env, workload.JSONVariable("TEST_VOLUME_TYPES", r.types))
@@ -68,17 +60,9 @@ func (r *run) newJob(name string) *batchv1.Job {
 		strconv.FormatFloat(r.step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),
 		"--config-file", render.SharedConf, "--config-dir", render.SecretConfigDir,
 	}
-	return &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name, Namespace: c.Namespace, Labels: labels, OwnerReferences: ownedBy("batch/v1", "CronJob", purge),
-		},
-		Spec: batchv1.JobSpec{
-			BackoffLimit:            ptr.To[int32](0),
-			ActiveDeadlineSeconds:   ptr.To(int64(runTime(r.step, r.volumes()).Seconds())),
-			TTLSecondsAfterFinished: ptr.To(keepSeconds),
-			Template:                *template,
-		},
-	}
+	job := tempjob.New(r.s, "test", labelRun, template, runTime(r.step, r.volumes()))
+	job.OwnerReferences = tempjob.OwnedBy("batch/v1", "CronJob", purge)
+	return job
 }
 
 // apiCertificate returns the name of the Secret with the certificate of the API, or an empty string.
@@ -99,12 +83,6 @@ func trust(pod *corev1.PodSpec, secret string) {
 	}})
 }
 
-// ownedBy returns a reference for the garbage collector only. A controller would treat the object as
-// its own.
-func ownedBy(apiVersion, kind string, owner metav1.Object) []metav1.OwnerReference {
-	return []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: owner.GetName(), UID: owner.GetUID()}}
-}
-
 // newPolicies renders the two NetworkPolicies that let the pod of a Job reach the API. Create them
 // only beside the policy of the Cinder: alone, they would close the API for all other clients.
 func newPolicies(c *v1alpha1.Cinder, job *batchv1.Job) []*networkingv1.NetworkPolicy {
@@ -112,12 +90,7 @@ func newPolicies(c *v1alpha1.Cinder, job *batchv1.Job) []*networkingv1.NetworkPo
 	api := metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, render.ComponentAPI)}
 	ports := []networkingv1.NetworkPolicyPort{{Port: ptr.To(intstr.FromInt32(render.APIPort))}}
 	policy := func(suffix string, spec networkingv1.NetworkPolicySpec) *networkingv1.NetworkPolicy {
-		return &networkingv1.NetworkPolicy{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: job.Name + suffix, Namespace: job.Namespace, Labels: maps.Clone(job.Labels), OwnerReferences: ownedBy("batch/v1", "Job", job),
-			},
-			Spec: *spec.DeepCopy(),
-		}
+		return &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Name: job.Name + suffix}, Spec: *spec.DeepCopy()}
 	}
 	return []*networkingv1.NetworkPolicy{
 		policy("-egress", networkingv1.NetworkPolicySpec{

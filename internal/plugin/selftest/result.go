@@ -7,11 +7,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
-	"unicode"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/internal/plugin/output"
+	"c5c3.io/cinder-operator/internal/plugin/tempjob"
 )
 
 // result is the termination message of volumes.py.
@@ -37,9 +37,7 @@ func parse(message string, backends int) (r result, ok bool) {
 // print prints a line for each backend, and returns an error unless all have passed.
 func (r *run) print(res result) error {
 	key, hide := client.ObjectKeyFromObject(r.s.Cinder), r.s.Redactor()
-	line := func(text string) string {
-		return strings.Join(strings.FieldsFunc(hide.Text(text), func(c rune) bool { return c == ' ' || !unicode.IsPrint(c) }), " ")
-	}
+	line := func(text string) string { return tempjob.Line(hide, text) }
 	if res.Error != "" {
 		return fmt.Errorf("Cinder %s fails the test: %s", key, line(res.Error))
 	}
