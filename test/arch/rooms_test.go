@@ -133,7 +133,7 @@ var rooms = []room{
 	{folder: "controllers/targetcluster", may: []string{"api/v1alpha1", "clusters", "controllers/pipeline"}, helper: true},
 
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
-	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/jobstatus", "internal/redact", "config"})},
+	{folder: "internal/plugin", may: join(api, []string{"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/jobstatus", "internal/redact", "config", "pods"})},
 
 	{folder: "cmd", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/advice", "internal/change", "internal/crdcheck", "internal/hubcache", "internal/plugin", "internal/certificates",
@@ -154,6 +154,7 @@ var rooms = []room{
 	{folder: "test/testutil", may: join(api, []string{"projection", "internal/render", "internal/redact"}), helper: true},
 	{folder: "test/e2e", may: everyRoomBelowCmd},
 	{folder: "test/e2e/plugin", may: join(everyRoomBelowCmd, []string{"internal/plugin"})},
+	{folder: "test/e2e/real", may: join(everyRoomBelowCmd, []string{"internal/plugin"})},
 	{folder: "test/fuzz", may: join(api, []string{"internal/render"})},
 	{folder: "test/bench", may: join(everyRoomBelowCmd, []string{"test/testutil"})},
 }

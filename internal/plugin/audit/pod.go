@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package audit
+
+import (
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/pods"
+)
+
+const (
+	// programDir has the Python packages in the pod.
+	programDir = "/etc/cinder-audit"
+	// annotationFile begins the annotation with a file of the program. Unlike a ConfigMap, annotations exist
+	// before the pod starts, and never outlive it.
+	annotationFile = "cinder.c5c3.io/audit."
+)
+
+// ownExports begins the names of the volumes with the NFS exports that a part reads. A service also mounts those
+// of other backends, and the pod would not start while one of them is down.
+var ownExports = map[string]string{partVolumes: "export-", partBackups: "backup-export-"}
+
+// newPod returns the pod that checks a part. It has the image, the configuration, the credentials and the nodes
+// of the service, and the other settings of Jobs. It has no access to its node, and cannot write to an export.
+func newPod(c *v1alpha1.Cinder, p *part, tokenSHA256 string, memory resource.Quantity) (*corev1.PodTemplateSpec, error) {
+	template := p.service.Spec.Template.DeepCopy()
+	pod, settings := &template.Spec, c.Spec.EffectiveJob()
+	own := workload.OwnContainer(pod)
+
+	task := p.request
+	task.MessageFile, task.Port, task.TokenSHA256 = corev1.TerminationMessagePathDefault, render.APIPort, tokenSHA256
+	container := corev1.Container{
+		Name: workload.ContainerJob, Image: own.Image, ImagePullPolicy: own.ImagePullPolicy,
+		Command: append([]string{"python3", "-m", "storage_audit"}, configArguments(own.Command)...),
+		Env: withVariables(own.Env, workload.JSONVariable("AUDIT_REQUEST", task),
+			corev1.EnvVar{Name: "PYTHONPATH", Value: programDir}, corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}),
+		EnvFrom:   own.EnvFrom,
+		Resources: withMemory(settings.Resources, memory),
+		// The pod is ready while it serves a long report.
+		ReadinessProbe: &corev1.Probe{
+			ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(render.APIPort)}}, PeriodSeconds: 2,
+		},
+		SecurityContext: &corev1.SecurityContext{
+			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true), RunAsNonRoot: new(true),
+			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
+		},
+		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
+	}
+	pod.Volumes, container.VolumeMounts = neededVolumes(pod.Volumes, own.VolumeMounts, ownExports[p.Part])
+	pod.Containers, pod.InitContainers, pod.ReadinessGates = []corev1.Container{container}, nil, nil
+	pod.RestartPolicy, pod.TerminationGracePeriodSeconds = corev1.RestartPolicyNever, new(int64(5))
+	pod.PriorityClassName = settings.PriorityClassName
+	if pod.HostNetwork {
+		pod.DNSPolicy = corev1.DNSClusterFirst
+	}
+	pod.HostNetwork, pod.HostPID = false, false
+	// The rules that keep the pods of a service apart would also keep this pod away from them.
+	pod.TopologySpreadConstraints = nil
+	if pod.Affinity != nil {
+		pod.Affinity = &corev1.Affinity{NodeAffinity: pod.Affinity.NodeAffinity}
+	}
+
+	jobs := c.Spec.EffectivePodMetadata(v1alpha1.ComponentJob)
+	template.Labels, template.Annotations = merged(template.Labels, jobs.PodLabels), merged(template.Annotations, jobs.PodAnnotations)
+	// The operator must not count the pod as one of its own.
+	delete(template.Labels, render.LabelManagedBy)
+	return template, addProgram(template)
+}
+
+func merged(base, over map[string]string) map[string]string {
+	all := map[string]string{}
+	maps.Copy(all, base)
+	maps.Copy(all, over)
+	return all
+}
+
+// configArguments returns the arguments of a service that name its configuration.
+func configArguments(command []string) (arguments []string) {
+	for i := 1; i < len(command); i++ {
+		if flag, path := command[i-1], command[i]; (flag == "--config-file" || flag == "--config-dir") && !isProgram(path) {
+			arguments = append(arguments, flag, path)
+		}
+	}
+	return arguments
+}
+
+// isProgram reports whether a path belongs to the scripts of a service, or to its commands for the node.
+func isProgram(path string) bool {
+	return strings.HasPrefix(path, render.ScriptsDir) || path == render.HostCommandsDir
+}
+
+func withVariables(env []corev1.EnvVar, added ...corev1.EnvVar) []corev1.EnvVar {
+	for _, variable := range added {
+		env = append(slices.DeleteFunc(env, func(e corev1.EnvVar) bool { return e.Name == variable.Name }), variable)
+	}
+	return env
+}
+
+func withMemory(ofJobs corev1.ResourceRequirements, limit resource.Quantity) corev1.ResourceRequirements {
+	resources := corev1.ResourceRequirements{Limits: corev1.ResourceList{}, Requests: corev1.ResourceList{}}
+	maps.Copy(resources.Limits, ofJobs.Limits)
+	maps.Copy(resources.Requests, ofJobs.Requests)
+	resources.Limits[corev1.ResourceMemory], resources.Requests[corev1.ResourceMemory] = limit, resource.MustParse("128Mi")
+	return resources
+}
+
+// neededVolumes keeps the configuration, the credentials, the temporary folders, and the exports with a prefix.
+func neededVolumes(all []corev1.Volume, mounts []corev1.VolumeMount, exports string) (volumes []corev1.Volume, kept []corev1.VolumeMount) {
+	for _, v := range all {
+		own := slices.DeleteFunc(slices.Clone(mounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
+		isExport := v.CSI != nil && v.CSI.Driver == workload.NFSDriver && exports != "" && strings.HasPrefix(v.Name, exports)
+		isFiles := v.ConfigMap != nil || v.Secret != nil || v.Projected != nil || v.DownwardAPI != nil || v.EmptyDir != nil
+		if !isExport && !isFiles || len(own) == 0 || isProgram(own[0].MountPath) {
+			continue
+		}
+		if isExport {
+			// This also keeps the kubelet from giving the files the fsGroup.
+			v.CSI.ReadOnly = new(true)
+			for i := range own {
+				own[i].ReadOnly = true
+			}
+		}
+		volumes, kept = append(volumes, v), append(kept, own...)
+	}
+	return volumes, kept
+}
+
+func addProgram(template *corev1.PodTemplateSpec) error {
+	files, err := program()
+	if err != nil {
+		return fmt.Errorf("read the program of the audit: %w", err)
+	}
+	source := &corev1.DownwardAPIVolumeSource{}
+	for _, path := range slices.Sorted(maps.Keys(files)) {
+		key := annotationFile + strings.ReplaceAll(path, "/", ".")
+		metav1.SetMetaDataAnnotation(&template.ObjectMeta, key, files[path])
+		source.Items = append(source.Items, corev1.DownwardAPIVolumeFile{
+			Path: path, FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.annotations['" + key + "']"},
+		})
+	}
+	const name = "audit-program"
+	pod := &template.Spec
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{DownwardAPI: source}})
+	pod.Containers[0].VolumeMounts = append(pod.Containers[0].VolumeMounts, corev1.VolumeMount{Name: name, MountPath: programDir, ReadOnly: true})
+	return nil
+}
+
+// program returns the files of the program by their path below programDir.
+func program() (map[string]string, error) {
+	paths, err := fs.Glob(pods.Audit, "*/*/*.py")
+	if err != nil {
+		return nil, err
+	}
+	files := map[string]string{}
+	for _, path := range paths {
+		content, err := pods.Audit.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		_, below, _ := strings.Cut(path, "/")
+		files[below] = string(content)
+	}
+	return files, nil
+}

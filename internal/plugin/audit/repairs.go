@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package audit
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+)
+
+const (
+	gib = 1 << 30
+	// luksHeader is what an encrypted volume may have in addition to its size, as HEADER in storage.py.
+	luksHeader = 16 << 20
+	// kubectl begins each command that runs in a pod.
+	kubectl = "kubectl "
+)
+
+// repairs words the facts of one part. Each method returns a message and a command, which may be empty.
+type repairs struct {
+	cinder *v1alpha1.Cinder
+	part   *part
+}
+
+func (r repairs) of(f fact) (message, next string) {
+	object := f.Kind.noun() + " " + f.ID
+	switch f.Problem {
+	case Missing:
+		return fmt.Sprintf("%s has no data: %s lacks %s; if the data is gone for good, delete the row", object, f.Location, f.Name), openstack(f, "delete", f.ID)
+	case Incomplete:
+		message = fmt.Sprintf("%s lacks %s in %s", object, f.Detail, f.Location)
+		if f.Kind == Backup {
+			return message + "; it cannot be restored, so delete it", openstack(f, "delete", f.ID)
+		}
+		return message + "; bring that file back, or restore a backup into a new volume", ""
+	case WrongSize:
+		return r.wrongSize(f)
+	case Unknown:
+		return r.unknown(f)
+	case Leaked:
+		return r.leaked(f)
+	case WrongUsage:
+		return r.wrongUsage(f)
+	case Contradiction:
+		return contradiction(f)
+	case UnknownServer:
+		return fmt.Sprintf("%s of volume %s names server %s, which Nova does not know; unless another service uses the volume, delete the attachment", object, f.Volume, f.Name),
+			attachment("delete", f.ID)
+	default:
+		return object, ""
+	}
+}
+
+func (r repairs) wrongSize(f fact) (message, next string) {
+	message = fmt.Sprintf("%s %s has %d GiB in the database, and %s in %s", f.Kind.noun(), f.ID, f.Expected, size(f.Actual), f.Location)
+	wanted := fmt.Sprint(f.Expected, "G")
+	switch {
+	case f.Kind != Volume || len(f.Paths) == 0:
+		return message + "; make a volume from it, and check the data", ""
+	case f.Actual > f.Expected*gib:
+		return message + "; extend the volume to the size of its data", openstack(f, "set", "--size", strconv.FormatInt((f.Actual-luksHeader+gib-1)/gib, 10), f.ID)
+	case r.onCeph():
+		next = r.rbd("resize", "--size", wanted, f.Paths[0])
+	default:
+		next = r.inPod("qemu-img", "resize", "-f", f.Detail, f.Paths[0], wanted)
+	}
+	return message + "; its end may be lost, so extend the data and check it", next
+}
+
+func (r repairs) unknown(f fact) (message, next string) {
+	name := f.Name
+	switch {
+	case f.Kind == Snapshot:
+		name += " of volume " + f.Volume
+	case f.Actual > 0:
+		name += " (" + size(f.Actual) + ")"
+	}
+	message = fmt.Sprintf("%s has %s %s, which no row names", f.Location, f.Kind.noun(), name)
+	switch {
+	case f.Kind == Backup:
+		return message + "; only an exported record brings it back, with \"openstack volume backup record import\"", ""
+	case f.Kind == Snapshot && r.onCeph():
+		return message + "; take it back in", openstack(f, "create", "--volume", f.Volume, "--remote-source", "source-name="+f.Name, f.Name)
+	case f.Kind == Snapshot:
+		return message + "; the NFS driver cannot take it back in, and the volume still needs its file", ""
+	case r.onCeph() && r.part.backend != nil:
+		return message + "; unless it belongs to another Cinder, take it back in", r.manage(r.part.backend, f.Name)
+	}
+	return message + "; the NFS driver cannot take it back in, so copy its data into a new volume", ""
+}
+
+func (r repairs) leaked(f fact) (message, next string) {
+	message = fmt.Sprintf("%s has %s, although %s %s is deleted; ", f.Location, f.Name, f.Kind.noun(), f.ID)
+	if len(f.Paths) == 0 || f.Kind == Snapshot && !r.onCeph() {
+		return message + "it goes with volume " + f.Volume, ""
+	}
+	if f.Kind != Backup {
+		// Cinder keeps no record of the difference.
+		message += "unless it was unmanaged, "
+	}
+	switch at := f.Paths[0]; {
+	case f.Kind == Snapshot:
+		at += "@" + f.Name
+		next = r.inPod("sh", "-c", shell(r.rbdWords("snap", "unprotect", at)...)+"; "+shell(r.rbdWords("snap", "rm", at)...))
+	case r.onCeph() && strings.Contains(at, "@"):
+		next = r.rbd("snap", "rm", at)
+	case r.onCeph():
+		return message + "move it to the trash", r.rbd("trash", "mv", at)
+	case f.Kind == Backup:
+		next = r.inPod("find", path.Dir(at), "-maxdepth", "1", "-name", path.Base(at)+"[-_]*", "-delete")
+	default:
+		next = r.inPod(append([]string{"rm"}, f.Paths...)...)
+	}
+	return message + "remove it", next
+}
+
+func (r repairs) misplaced(f fact, at place) (message, next string) {
+	message = fmt.Sprintf("volume %s is not in %s, but in %s of backend %s; do not delete it", f.ID, f.Location, at.location, at.part.Backend)
+	if at.part.backend.Spec.Type != v1alpha1.CinderBackendTypeRBD {
+		return message + ": correct host and provider_location in its row", ""
+	}
+	return message + ": unmanage it, and take it back in there", openstack(f, "delete", "--remote", f.ID) + " && " + r.manage(at.part.backend, f.Name)
+}
+
+func (r repairs) wrongUsage(f fact) (message, next string) {
+	message = fmt.Sprintf("quota %s of project %s has a usage of %d, and the real usage is %d", f.Name, f.ID, f.Actual, f.Expected)
+	if f.Detail == "reserved" {
+		message = fmt.Sprintf("quota %s of project %s has %d reserved, and no reservation", f.Name, f.ID, f.Actual)
+	}
+	if r.cinder.Status.InstalledRelease == "2025.1" {
+		return message + "; correct its row in the table quota_usages, because \"cinder-manage quota sync\" of this release saves nothing", ""
+	}
+	if f.Stale != "" {
+		message += "; the command fails until you remove the project's usages of deleted volume types, such as " + f.Stale + ", from the table quota_usages"
+	}
+	return message, r.inPod("cinder-manage", "--config-file", render.SharedConf, "--config-dir", render.SecretConfigDir, "quota", "sync", "--project-id", f.ID)
+}
+
+func contradiction(f fact) (message, next string) {
+	switch f.Detail {
+	case "no-attachment":
+		return fmt.Sprintf("volume %s counts as attached, but has no attachment; unless a server uses it, reset its state", f.ID),
+			shell("openstack", "volume", "set", "--state", "available", "--detached", f.ID)
+	case "several-servers":
+		return fmt.Sprintf("volume %s is attached to several servers without multiattach; detach it from all but one", f.ID),
+			attachment("list", "--all-projects", "--volume-id", f.ID)
+	case "attached":
+		return fmt.Sprintf("volume %s is available, although attachment %s is attached; if a server uses it, reset its state", f.Volume, f.ID),
+			shell("openstack", "volume", "set", "--state", "in-use", "--attached", f.Volume)
+	case "reserved":
+		return fmt.Sprintf("volume %s is available, although attachment %s reserves it; delete the attachment", f.Volume, f.ID), attachment("delete", f.ID)
+	}
+	return fmt.Sprintf("attachment %s belongs to the deleted volume %s; mark it as deleted in the table volume_attachment", f.ID, f.Volume), ""
+}
+
+// manage returns the command that makes a volume of an image.
+func (r repairs) manage(b *v1alpha1.CinderBackend, image string) string {
+	words := []string{"openstack", "volume", "create", "--remote-source", "source-name=" + image, "--host", b.ServiceHost() + "#" + b.EffectiveNames().VolumeBackendName}
+	// The default type may ask for another backend.
+	types := r.cinder.Spec.VolumeTypes
+	if i := slices.IndexFunc(types, func(t v1alpha1.VolumeTypeSpec) bool { return t.Backend == b.Name && t.Encryption == nil }); i >= 0 {
+		words = append(words, "--type", string(types[i].Name))
+	}
+	return shell(append(words, image)...)
+}
+
+func (r repairs) onCeph() bool { return len(r.part.report.RBDLogin) > 0 }
+
+func (r repairs) rbd(arguments ...string) string { return r.inPod(r.rbdWords(arguments...)...) }
+
+func (r repairs) rbdWords(arguments ...string) []string {
+	return slices.Concat([]string{"rbd"}, r.part.report.RBDLogin, arguments)
+}
+
+// inPod returns a command that runs in the service of the part, which has the credentials and the mounts.
+func (r repairs) inPod(command ...string) string {
+	service := r.part.service
+	container := workload.OwnContainer(&service.Spec.Template.Spec).Name
+	return kubectl + shell("exec", "-n", service.Namespace, "deployment/"+service.Name, "-c", container) + " -- " + shell(command...)
+}
+
+// openstack returns a command of OpenStack's client for the kind of a fact.
+func openstack(f fact, arguments ...string) string {
+	words := []string{"openstack", "volume"}
+	if f.Kind != Volume {
+		words = append(words, f.Kind.noun())
+	}
+	return shell(append(words, arguments...)...)
+}
+
+func attachment(arguments ...string) string {
+	return "openstack --os-volume-api-version 3.27 volume attachment " + shell(arguments...)
+}
+
+var plainWord = regexp.MustCompile(`^[\w@%+:,./-][\w@%+=:,./-]*$`)
+
+// shell returns a command line in which a shell finds exactly these words.
+func shell(words ...string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		if quoted[i] = word; !plainWord.MatchString(word) {
+			quoted[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		}
+	}
+	return strings.Join(quoted, " ")
+}

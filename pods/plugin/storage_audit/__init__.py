@@ -1,0 +1,20 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The program of `kubectl cinder audit`. It only reads.
+
+One process checks one part of a Cinder: a volume backend, the backup target, or the database alone.
+It reports facts. The plugin words them, and adds the commands.
+
+    main         configuration, wiring and the delivery of the result
+    findings     the result, and the second comparison that confirms it
+    rows         the rows of the database
+    storage      what Ceph and NFS have in common
+    ceph, nfs    read images and files
+    volumes      compares volumes and snapshots with their data
+    backups      compares backups with their data
+    quotas       compares the usage of quotas with the rows that they count
+    attachments  compares attachments with their volumes and servers
+    nova         asks for servers
+
+It does not import Cinder, which would take seconds and most of the memory.
+"""

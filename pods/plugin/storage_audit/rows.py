@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The rows of the database. They are read in pages, with statements that lock nothing."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+Query = Callable[[str, Mapping[str, object]], Sequence[Sequence[Any]]]
+
+PAGE = 5000
+# In these states a volume has all its data, and no operation changes its name or size.
+SETTLED = (
+    "available",
+    "in-use",
+    "reserved",
+    "attaching",
+    "detaching",
+    "awaiting-transfer",
+)
+# render.Replica.Host makes these names.
+REPLICA = re.compile(r"_replica[2-9](?=@)")
+
+
+class Volume(NamedTuple):
+    id: str
+    # The ID in the name of the data. It differs after some migrations.
+    name_id: str
+    status: str
+    attach_status: str
+    migration_status: str | None
+    use_quota: bool
+    multiattach: bool
+    size: int
+    host: str | None
+    cluster: str | None
+    location: str | None
+    updated_at: object
+
+    @property
+    def settled(self) -> bool:
+        """A volume without quota is the temporary copy for a backup or a migration."""
+        moves = self.migration_status not in (None, "success", "error")
+        return self.status in SETTLED and bool(self.use_quota) and not moves
+
+    def backend(self, backends: Mapping[str, str]) -> str | None:
+        """Look the volume up in the backends, by the host or the cluster of their services."""
+        host = REPLICA.sub("", (self.host or "").partition("#")[0])
+        cluster = (self.cluster or "").partition("#")[0]
+        return backends.get(host) or backends.get(cluster)
+
+
+class Snapshot(NamedTuple):
+    id: str
+    volume_id: str
+    status: str
+    size: int
+    updated_at: object
+
+
+class Backup(NamedTuple):
+    id: str
+    volume_id: str
+    status: str
+    size: int
+    driver: str | None
+    container: str | None
+    metadata: str | None
+    objects: int | None
+    updated_at: object
+
+
+class Attachment(NamedTuple):
+    id: str
+    volume_id: str
+    status: str | None
+    server: str | None
+    created_at: object
+    updated_at: object
+
+
+def read(query: Query, table: str, columns: str, deleted: int = 0) -> Iterator[Any]:
+    """Yield the ID and the columns of each row. Equal texts share their memory."""
+    sql = (
+        f"SELECT id, {columns} FROM {table} WHERE deleted = {deleted} AND id > :after "
+        f"ORDER BY id LIMIT {PAGE}"
+    )
+    after = ""
+    while True:
+        page = query(sql, {"after": after})
+        for row in page:
+            yield [sys.intern(v) if isinstance(v, str) else v for v in row]
+        if len(page) < PAGE:
+            return
+        after = page[-1][0]
+
+
+def volumes(query: Query) -> list[Volume]:
+    columns = """COALESCE(NULLIF(_name_id, ''), id), status, attach_status, migration_status,
+    use_quota, multiattach, size, host, cluster_name, provider_location, updated_at"""
+    return [Volume(*row) for row in read(query, "volumes", columns)]
+
+
+def snapshots(query: Query) -> list[Snapshot]:
+    columns = "volume_id, COALESCE(status, ''), volume_size, updated_at"
+    return [Snapshot(*row) for row in read(query, "snapshots", columns)]
+
+
+def backups(query: Query) -> list[Backup]:
+    columns = """volume_id, status, size, service, container, service_metadata,
+    object_count, updated_at"""
+    return [Backup(*row) for row in read(query, "backups", columns)]
+
+
+def attachments(query: Query) -> list[Attachment]:
+    columns = "volume_id, attach_status, instance_uuid, created_at, updated_at"
+    return [Attachment(*row) for row in read(query, "volume_attachment", columns)]
+
+
+def deleted(query: Query, table: str, column: str, ids: Collection[str]) -> set[str]:
+    """Return those IDs that a deleted row has as its own, or in a column."""
+    if not ids:
+        return set()
+    rows = read(query, table, column, deleted=1)
+    return {value for row in rows for value in row if value in ids}

@@ -1,0 +1,209 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Compares the volumes and snapshots of one backend with their data."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from . import rows
+from .ceph import DELETED
+from .findings import UNREADABLE, Finding, Only, Outcome, wanted
+from .rows import Query, Snapshot, Volume
+from .storage import Data, Store, Template, Unreadable, fits, read_all
+
+# Glance gives each image this snapshot. Its names are bare IDs, as those of a template can be.
+GLANCE_SNAPSHOT = "snap"
+
+
+@dataclass(frozen=True)
+class Backend:
+    name: str
+    # The names of all backends, by the host or the cluster of their services.
+    all: Mapping[str, str]
+    stores: Sequence[Store]
+    volume_template: str
+    snapshot_template: str
+
+
+def check(query: Query, backend: Backend, only: Only) -> Outcome:
+    return Comparison(query, backend, only).run()
+
+
+class Comparison:
+    """Reads the rows, and then the storage. Cinder creates a row before its data, and deletes it after."""
+
+    def __init__(self, query: Query, backend: Backend, only: Only) -> None:
+        self.query, self.backend, self.only = query, backend, only
+        self.snapshot_names = Template(backend.snapshot_template)
+        self.outcome = Outcome()
+        self.volumes = rows.volumes(query)
+        self.snapshots: dict[str, list[Snapshot]] = defaultdict(list)
+        for snapshot in rows.snapshots(query):
+            self.snapshots[snapshot.volume_id].append(snapshot)
+        # Backends can share a pool, so the rows of all of them count. At its end, a migration
+        # renames the copy before it changes the row.
+        self.named = {v.id: v for v in self.volumes if not v.settled}
+        self.named.update((v.name_id, v) for v in self.volumes)
+
+    def run(self) -> Outcome:
+        backend, outcome = self.backend, self.outcome
+        own = [v for v in self.volumes if v.backend(backend.all) == backend.name]
+        ready = [v for v in own if self.is_ready(v)]
+        for volume in ready:
+            if not any(store.holds(volume) for store in backend.stores):
+                reason = f"the backend has no export {volume.location}"
+                outcome.unchecked["Volume", reason] += 1
+        # The deletion of a clone removes its parent last.
+        deletes = any(v.status == "deleting" for v in own)
+        for store in backend.stores:
+            names = Template(backend.volume_template, store.suffixes)
+            strays = self.list_strays(store, names)
+            self.compare(store, names, [v for v in ready if store.holds(v)])
+            self.explain(store, names, strays, with_parents=not deletes)
+        self.mark_leaked_snapshots()
+        return outcome
+
+    def is_ready(self, volume: Volume) -> bool:
+        """Work on a snapshot changes the files of its volume."""
+        snapshots = self.snapshots.get(volume.id, ())
+        if volume.settled and all(
+            s.status == "available" or s.status.startswith("error") for s in snapshots
+        ):
+            return wanted(self.only, volume.id)
+        self.outcome.skipped.update(Volume=1, Snapshot=len(snapshots))
+        return False
+
+    def list_strays(self, store: Store, names: Template) -> dict[str, list[str]]:
+        """Return the names that belong to no row, by their ID."""
+        strays: dict[str, list[str]] = defaultdict(list)
+        elsewhere = set()
+        for name in store.names():
+            if not (uuid := names.id(name)):
+                continue
+            if not (volume := self.named.get(uuid)):
+                if wanted(self.only, uuid):
+                    strays[uuid].append(name)
+            elif volume.settled and not name.endswith(DELETED):
+                own = volume.backend(self.backend.all) == self.backend.name
+                if not (own and store.holds(volume)):
+                    elsewhere.add(volume.id)
+        if elsewhere:
+            self.outcome.elsewhere[store.location] = sorted(elsewhere)
+        return strays
+
+    def compare(self, store: Store, names: Template, volumes: list[Volume]) -> None:
+        found = read_all(lambda v: store.read(names.name(v.name_id)), volumes)
+        for volume, data in zip(volumes, found):
+            snapshots = self.snapshots.get(volume.id, [])
+            about = Finding(
+                "",
+                "Volume",
+                volume.id,
+                names.name(volume.name_id),
+                store.location,
+                version=hash((volume, *snapshots)),
+            )
+            if isinstance(data, Unreadable):
+                why = f"a read in {store.location} fails: {data.reason}"
+                failed = about._replace(problem=UNREADABLE, detail=why)
+                self.outcome.findings.append(failed)
+                continue
+            self.outcome.findings += self.of_snapshots(store, about, snapshots, data)
+            self.outcome.findings += self.of_volume(store, about, volume, data)
+
+    def of_volume(
+        self, store: Store, about: Finding, volume: Volume, data: Data | None
+    ) -> Iterator[Finding]:
+        snapshots = self.snapshots.get(volume.id, ())
+        if data and data.lacks and any(s.status != "available" for s in snapshots):
+            # The deletion of the failed snapshot repairs the files.
+            self.outcome.skipped["Volume"] += 1
+            return
+        self.outcome.compared["Volume"] += 1
+        if data is None:
+            yield about._replace(problem="Missing")
+        elif data.lacks:
+            yield about._replace(problem="Incomplete", detail=data.lacks)
+        elif not fits(data.size, volume.size, store.rounding):
+            yield about._replace(
+                problem="WrongSize",
+                paths=(data.path,),
+                detail=data.format,
+                expected=volume.size,
+                actual=data.size,
+            )
+
+    def of_snapshots(
+        self, store: Store, of: Finding, snapshots: list[Snapshot], data: Data | None
+    ) -> Iterator[Finding]:
+        stored = dict(data.snapshots) if data else {}
+        if not snapshots and not stored:
+            return
+        about = of._replace(kind="Snapshot", volume=of.id)
+        for snapshot in snapshots:
+            name = self.snapshot_names.name(snapshot.id)
+            exists, size = name in stored, stored.pop(name, None)
+            if snapshot.status != "available":
+                self.outcome.skipped["Snapshot"] += 1
+                continue
+            self.outcome.compared["Snapshot"] += 1
+            own = about._replace(id=snapshot.id, name=name)
+            if not exists:
+                yield own._replace(problem="Missing")
+            elif size is not None and not fits(size, snapshot.size, store.rounding):
+                yield own._replace(
+                    problem="WrongSize", expected=snapshot.size, actual=size
+                )
+        # Those of clones and backups have other names.
+        for name in stored:
+            if uuid := self.snapshot_names.id(name):
+                paths = (store.path(of.name),)
+                yield about._replace(problem="Unknown", id=uuid, name=name, paths=paths)
+
+    def explain(
+        self,
+        store: Store,
+        names: Template,
+        strays: dict[str, list[str]],
+        with_parents: bool,
+    ) -> None:
+        """Data is a leak only if its row is deleted. Other data is forgotten, or that of another Cinder."""
+        leaked = rows.deleted(self.query, "volumes", "_name_id", strays)
+
+        def judge(uuid: str) -> Finding | None:
+            name, files = names.name(uuid), sorted(strays[uuid])
+            about = Finding("Leaked", "Volume", uuid, name, store.location)
+            if files == [name + DELETED]:
+                if uuid not in leaked or not with_parents or store.has_clones(files[0]):
+                    return None
+                return about._replace(name=files[0], paths=(store.path(files[0]),))
+            paths = tuple(store.path(f) for f in files if not f.endswith(DELETED))
+            if uuid in leaked:
+                return about._replace(paths=paths)
+            data = store.read(name)
+            if data and name == uuid and GLANCE_SNAPSHOT in data.snapshots:
+                return None
+            size = data.size if data else 0
+            return about._replace(problem="Unknown", paths=paths, actual=size)
+
+        ids = list(strays)
+        for uuid, finding in zip(ids, read_all(judge, ids)):
+            if isinstance(finding, Unreadable):
+                why = f"a read in {store.location} fails: {finding.reason}"
+                failed = Finding(UNREADABLE, "Volume", uuid, detail=why)
+                self.outcome.findings.append(failed)
+            elif finding:
+                self.outcome.findings.append(finding)
+
+    def mark_leaked_snapshots(self) -> None:
+        findings = self.outcome.findings
+        strays = {
+            f.id for f in findings if (f.problem, f.kind) == ("Unknown", "Snapshot")
+        }
+        leaked = rows.deleted(self.query, "snapshots", "NULL", strays)
+        for index, finding in enumerate(findings):
+            if finding.id in leaked:
+                findings[index] = finding._replace(problem="Leaked")
