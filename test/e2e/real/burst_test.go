@@ -11,11 +11,11 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/limits"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/audit"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -44,18 +44,9 @@ func (f *fixture) survivesBursts(t *testing.T) {
 		atOnce(t, func(i int) error { return volumes.Delete(t.Context(), f.api, ids[i], nil).ExtractErr() })
 		f.waitBurst(t, 0)
 	}
-	// A volume service deletes the row of a volume before it changes the quota.
-	harness.Eventually(t, timeout, "an exact quota", harness.Seldom(func(ctx context.Context) error {
-		all, err := f.listVolumes(ctx, "")
-		if err != nil {
-			return err
-		}
-		quota, err := limits.Get(ctx, f.api).Extract()
-		if err == nil && quota.Absolute.TotalVolumesUsed != len(all) {
-			err = fmt.Errorf("the quota counts %d volumes, and %d exist", quota.Absolute.TotalVolumesUsed, len(all))
-		}
-		return err
-	}))
+	if skipped := f.expectCleanAudit(t).Skipped[audit.Quota]; skipped > 0 {
+		t.Errorf("%d quotas still have a reservation", skipped)
+	}
 	if c := meta.FindStatusCondition(f.status(t).Conditions, v1alpha1.ConditionDatabaseReady); c == nil || strings.Contains(c.Message, "max_connections") {
 		t.Errorf("the default Cinder does not fit a default MariaDB: %v", c)
 	}
@@ -96,7 +87,7 @@ func (f *fixture) waitBurst(t *testing.T, want int) {
 	}))
 }
 
-// listVolumes lists the volumes with a name, or all of them.
+// listVolumes lists the volumes with a name.
 func (f *fixture) listVolumes(ctx context.Context, name string) ([]volumes.Volume, error) {
 	pages, err := volumes.List(f.api, volumes.ListOpts{Name: name}).AllPages(ctx)
 	if err != nil {

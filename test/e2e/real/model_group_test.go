@@ -31,8 +31,6 @@ type group struct {
 	*modelLab
 	t     *testing.T
 	seeds []*seedRun
-	// before has the names on the storage at the start.
-	before []string
 }
 
 // withGroup starts a subtest for each seed that -run selects, gives the Cinder its setup, and prepares the seeds.
@@ -66,7 +64,6 @@ func (l *modelLab) withGroup(t *testing.T, setup modelSetup, seeds []int, run fu
 		return
 	}
 	l.use(t, setup)
-	g.before = l.storedNames(t)
 	for n := range g.seeds[0].preparation {
 		g.play(fmt.Sprint("preparation ", n+1), false, func(s *seedRun) script { return s.preparation[n] })
 	}
@@ -156,6 +153,9 @@ func (g *group) playWithFault(owner int) {
 	g.each(func(s *seedRun) { s.judge(!fault.planned) })
 	g.t.Logf("repaired after %.0f s, at rest %.0f s later; %s", repaired.Sub(struck).Seconds(), rested.Sub(repaired).Seconds(), g.count(title))
 	g.deleteWhere("deletion of errors after "+title, func(i *item) bool { return isError(i.status) })
+	if !g.fewAudits {
+		g.expectNoNewFindings(g.t)
+	}
 }
 
 // count sums up the outcomes of the rounds whose titles have a prefix.
@@ -188,9 +188,7 @@ func (g *group) finish() {
 	g.deleteWhere("deletion of copies and backups", func(i *item) bool { return i.collection == "backups" || i.isVolume() && !i.kept })
 	g.deleteWhere("deletion of snapshots", func(i *item) bool { return !i.isVolume() })
 	g.deleteWhere("deletion of the sources", func(*item) bool { return true })
-	if !g.t.Failed() {
-		g.expectNoNewNames(g.t, g.before)
-	}
+	g.expectNoNewFindings(g.t)
 }
 
 // survivesFaults runs the first rounds of seeds that belong to one group.
@@ -216,6 +214,8 @@ func (l *modelLab) compares(t *testing.T, setup modelSetup, seeds []int, correct
 				corrected[s.seed] = s.outcomes
 			}
 			g.deleteWhere("deletion of errors", func(i *item) bool { return isError(i.status) })
+			// The last deletions would hide a usage that is too low, because it stops at zero.
+			g.expectNoNewFindings(t)
 			g.finish()
 			return
 		}

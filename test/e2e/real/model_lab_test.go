@@ -21,6 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/audit"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -89,6 +90,16 @@ type modelLab struct {
 	apiURL, logs string
 	// broken stays set if a change or the repair of a fault fails.
 	broken bool
+	// fewAudits leaves one audit under load, and one at the end of a group.
+	fewAudits bool
+	// findings are those of the last audit.
+	findings []audit.Finding
+}
+
+// expectNoNewFindings runs the audit. It ignores what an earlier failure has left.
+func (l *modelLab) expectNoNewFindings(t *testing.T) {
+	t.Helper()
+	l.findings = l.expectCleanAudit(t, l.findings...).Findings
 }
 
 // newModelLab starts a Cinder that has its first setup from the beginning, which saves restarts.

@@ -136,6 +136,10 @@ func (s *seedRun) unrest() (all []string) {
 		index := slices.IndexFunc(s.items, r.is)
 		switch {
 		case r.isQuota():
+			// The audit skips such a quota.
+			if !s.uncorrected {
+				all = append(all, "the quota "+r.Name+" has a reservation")
+			}
 		case s.uncorrected:
 			// An object that an earlier round has left stuck must not delay this one.
 			if r.isPassing() && index >= 0 && s.items[index].status != r.Status {
@@ -147,10 +151,7 @@ func (s *seedRun) unrest() (all []string) {
 			all = append(all, fmt.Sprintf("%s (%s) is %s", r.Name, r.ID, r.Status))
 		}
 	}
-	if s.uncorrected {
-		return all
-	}
-	return append(all, wrongQuotas(s.rows)...)
+	return all
 }
 
 // judge ends a round. With mayFail, a request can end in an error, but all other rules hold.

@@ -55,7 +55,9 @@ func (f *fixture) followsTheModel(t *testing.T) {
 	fault := modelRun{"a fault", modelSetup{replicas: 1, cephBackups: true}, func(l *modelLab, t *testing.T, setup modelSetup) {
 		l.survivesFaults(t, setup, []int{1}, 1)
 	}}
-	f.asModelLab(t, modelSetup{replicas: 1}).runAll(t, append(stepRuns([]int{1}), fault))
+	l := f.asModelLab(t, modelSetup{replicas: 1})
+	l.fewAudits = true
+	l.runAll(t, append(stepRuns([]int{1}), fault))
 }
 
 // seedsOf reads a list such as 1-5,11 from a variable. The value none gives no seed.
@@ -146,8 +148,8 @@ func stepRuns(seeds []int) []modelRun {
 		return func(l *modelLab, t *testing.T, setup modelSetup) {
 			l.use(t, setup)
 			l.expectCorrections(t)
-			before := l.storedNames(t)
 			var all sync.WaitGroup
+			defer all.Wait()
 			// More sequences at once only take longer each.
 			slots := make(chan struct{}, runtime.GOMAXPROCS(0))
 			run := func(name string, steps func(*model)) {
@@ -163,8 +165,12 @@ func stepRuns(seeds []int) []modelRun {
 			for _, seed := range filter(seeds, func(seed int) bool { return odd == (seed%2 == 1) }) {
 				run(fmt.Sprint("seed ", seed), func(m *model) { m.walk(rand.New(rand.NewPCG(uint64(seed), 0))) })
 			}
-			if all.Wait(); !t.Failed() {
-				l.expectNoNewNames(t, before)
+			// The last sequences still run.
+			if odd || !l.fewAudits {
+				l.expectNoNewFindings(t)
+			}
+			if all.Wait(); !l.fewAudits {
+				l.expectNoNewFindings(t)
 			}
 		}
 	}

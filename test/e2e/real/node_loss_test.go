@@ -210,7 +210,7 @@ func (f *fixture) waitSQL(t *testing.T, query, want string) {
 	}))
 }
 
-// expectNoLeftovers deletes what failed rounds have left, with no reset of a state. Ceph must then have only the source.
+// expectNoLeftovers deletes what failed rounds have left, with no reset of a state. The audit must then find nothing.
 func (n *nodeLoss) expectNoLeftovers(t *testing.T) {
 	t.Helper()
 	ids := func(table string) []string {
@@ -227,8 +227,9 @@ func (n *nodeLoss) expectNoLeftovers(t *testing.T) {
 		}
 		n.delete(t, left...)
 	}
-	images := n.exec(t, "ceph-0", "sh", "-ec", "for pool in volumes backups; do rbd ls $pool; rbd trash ls $pool; done")
-	if images != n.storageName(n.source) {
-		t.Errorf("Ceph has other images than %s:\n%s", n.storageName(n.source), images)
+	n.expectCleanAudit(t)
+	// The audit does not look into the trash.
+	if trash := n.exec(t, "ceph-0", "sh", "-ec", "rbd trash ls volumes; rbd trash ls backups"); trash != "" {
+		t.Errorf("the trash of Ceph has:\n%s", trash)
 	}
 }

@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/util/uuid"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"c5c3.io/cinder-operator/internal/plugin"
+	"c5c3.io/cinder-operator/internal/plugin/audit"
+	"c5c3.io/cinder-operator/internal/plugin/cli"
+)
+
+// audit runs `kubectl cinder audit`. It does so in this process, because the tests of a small Cinder build no plugin.
+func (f *fixture) audit(t *testing.T) audit.Result {
+	t.Helper()
+	var out, errOut bytes.Buffer
+	cmd := plugin.NewCommand(cli.New(genericiooptions.IOStreams{In: &bytes.Buffer{}, Out: &out, ErrOut: &errOut}))
+	cmd.SetArgs([]string{
+		"--kubeconfig", f.lab.Hub.Kubeconfig, "audit", f.cinder.Name, "--namespace", f.cinder.Namespace, "--output", "json", "--timeout", timeout.String(),
+	})
+	if err := cmd.ExecuteContext(t.Context()); cli.ExitCode(err) == cli.ExitFailed {
+		t.Fatalf("kubectl cinder audit: %v\n%s", err, &errOut)
+	}
+	var result audit.Result
+	must(t, json.Unmarshal(out.Bytes(), &result))
+	t.Logf("the audit has %d findings; it has compared %v, and skipped %v", len(result.Findings), result.Compared, result.Skipped)
+	return result
+}
+
+// expectCleanAudit fails for a part that was not checked, and for each finding but the known ones.
+func (f *fixture) expectCleanAudit(t *testing.T, known ...audit.Finding) audit.Result {
+	t.Helper()
+	result := f.audit(t)
+	for _, finding := range result.Findings {
+		if !slices.Contains(known, finding) {
+			t.Errorf("the audit finds: %s: %s", finding.Problem, finding.Message)
+		}
+	}
+	for _, text := range result.Unchecked {
+		t.Errorf("the audit has not checked %s", text)
+	}
+	return result
+}
+
+// repairsWhatTheAuditFinds has more findings than a termination message can hold. It runs the commands for a pod.
+func (f *fixture) repairsWhatTheAuditFinds(t *testing.T) {
+	const forgotten = 100
+	for range forgotten {
+		path := filepath.Join(f.export("nfs-a"), "volume-"+string(uuid.NewUUID()))
+		must(t, os.WriteFile(path, nil, 0o644))
+		t.Cleanup(func() { os.Remove(path) })
+	}
+	onNFS, onCeph := f.createVolume(t, "nfs-a"), f.createVolume(t, "rbd-a")
+	f.delete(t, onNFS.resource, onCeph.resource)
+	must(t, os.WriteFile(filepath.Join(f.export("nfs-a"), f.storageName(onNFS)), nil, 0o644))
+	f.exec(t, "ceph-0", "rbd", "create", "--size", "1G", "volumes/"+f.storageName(onCeph))
+	f.sql(t, "UPDATE cinder.quota_usages SET in_use = in_use + 1 WHERE resource = 'volumes'")
+
+	var unknown []audit.Finding
+	problems := map[audit.Problem]int{}
+	for _, finding := range f.audit(t).Findings {
+		if problems[finding.Problem]++; finding.Problem == audit.Unknown {
+			unknown = append(unknown, finding)
+			continue
+		}
+		arguments, forKubectl := strings.CutPrefix(finding.Next, "kubectl ")
+		if !forKubectl || finding.On != f.target.Name {
+			t.Fatalf("the finding has no command for the target: %+v", finding)
+		}
+		f.kubectl(t, strings.Fields(arguments)...)
+	}
+	if problems[audit.Unknown] != forgotten || problems[audit.Leaked] != 2 || problems[audit.WrongUsage] == 0 {
+		t.Errorf("the problems are %v", problems)
+	}
+	f.expectCleanAudit(t, unknown...)
+}
