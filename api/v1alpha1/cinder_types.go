@@ -203,7 +203,8 @@ type CinderSpec struct {
 
 	// dbBackup names your CronJob that backs up the database. The operator runs it
 	// before it changes the schema, and reports the age of the last backup. By default
-	// it migrates without a backup.
+	// it migrates without a backup. The first migration of a database, as in a takeover
+	// or a move, never has one.
 	// +optional
 	DBBackup *DBBackupSpec `json:"dbBackup,omitempty"`
 

@@ -36,8 +36,8 @@ type DBBackupSpec struct {
 // migration.
 type DBBackupStatus struct {
 	// job is the name of the Job.
-	// +required
-	Job string `json:"job"`
+	// +optional
+	Job string `json:"job,omitempty"`
 
 	// release is the OpenStack release of the data in the backup.
 	// +optional
@@ -47,7 +47,8 @@ type DBBackupStatus struct {
 	// +optional
 	TargetRelease string `json:"targetRelease,omitempty"`
 
-	// targetImage is the image of that migration.
+	// targetImage is the image of that migration. It is removed when the Cinder gets
+	// another image, so that a second migration to it gets a new backup.
 	// +optional
 	TargetImage string `json:"targetImage,omitempty"`
 

@@ -17,6 +17,10 @@ type StopStatus struct {
 	// +optional
 	APIStoppedAt *metav1.Time `json:"apiStoppedAt,omitempty"`
 
+	// noReportSince is the time since which the operator cannot see the running work.
+	// +optional
+	NoReportSince *metav1.Time `json:"noReportSince,omitempty"`
+
 	// stoppedAt is the time at which all services and Jobs had ended.
 	// +optional
 	StoppedAt *metav1.Time `json:"stoppedAt,omitempty"`

@@ -2756,6 +2756,10 @@ func (in *StopStatus) DeepCopyInto(out *StopStatus) {
 		in, out := &in.APIStoppedAt, &out.APIStoppedAt
 		*out = (*in).DeepCopy()
 	}
+	if in.NoReportSince != nil {
+		in, out := &in.NoReportSince, &out.NoReportSince
+		*out = (*in).DeepCopy()
+	}
 	if in.StoppedAt != nil {
 		in, out := &in.StoppedAt, &out.StoppedAt
 		*out = (*in).DeepCopy()

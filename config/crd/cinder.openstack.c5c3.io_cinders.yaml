@@ -2464,7 +2464,8 @@ spec:
                 description: |-
                   dbBackup names your CronJob that backs up the database. The operator runs it
                   before it changes the schema, and reports the age of the last backup. By default
-                  it migrates without a backup.
+                  it migrates without a backup. The first migration of a database, as in a takeover
+                  or a move, never has one.
                 properties:
                   cronJobName:
                     description: |-
@@ -6551,14 +6552,14 @@ spec:
                         the backup.
                       type: string
                     targetImage:
-                      description: targetImage is the image of that migration.
+                      description: |-
+                        targetImage is the image of that migration. It is removed when the Cinder gets
+                        another image, so that a second migration to it gets a new backup.
                       type: string
                     targetRelease:
                       description: targetRelease is the release of the migration that
                         follows the backup.
                       type: string
-                  required:
-                  - job
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
@@ -6838,6 +6839,12 @@ spec:
                   apiStoppedAt:
                     description: apiStoppedAt is the time at which the API had no
                       pod any more.
+                    format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                    type: string
+                  noReportSince:
+                    description: noReportSince is the time since which the operator
+                      cannot see the running work.
                     format: date-time
                     pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string

@@ -27,8 +27,8 @@ data:
     login=(--host=mariadb.example.org --user="$DB_USER" --ssl-ca=/ca/ca.crt --ssl-verify-server-cert)
   backup: |
     source /scripts/settings
-    # The dump of an emptied database must not count as a backup.
-    mariadb "${login[@]}" --execute='SELECT 1 FROM volumes LIMIT 1' "$database" >/dev/null
+    # The dump of an emptied or partly restored database must not count as a backup.
+    mariadb "${login[@]}" --execute='SELECT 1 FROM workers LIMIT 1' "$database" >/dev/null
     mariadb-dump "${login[@]}" --single-transaction --no-tablespaces --add-drop-database --databases "$database" | gzip >"$JOB.part"
     sync "$JOB.part"
     mv "$JOB.part" "$JOB.sql.gz"

@@ -104,4 +104,12 @@ func TestDBBackup_RunsForAnImageThatChangesTheSchema(t *testing.T) {
 	f.awaitAllowed(syncJob, "Current,Older")
 	f.endJob(syncJob, true)
 	f.awaitReady()
+
+	// That backup does not count for a second migration to the image.
+	for _, tag := range []string{"2026.1", "2026.1-p1"} {
+		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = tag })
+		f.awaitAllowed(syncJob, "Current")
+		f.endJob(syncJob, true)
+		f.awaitReady()
+	}
 }

@@ -165,6 +165,12 @@ func TestStop_WaitsForAMigration(t *testing.T) {
 	f.endJob(job.Name, true)
 	f.rollUntilReason(v1alpha1.ReasonStopped)
 	f.absent(&batchv1.Job{}, "cinder-db-migrate")
+
+	// The services do not wait for the rest of the upgrade, which may fail.
+	f.setStopped(false)
+	f.endNextJob(checkJob)
+	f.awaitChild(&job, "cinder-db-migrate")
+	f.expectRunning("cinder cinder-scheduler cinder-backup cinder-volume-nfs-a cinder-reporter")
 }
 
 func TestStart_GoesBackOnlyWithAnAcceptedDatabase(t *testing.T) {

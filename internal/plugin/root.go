@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"c5c3.io/cinder-operator/internal/plugin/applynow"
+	"c5c3.io/cinder-operator/internal/plugin/audit"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/health"
 	"c5c3.io/cinder-operator/internal/plugin/orphans"
@@ -22,6 +23,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/rollout"
 	"c5c3.io/cinder-operator/internal/plugin/selftest"
 	"c5c3.io/cinder-operator/internal/plugin/status"
+	"c5c3.io/cinder-operator/internal/plugin/stop"
 	"c5c3.io/cinder-operator/internal/plugin/targets"
 )
 
@@ -46,7 +48,8 @@ list the objects that they could not read, and show the others.`,
 	env.AddFlags(root.PersistentFlags())
 	root.AddCommand(
 		status.NewCommand(env), health.NewCommand(env), selftest.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
-		pause.NewCommand(env), pause.NewResumeCommand(env), applynow.NewCommand(env), rollout.NewCommand(env), newVersionCommand(env),
+		pause.NewCommand(env), pause.NewResumeCommand(env), stop.NewCommand(env), stop.NewStartCommand(env),
+		applynow.NewCommand(env), rollout.NewCommand(env), audit.NewCommand(env), newVersionCommand(env),
 	)
 	return root
 }

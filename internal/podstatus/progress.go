@@ -53,9 +53,9 @@ func Observed(d *appsv1.Deployment) bool { return d.Status.ObservedGeneration >=
 func OldPods(d *appsv1.Deployment) int32 { return d.Status.Replicas - d.Status.UpdatedReplicas }
 
 // Available reports whether all desired pods of the current template are available. AvailableReplicas also counts old
-// pods, which stay available until new ones replace them.
+// pods, which stay available until new ones replace them. A stopped Deployment is not available.
 func Available(d *appsv1.Deployment) bool {
-	return d.Status.UpdatedReplicas >= desiredPods(d) && d.Status.AvailableReplicas-OldPods(d) >= desiredPods(d)
+	return desiredPods(d) > 0 && d.Status.UpdatedReplicas >= desiredPods(d) && d.Status.AvailableReplicas-OldPods(d) >= desiredPods(d)
 }
 
 func desiredPods(d *appsv1.Deployment) int32 { return ptr.Deref(d.Spec.Replicas, 1) }

@@ -16,6 +16,7 @@ import (
 var eventReasons = []*regexp.Regexp{
 	regexp.MustCompile(`(?m)^\s*[eE]vent[A-Z]\w+\s+= "([A-Z]\w+)"`),
 	regexp.MustCompile(`failed: v1alpha1\.Reason(\w+)`),
+	regexp.MustCompile(`(?:EventTypeWarning,|Schema[A-Z]\w+:) v1alpha1\.Reason((?:DBBackup|Schema)\w+)`),
 	regexp.MustCompile(`hold\(v1alpha1\.Reason(Upgrade\w+),`),
 	regexp.MustCompile(`return (?:v1alpha1\.)?Reason((?:Version|Downgrade|Upgrade)\w+), `),
 }

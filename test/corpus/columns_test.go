@@ -61,7 +61,7 @@ func TestColumnsPrintTheStatus(t *testing.T) {
 	if want := []any{"columns", "False", "DBSyncFailed", "2026.1", "https://volume.example.org/", "edge-1", true}; !slices.Equal(narrow, want) {
 		t.Errorf("kubectl get prints %q, want %q", narrow, want)
 	}
-	if want := []any{"Migrating", "Job cinder-db-sync failed"}; !slices.Equal(wide, want) {
+	if want := []any{"Migrating", nil, "Job cinder-db-sync failed"}; !slices.Equal(wide, want) {
 		t.Errorf("kubectl get -o wide adds %q, want %q", wide, want)
 	}
 }

@@ -55,7 +55,7 @@ func TestCRDs_HaveTheirNamesVersionsAndColumns(t *testing.T) {
 			{"Ready", ready("status"), false}, {"Reason", ".status.reason", false}, {"Release", ".status.installedRelease", false}, {"Endpoint", ".status.endpoint", false},
 			{"Target", ".spec.targetClusterRef.name", false}, {"Age", ".metadata.creationTimestamp", false},
 			{"Paused", ".status.paused", false},
-			{"Phase", ".status.upgradePhase", true}, {"Message", ready("message"), true},
+			{"Phase", ".status.upgradePhase", true}, {"DB-Backup", ".status.lastDBBackupTime", true}, {"Message", ready("message"), true},
 		},
 		v1alpha1.KindCinderBackend: {
 			{"Ready", ready("status"), false}, {"Type", ".spec.type", false}, {"Cinder", ".spec.cinderRef.name", false}, {"Age", ".metadata.creationTimestamp", false},

@@ -33,14 +33,14 @@ func (i jobIntent) onlyWith(allowed ...v1alpha1.SchemaState) jobIntent {
 	return i
 }
 
-// DBCheck renders the Job that succeeds if the schema has one of the allowed states. It writes nothing. stop identifies the stop
-// after which it runs.
-func DBCheck(c *v1alpha1.Cinder, f render.Facts, stop string, allowed ...v1alpha1.SchemaState) *batchv1.Job {
+// DBCheck renders the Job that succeeds if the schema has one of the allowed states. It writes nothing. Another key
+// runs it again.
+func DBCheck(c *v1alpha1.Cinder, f render.Facts, key string, allowed ...v1alpha1.SchemaState) *batchv1.Job {
 	intent := syncIntent(c, f)
 	intent.name = render.DBCheckName(c.Name)
 	// The script takes the options of the connection from the command.
 	intent.command = append([]string{"true"}, sharedConfAlone()...)
-	intent.rerun = fmt.Sprint(intent.rerun, " ", stop, " ", allowed)
+	intent.rerun = fmt.Sprint(intent.rerun, " ", key, " ", allowed)
 	return job(c, f, intent.onlyWith(allowed...))
 }
 

@@ -15,10 +15,10 @@ State = Literal["Current", "Empty", "Older", "Newer"]
 
 # The error of MySQL and MariaDB for a database that does not exist.
 NO_DATABASE = 1049
-# A dump restores the table volumes as one of the last.
+# A dump restores the table workers last, so a restore that has not ended lacks it.
 TABLES = """
 SELECT table_name FROM information_schema.tables
-WHERE table_schema = DATABASE() AND table_name IN ('alembic_version', 'volumes')"""
+WHERE table_schema = DATABASE() AND table_name IN ('alembic_version', 'workers')"""
 ASSIGNMENT = re.compile(r"^(revision|down_revision)\b.*?=(.*)$", re.MULTILINE)
 QUOTED = re.compile(r"""['"](\w+)['"]""")
 
@@ -46,7 +46,7 @@ def read(
         if any(cause.args[:1] == (NO_DATABASE,) for cause in causes):
             return "Empty"
         raise
-    if "volumes" not in tables:
+    if "workers" not in tables:
         return "Empty"
     if "alembic_version" not in tables:
         return "Older"

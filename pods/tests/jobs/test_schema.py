@@ -14,7 +14,7 @@ from reporter import schema
 from reporter.report import ReadError
 
 SCRIPTS = ScriptDirectory(str(Path(cinder.__file__).parent / "db/migrations"))
-BOTH = ["alembic_version", "volumes"]
+BOTH = ["alembic_version", "workers"]
 
 
 @pytest.mark.parametrize(
@@ -23,7 +23,7 @@ BOTH = ["alembic_version", "volumes"]
         (BOTH, SCRIPTS.get_current_head(), "Current"),
         (BOTH, SCRIPTS.get_base(), "Older"),
         (BOTH, "ffffffffffff", "Newer"),
-        (["volumes"], None, "Older"),
+        (["workers"], None, "Older"),
         (["alembic_version"], SCRIPTS.get_current_head(), "Empty"),
         ([], None, "Empty"),
     ],

@@ -70,8 +70,12 @@ func pageCommands(t *testing.T, path string) []pageCommand {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return commandsOf(string(page))
+}
+
+func commandsOf(page string) []pageCommand {
 	var commands []pageCommand
-	for _, block := range regexp.MustCompile("(?s)```console(\n.*?)```").FindAllStringSubmatch(strings.ReplaceAll(string(page), "\\\n", ""), -1) {
+	for _, block := range regexp.MustCompile("(?s)```console(\n.*?)```").FindAllStringSubmatch(strings.ReplaceAll(page, "\\\n", ""), -1) {
 		for _, command := range regexp.MustCompile(`\n *\$ `).Split(block[1], -1)[1:] {
 			text, output, _ := strings.Cut(command, "\n")
 			commands = append(commands, pageCommand{text, strings.TrimSpace(output)})

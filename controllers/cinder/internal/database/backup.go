@@ -36,6 +36,13 @@ func needsBackup(cr *v1alpha1.Cinder) bool {
 	return cr.Spec.DBBackup != nil && (len(all) == 0 || all[len(all)-1].TargetImage != cr.Spec.Image.Reference())
 }
 
+// expireBackup keeps the last backup from counting again when the Cinder has left its image, and returns to it later.
+func expireBackup(cr *v1alpha1.Cinder) {
+	if all := cr.Status.DBBackups; len(all) > 0 && cr.Status.UpgradePhase == "" && all[len(all)-1].TargetImage != cr.Spec.Image.Reference() {
+		all[len(all)-1].TargetImage = ""
+	}
+}
+
 // requestBackup notes a backup before the migration to the image of the spec. End the pass after it, so that the record has the
 // name of the Job before that Job exists.
 func requestBackup(p *pass.Pass) {
@@ -60,6 +67,7 @@ func cancelBackup(ctx context.Context, p *pass.Pass) error {
 func awaitBackup(ctx context.Context, p *pass.Pass) (waits bool, _ error) {
 	cr, backup := p.Cinder, pendingBackup(p.Cinder)
 	if backup == nil {
+		expireBackup(cr)
 		return false, nil
 	}
 	if reverted := cr.Status.UpgradePhase == "" && backup.TargetImage != cr.Spec.Image.Reference(); reverted || cr.Spec.DBBackup == nil {
@@ -102,7 +110,7 @@ func runBackup(ctx context.Context, p *pass.Pass, name string) (job *batchv1.Job
 }
 
 func failBackup(p *pass.Pass, why jobs.Description) {
-	why = why.Within("the migration waits for a backup of the database, and the services keep running: ", "")
+	why = why.Within("the migration waits for a backup of the database: ", "")
 	setWaiting(p, v1alpha1.ReasonDBBackupFailed, why)
 	if p.ConditionChanged(v1alpha1.ConditionDatabaseReady) {
 		p.QueueEvent(corev1.EventTypeWarning, v1alpha1.ReasonDBBackupFailed, why.Message)

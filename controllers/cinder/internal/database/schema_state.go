@@ -94,11 +94,14 @@ func wrongSchemaMessage(cr *v1alpha1.Cinder, state v1alpha1.SchemaState) string 
 	var found, next string
 	switch state {
 	case v1alpha1.SchemaEmpty:
-		found = "is empty, so Cinder knows no volume and no backup"
+		found = "is empty or only partly restored, so Cinder does not know its volumes"
 		next = "restore a backup, and start the Cinder. Only if you want to give up all volumes, start it with: " + upgrade.AcceptCommand(cr, state)
 	case v1alpha1.SchemaOlder:
 		found = "has an older schema than release " + release
 		next = "set spec.openStackRelease and spec.image to the release of the restored backup, and run: " + upgrade.AcceptCommand(cr, v1alpha1.SchemaCurrent)
+		if cr.Status.Change.Waits() {
+			next += fmt.Sprintf("; if the waiting change has that image, also run: kubectl cinder apply-now %s -n %s", cr.Name, cr.Namespace)
+		}
 	default:
 		found = "has a newer schema than release " + release
 		next = "restore a backup from before the upgrade, and start the Cinder. If the schema is that of the next release, you can also keep it: " + upgrade.AcceptCommand(cr, state)

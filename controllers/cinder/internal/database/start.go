@@ -6,7 +6,6 @@ package database
 import (
 	"context"
 	"fmt"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -14,6 +13,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/stop"
 	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -29,8 +29,7 @@ func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Res
 	switch {
 	case status.Stop.StoppedAt == nil, status.InstalledRelease == "":
 		// Nobody could restore the database, or the first migration takes it as it is.
-		status.Stop = nil
-		return next, nil
+		return next, endStop(ctx, p)
 	case verdict.Action == upgrade.Hold && !verdict.Pending():
 		reportHold(p, verdict)
 		return wait, nil
@@ -44,7 +43,7 @@ func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Res
 	if verdict.Action == upgrade.Sync || verdict.Action == upgrade.GoBack {
 		accepted = cr.AcceptedSchema()
 	}
-	if passed, err := checkSchema(ctx, p, startableSchemas(cr, accepted)); err != nil || !passed {
+	if passed, err := checkSchema(ctx, p, accepted); err != nil || !passed {
 		return wait, err
 	}
 	p.SetFalse(typ, v1alpha1.ReasonSchemaCheckInProgress, "the schema is checked, and the services start")
@@ -55,8 +54,17 @@ func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Res
 		p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseAccepted, fmt.Sprintf(
 			"the database is accepted for release %s; to compare it with the storage, run: kubectl cinder audit %s -n %s", status.InstalledRelease, cr.Name, cr.Namespace))
 	}
-	status.Stop = nil
-	return next, nil
+	return next, endStop(ctx, p)
+}
+
+func endStop(ctx context.Context, p *pass.Pass) error {
+	if p.Cinder.Status.UpgradePhase != "" {
+		if err := stop.Resume(ctx, p); err != nil {
+			return err
+		}
+	}
+	p.Cinder.Status.Stop = nil
+	return nil
 }
 
 // startableSchemas returns the states with which a Cinder may start.
@@ -78,9 +86,9 @@ func startableSchemas(cr *v1alpha1.Cinder, accepted v1alpha1.SchemaState) []v1al
 
 // checkSchema runs the Job, and sets DatabaseReady until it has succeeded. A failed Job does not run again by itself: it could
 // then succeed in the middle of a restore.
-func checkSchema(ctx context.Context, p *pass.Pass, allowed []v1alpha1.SchemaState) (passed bool, _ error) {
-	stop := p.Cinder.Status.Stop.StoppedAt.UTC().Format(time.RFC3339)
-	job, err := jobs.Ensure(ctx, p, workload.DBCheck(p.Cinder, p.Facts.Facts, stop, allowed...))
+func checkSchema(ctx context.Context, p *pass.Pass, accepted v1alpha1.SchemaState) (passed bool, _ error) {
+	key := p.Cinder.Status.Stop.Acceptance(accepted)
+	job, err := jobs.Ensure(ctx, p, workload.DBCheck(p.Cinder, p.Facts.Facts, key, startableSchemas(p.Cinder, accepted)...))
 	switch {
 	case err != nil, jobstatus.Succeeded(job):
 		return err == nil, err

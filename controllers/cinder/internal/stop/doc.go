@@ -8,6 +8,6 @@
 //  3. It scales the other Deployments to zero, in the order in which they need each other.
 //  4. It waits for the Jobs (jobs.go).
 //
-// The start needs no code here. The step of the database checks the schema, and the other steps then repair the Deployments and
-// the CronJobs like any drift.
+// At the start, the step of the database checks the schema, and the other steps then repair the Deployments and the CronJobs
+// like any drift. Only a start during an upgrade needs Resume.
 package stop

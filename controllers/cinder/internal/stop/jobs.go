@@ -54,9 +54,10 @@ func stopJobs(ctx context.Context, p *pass.Pass) (waitsFor string, _ error) {
 }
 
 // stopJob deletes a Job that waits for a pod, which could otherwise start during a restore. The steps create it again after the
-// start. They do not repeat the run of a CronJob, so that one stays.
+// start. The run of a CronJob stays: they do not repeat it, and the operator does not know which container of a backup works.
 func stopJob(ctx context.Context, p *pass.Pass, job *batchv1.Job) (ended bool, _ error) {
-	if jobstatus.Ended(job) || !metav1.HasAnnotation(job.ObjectMeta, render.AnnotationJobHash) {
+	ofCronJob := !metav1.HasAnnotation(job.ObjectMeta, render.AnnotationJobHash) || metav1.HasAnnotation(job.ObjectMeta, render.AnnotationCopiedFrom)
+	if jobstatus.Ended(job) || ofCronJob {
 		return jobstatus.Ended(job), nil
 	}
 	if works, err := jobs.Works(ctx, p, job); err != nil || works || jobstatus.Succeeding(job) {

@@ -47,7 +47,7 @@ func Run(ctx context.Context, p *pass.Pass, last *report.Report) error {
 		p.PollAfter(p.Intervals.PodReadDelay)
 		return nil
 	}
-	status.Stop.StoppedAt = cmp.Or(status.Stop.StoppedAt, now(p))
+	status.Stop.StoppedAt = cmp.Or(status.Stop.StoppedAt, statusTime(p.Now()))
 	setConditions(p, v1alpha1.ReasonStopped, fmt.Sprintf(
 		"this Cinder is stopped: no service and no Job runs on %s; to start it, remove spec.stopped, or run: kubectl cinder start %s -n %s",
 		p.Target, p.Cinder.Name, p.Cinder.Namespace))
@@ -55,7 +55,19 @@ func Run(ctx context.Context, p *pass.Pass, last *report.Report) error {
 	return nil
 }
 
-func now(p *pass.Pass) *metav1.Time { return new(metav1.NewTime(p.Now().Truncate(time.Second))) }
+// Resume gives one pod to each stopped Deployment, with the template that it has. An upgrade needs that, because its steps reach
+// the Deployments late, and not at all after a failure.
+func Resume(ctx context.Context, p *pass.Pass) error {
+	all, err := deployments.List(ctx, p)
+	for i := range all {
+		if !wantsPods(&all[i]) {
+			err = errors.Join(err, patch(ctx, p, &all[i], `{"replicas":1}`))
+		}
+	}
+	return err
+}
+
+func statusTime(t time.Time) *metav1.Time { return new(metav1.NewTime(t.Truncate(time.Second))) }
 
 // setConditions gives Ready its reason through SecretsReady, which is its first part.
 func setConditions(p *pass.Pass, reason, message string) {
@@ -111,9 +123,9 @@ func stopServices(ctx context.Context, p *pass.Pass, last *report.Report) (strin
 		*stop = v1alpha1.StopStatus{}
 		return waitsFor, nil
 	}
-	stop.APIStoppedAt = cmp.Or(stop.APIStoppedAt, now(p))
+	stop.APIStoppedAt = cmp.Or(stop.APIStoppedAt, statusTime(p.Now()))
 	if slices.ContainsFunc(stages[stageClients], wantsPods) {
-		if work := waitForWork(&p.Cinder.Spec, last, stop.APIStoppedAt.Time, p.Now()); work != "" {
+		if work := waitForWork(&p.Cinder.Spec, stop, last, p.Now()); work != "" {
 			return work, nil
 		}
 	}

@@ -4,6 +4,7 @@
 package stop
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -21,12 +22,16 @@ const (
 	waitWithoutReport = time.Minute
 )
 
-// waitForWork says why the services must still run, or returns an empty string. since is the end of the API. After this wait,
-// each pod still finishes its own work within its grace period.
-func waitForWork(spec *v1alpha1.CinderSpec, last *report.Report, since, now time.Time) string {
+// waitForWork says why the services must still run after the end of the API, or returns an empty string. It notes in stop since
+// when it cannot see the work. After this wait, each pod still finishes its own work within its grace period.
+func waitForWork(spec *v1alpha1.CinderSpec, stop *v1alpha1.StopStatus, last *report.Report, now time.Time) string {
+	since := stop.APIStoppedAt.Time
 	limit := ptr.Deref(spec.Maintenance, v1alpha1.MaintenanceSpec{}).WaitForIdle.Or(defaultWait)
 	if last == nil || last.Services.Error != "" || last.Work.Error != "" || !last.Work.Fresh(now) {
-		limit = min(limit, waitWithoutReport)
+		stop.NoReportSince = cmp.Or(stop.NoReportSince, statusTime(now))
+		limit = min(limit, stop.NoReportSince.Sub(since)+waitWithoutReport)
+	} else {
+		stop.NoReportSince = nil
 	}
 	why, until := change.RunningWork(last, since, now), since.Add(limit)
 	if why == "" || !spec.ReporterEnabled() || !now.Before(until) {
