@@ -15,6 +15,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
 TARGETS=(edge-1 edge-2)
 TIMEOUT=${DEMO_TIMEOUT:-240}
 LOG="${ROOT}/_output/demo-operator.log"
+PLUGIN="$(dirname "${OPERATOR}")/kubectl-cinder"
 operator=
 
 finish() {
@@ -57,8 +58,9 @@ children() {
 }
 
 present cmd/cinder-operator "operator to build"
-step "building the operator and the lab"
+step "building the operator, its kubectl plugin and the lab"
 go build -o "${OPERATOR}" "${ROOT}/cmd/cinder-operator"
+go build -o "${PLUGIN}" "${ROOT}/cmd/kubectl-cinder"
 "${LAB}" build
 
 # Somebody else's lab is neither used nor, at the end, taken down.
@@ -150,6 +152,9 @@ for target in "${TARGETS[@]}"; do
   done
 done
 
+printf '\n$ kubectl cinder status -A\n'
+"${PLUGIN}" --kubeconfig "${LAB_DIR}/kubeconfig" --context hub status -A || failures+=("the plugin finds a Cinder that is not ready")
+
 if ((${#failures[@]} > 0)); then
   printf '\nFAILED: %s' "${failures[@]}" >&2
   echo >&2
@@ -164,6 +169,7 @@ trap 'exit 0' INT TERM
 cat <<END
 
 The lab stays up until you press Ctrl-C. In another terminal:
+  KUBECONFIG=${LAB_DIR}/kubeconfig ${PLUGIN} status cinder-edge-1 -n openstack
   ${LAB} kubectl hub --dir ${LAB_DIR} -- get cinders -A
   ${LAB} kubectl edge-1 --dir ${LAB_DIR} -- get deployments -A
   ${LAB} report edge-1 --dir ${LAB_DIR} full      # within 30 seconds, the hub shows a full backend

@@ -18,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/stop"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/workloads"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
@@ -37,7 +38,7 @@ func (r *Reconciler) newSteps() *steps {
 	s.exposure = &exposure.Steps{OperatorNamespace: r.OperatorNamespace, ProbesDirectly: r.probes.Direct}
 	s.credentials = &credentials.Steps{Namespace: r.Namespace, BrokerSecrets: r.brokerSecrets, Exposure: s.exposure}
 	s.configuration = &configuration.Steps{Credentials: s.credentials, SetupOptions: r.setup.Options}
-	s.database = &database.Steps{Reconciler: r.database, LastReport: r.reports.Last}
+	s.database = &database.Steps{Reconciler: r.database, LastReport: r.reports.Last, Resume: stop.Resume}
 	s.state = &state.Steps{Reports: r.reports}
 	return s
 }

@@ -28,7 +28,7 @@ type fact struct {
 	// Volume is the volume of a snapshot, a backup or an attachment.
 	Volume string
 	// Detail is what an incomplete object lacks, the format of a file with a wrong size, or the sort of a
-	// contradiction or of a wrong usage.
+	// problem that has several.
 	Detail string
 	// Expected is the GiB of the row, and Actual the bytes of the data. For a quota, they are the real and
 	// the stored usage.
@@ -67,8 +67,16 @@ func newResult(s *inspect.Subject, parts []*part, unchecked []string) Result {
 		Namespace: s.Cinder.Namespace, Name: s.Cinder.Name, TargetCluster: s.ClusterName(),
 		Findings: []Finding{}, Compared: map[Kind]int{}, Skipped: map[Kind]int{}, Unchecked: []string{},
 	}
-	elsewhere := map[string]place{}
+	elsewhere, otherData, searched := map[string]place{}, map[string]bool{}, 0
 	for _, p := range parts {
+		if p.backend != nil && p.report.Error == "" {
+			searched++
+		}
+		for _, f := range p.report.Findings {
+			if f.Detail == otherName {
+				otherData[f.ID] = true
+			}
+		}
 		for location, ids := range p.report.Elsewhere {
 			at := place{p, tempjob.Line(hide, location)}
 			for _, id := range ids {
@@ -85,7 +93,7 @@ func newResult(s *inspect.Subject, parts []*part, unchecked []string) Result {
 		}
 		add(r.Compared, p.report.Compared)
 		add(r.Skipped, p.report.Skipped)
-		commands := repairs{cinder: s.Cinder, part: p}
+		commands := repairs{cinder: s.Cinder, part: p, unsearched: searched < len(s.Backends), otherData: otherData}
 		hasCleanLogin := !slices.ContainsFunc(p.report.RBDLogin, func(word string) bool { return tempjob.Line(hide, word) != word })
 		for _, f := range p.report.Findings {
 			usable := f.clean(hide) && hasCleanLogin

@@ -6,11 +6,13 @@ package audit
 import (
 	"bytes"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/output"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
@@ -20,6 +22,7 @@ import (
 func resultOf(t *testing.T, reports map[string]report) Result {
 	t.Helper()
 	s := sample()
+	s.Backends = slices.DeleteFunc(s.Backends, func(b v1alpha1.CinderBackend) bool { return b.Spec.Type == v1alpha1.CinderBackendTypeDriver })
 	s.Cinder.Spec.ExtraConfig = map[string]map[string]string{"vendor": {"password": "correct-horse"}}
 	parts, unchecked := plan(s)
 	for _, p := range parts {
@@ -75,6 +78,17 @@ func TestResult_HasAMessageAndARepairForEachFact(t *testing.T) {
 	var out bytes.Buffer
 	r.print(&out, cli.New(genericiooptions.IOStreams{}), output.NewPainter(&out))
 	rendertest.Golden(t, "findings.txt", out.String())
+}
+
+func TestResult_DeletesNoVolumeThatMayBeElsewhere(t *testing.T) {
+	missing := report{Findings: []fact{{Problem: Missing, Kind: Volume, ID: "a"}}}
+	for _, other := range []report{{Error: "timeout"}, {Findings: []fact{{Problem: Unknown, Kind: Volume, ID: "a", Detail: otherName}}}} {
+		for _, f := range resultOf(t, map[string]report{"backend nfs": missing, "backend ceph": other}).Findings {
+			if f.Next != "" {
+				t.Errorf("with the report %+v, got %+v", other, f)
+			}
+		}
+	}
 }
 
 func TestRepairs_HaveNoQuotaSyncWhereItSavesNothing(t *testing.T) {

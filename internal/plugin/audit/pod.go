@@ -57,7 +57,8 @@ func newPod(c *v1alpha1.Cinder, p *part, tokenSHA256 string, memory resource.Qua
 			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true), RunAsNonRoot: new(true),
 			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
 		},
-		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
+		// The log of a crash could quote a credential.
+		TerminationMessagePolicy: corev1.TerminationMessageReadFile,
 	}
 	pod.Volumes, container.VolumeMounts = neededVolumes(pod.Volumes, own.VolumeMounts, ownExports[p.Part])
 	pod.Containers, pod.InitContainers, pod.ReadinessGates = []corev1.Container{container}, nil, nil

@@ -18,8 +18,10 @@ import (
 
 const (
 	gib = 1 << 30
-	// luksHeader is what an encrypted volume may have in addition to its size, as HEADER in storage.py.
-	luksHeader = 16 << 20
+	// afterIncrements ends the advice to delete a backup.
+	afterIncrements = ", after the incremental backups that build on it"
+	// otherName is the detail of unknown data that has the ID of a volume.
+	otherName = "other-name"
 	// kubectl begins each command that runs in a pod.
 	kubectl = "kubectl "
 )
@@ -28,17 +30,21 @@ const (
 type repairs struct {
 	cinder *v1alpha1.Cinder
 	part   *part
+	// unsearched is true if a backend was not checked. It may have the data of a missing volume.
+	unsearched bool
+	// otherData has the volumes for which some backend has data under their ID, while their rows name other data.
+	otherData map[string]bool
 }
 
 func (r repairs) of(f fact) (message, next string) {
 	object := f.Kind.noun() + " " + f.ID
 	switch f.Problem {
 	case Missing:
-		return fmt.Sprintf("%s has no data: %s lacks %s; if the data is gone for good, delete the row", object, f.Location, f.Name), openstack(f, "delete", f.ID)
+		return r.missing(f)
 	case Incomplete:
 		message = fmt.Sprintf("%s lacks %s in %s", object, f.Detail, f.Location)
 		if f.Kind == Backup {
-			return message + "; it cannot be restored, so delete it", openstack(f, "delete", f.ID)
+			return message + "; it cannot be restored, so delete it" + afterIncrements, openstack(f, "delete", f.ID)
 		}
 		return message + "; bring that file back, or restore a backup into a new volume", ""
 	case WrongSize:
@@ -59,6 +65,24 @@ func (r repairs) of(f fact) (message, next string) {
 	}
 }
 
+func (r repairs) missing(f fact) (message, next string) {
+	message = fmt.Sprintf("%s %s has no data: %s lacks %s; ", f.Kind.noun(), f.ID, f.Location, f.Name)
+	next = openstack(f, "delete", f.ID)
+	switch {
+	case f.Kind == Snapshot:
+		return message + "if the data is gone for good, delete it", next
+	case f.Kind == Backup:
+		return message + "unless the backup target has changed, delete it" + afterIncrements, next
+	case r.otherData[f.ID]:
+		return message + "do not delete it, because another finding has data with its ID", ""
+	case r.unsearched:
+		return message + "do not delete it before you have searched the backends that were not checked", ""
+	case f.Detail == "attached":
+		message += "detach it from its server, and "
+	}
+	return message + "delete it, unless it has moved since the backup of the database and is an Unknown volume now", next
+}
+
 func (r repairs) wrongSize(f fact) (message, next string) {
 	message = fmt.Sprintf("%s %s has %d GiB in the database, and %s in %s", f.Kind.noun(), f.ID, f.Expected, size(f.Actual), f.Location)
 	wanted := fmt.Sprint(f.Expected, "G")
@@ -66,7 +90,7 @@ func (r repairs) wrongSize(f fact) (message, next string) {
 	case f.Kind != Volume || len(f.Paths) == 0:
 		return message + "; make a volume from it, and check the data", ""
 	case f.Actual > f.Expected*gib:
-		return message + "; extend the volume to the size of its data", openstack(f, "set", "--size", strconv.FormatInt((f.Actual-luksHeader+gib-1)/gib, 10), f.ID)
+		return message + "; extend the volume to the size of its data", openstack(f, "set", "--size", strconv.FormatInt((f.Actual+gib-1)/gib, 10), f.ID)
 	case r.onCeph():
 		next = r.rbd("resize", "--size", wanted, f.Paths[0])
 	default:
@@ -85,6 +109,8 @@ func (r repairs) unknown(f fact) (message, next string) {
 	}
 	message = fmt.Sprintf("%s has %s %s, which no row names", f.Location, f.Kind.noun(), name)
 	switch {
+	case f.Detail == otherName:
+		return message + "; if volume " + f.ID + " is Missing, this is its data: clear _name_id in its row, and correct host. Otherwise a migration has left it", ""
 	case f.Kind == Backup:
 		return message + "; only an exported record brings it back, with \"openstack volume backup record import\"", ""
 	case f.Kind == Snapshot && r.onCeph():
@@ -92,7 +118,7 @@ func (r repairs) unknown(f fact) (message, next string) {
 	case f.Kind == Snapshot:
 		return message + "; the NFS driver cannot take it back in, and the volume still needs its file", ""
 	case r.onCeph() && r.part.backend != nil:
-		return message + "; unless it belongs to another Cinder, take it back in", r.manage(r.part.backend, f.Name)
+		return message + "; unless it is encrypted or belongs to another Cinder, stop any server that uses it, and take it back in under a new name and ID", r.manage(r.part.backend, f.Name)
 	}
 	return message + "; the NFS driver cannot take it back in, so copy its data into a new volume", ""
 }

@@ -51,7 +51,7 @@ type report struct {
 	RBDLogin []string
 }
 
-// parse reads a report. After a crash, the termination message is the end of the log.
+// parse reads a report.
 func parse(text []byte) (report, error) {
 	var r report
 	if err := json.Unmarshal(text, &r); err != nil || r.Error == "" && r.Compared == nil {
@@ -63,7 +63,7 @@ func parse(text []byte) (report, error) {
 func (a *auditor) audit(ctx context.Context, c *v1alpha1.Cinder) Result {
 	key := client.ObjectKeyFromObject(c)
 	a.progress.Printf("Auditing Cinder %s", key)
-	s, err := inspect.Read(ctx, a.env, a.hub, key)
+	s, err := inspect.ReadWithoutSecrets(ctx, a.env, a.hub, key)
 	if err != nil {
 		s = &inspect.Subject{Cinder: c, Unseen: []string{inspect.Short(err)}}
 	}

@@ -56,7 +56,8 @@ type Subject struct {
 	Unseen []string
 
 	// credentials are the values of Secrets that the Redactor hides.
-	credentials []string
+	credentials  []string
+	readsSecrets bool
 }
 
 // ClusterName returns the name of the target cluster, or "" for the hub.
@@ -80,11 +81,26 @@ func (s *Subject) Owned() client.MatchingLabels {
 // Read reads a Cinder and the objects that belong to it. It returns an error only if it cannot read
 // the Cinder itself. Unseen lists all other failed reads.
 func Read(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.ObjectKey) (*Subject, error) {
+	return read(ctx, env, hub, key, true)
+}
+
+// ReadWithoutSecrets is like Read, but the credentials stay on the target. Its Redactor cannot hide them, so do not print what the
+// log of a pod may have said.
+func ReadWithoutSecrets(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.ObjectKey) (*Subject, error) {
+	return read(ctx, env, hub, key, false)
+}
+
+// ReadAgain reads the Cinder in the same way as before.
+func (s *Subject) ReadAgain(ctx context.Context, env *cli.Env, hub *cli.Cluster) (*Subject, error) {
+	return read(ctx, env, hub, client.ObjectKeyFromObject(s.Cinder), s.readsSecrets)
+}
+
+func read(ctx context.Context, env *cli.Env, hub *cli.Cluster, key client.ObjectKey, readsSecrets bool) (*Subject, error) {
 	cinder, err := ReadCinder(ctx, hub, key)
 	if err != nil {
 		return nil, err
 	}
-	s := &Subject{Cinder: cinder}
+	s := &Subject{Cinder: cinder, readsSecrets: readsSecrets}
 	s.readHub(ctx, env, hub)
 	s.readTarget(ctx, env, hub)
 	return s, nil
@@ -162,7 +178,9 @@ func (s *Subject) readTarget(ctx context.Context, env *cli.Env, hub *cli.Cluster
 	if len(s.TroubledBy(&metav1.LabelSelector{})) > 0 {
 		s.unseen("Events on "+on.String(), on.List(ctx, events, here,
 			client.MatchingFields{"involvedObject.kind": "Pod", "type": corev1.EventTypeWarning}))
-		s.readCredentials(ctx, here, owned)
+		if s.readsSecrets {
+			s.readCredentials(ctx, here, owned)
+		}
 	}
 	s.PodEvents = events.Items
 }

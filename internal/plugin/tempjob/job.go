@@ -67,9 +67,9 @@ func OwnedBy(apiVersion, kind string, owner metav1.Object) []metav1.OwnerReferen
 	return []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: owner.GetName(), UID: owner.GetUID()}}
 }
 
-// Create creates the Job.
+// Create creates the Job. An interrupt does not end the request, so the caller knows whether it must remove the Job.
 func (j *Job) Create(ctx context.Context) error {
-	return j.create(ctx, "Job", j.Job)
+	return j.create(context.WithoutCancel(ctx), "Job", j.Job)
 }
 
 // Add creates an object that is removed with the Job, and gives it the labels of the Job.
@@ -134,7 +134,7 @@ func (j *Job) Is(state func(corev1.ContainerStatus) bool) bool {
 // Explain adds the cause to the error of a Job without a result, if the cluster has one.
 func (j *Job) Explain(ctx context.Context, env *cli.Env, hub *cli.Cluster, err error) error {
 	// A new Subject has the events of the pod, and the credentials that its messages may quote.
-	s, readErr := inspect.Read(ctx, env, hub, client.ObjectKeyFromObject(j.subject.Cinder))
+	s, readErr := j.subject.ReadAgain(ctx, env, hub)
 	if readErr != nil || s.On == nil {
 		return err
 	}

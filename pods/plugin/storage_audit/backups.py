@@ -55,8 +55,11 @@ def about(backup: Backup, problem: str, name: str, location: str) -> Finding:
 
 
 def add_strays(query: Query, strays: list[Finding], outcome: Outcome) -> None:
-    """The image that all backups of a volume share has the ID of that volume."""
-    leaked = rows.deleted(query, "backups", "volume_id", {f.id for f in strays})
+    """A row without a driver is a failed import, whose data may belong to another Cinder."""
+    if not strays:
+        return
+    deleted = rows.read(query, "backups", "service", deleted=1)
+    leaked = {uuid for uuid, driver in deleted if driver}
     for stray in strays:
         problem = "Leaked" if stray.id in leaked else "Unknown"
         outcome.findings.append(stray._replace(problem=problem))

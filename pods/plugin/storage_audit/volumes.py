@@ -47,6 +47,9 @@ class Comparison:
         # renames the copy before it changes the row.
         self.named = {v.id: v for v in self.volumes if not v.settled}
         self.named.update((v.name_id, v) for v in self.volumes)
+        self.renamed = {v.id for v in self.volumes if v.id != v.name_id}
+        # The volumes with a file that can hold data, in the store that is being read.
+        self.listed: set[str] = set()
 
     def run(self) -> Outcome:
         backend, outcome = self.backend, self.outcome
@@ -79,7 +82,7 @@ class Comparison:
     def list_strays(self, store: Store, names: Template) -> dict[str, list[str]]:
         """Return the names that belong to no row, by their ID."""
         strays: dict[str, list[str]] = defaultdict(list)
-        elsewhere = set()
+        elsewhere, self.listed = set(), set()
         for name in store.names():
             if not (uuid := names.id(name)):
                 continue
@@ -90,6 +93,8 @@ class Comparison:
                 own = volume.backend(self.backend.all) == self.backend.name
                 if not (own and store.holds(volume)):
                     elsewhere.add(volume.id)
+                elif not name.endswith(".info"):
+                    self.listed.add(volume.id)
         if elsewhere:
             self.outcome.elsewhere[store.location] = sorted(elsewhere)
         return strays
@@ -123,8 +128,12 @@ class Comparison:
             self.outcome.skipped["Volume"] += 1
             return
         self.outcome.compared["Volume"] += 1
-        if data is None:
-            yield about._replace(problem="Missing")
+        if data is None and volume.id in self.listed:
+            # Only that file says which overlay is active.
+            yield about._replace(problem="Incomplete", detail=about.name + ".info")
+        elif data is None:
+            attached = "attached" if volume.attach_status == "attached" else ""
+            yield about._replace(problem="Missing", detail=attached)
         elif data.lacks:
             yield about._replace(problem="Incomplete", detail=data.lacks)
         elif not fits(data.size, volume.size, store.rounding):
@@ -181,6 +190,9 @@ class Comparison:
                     return None
                 return about._replace(name=files[0], paths=(store.path(files[0]),))
             paths = tuple(store.path(f) for f in files if not f.endswith(DELETED))
+            # A migration after the backup of the database can give a volume its first name again.
+            if uuid in self.renamed:
+                return about._replace(problem="Unknown", detail="other-name")
             if uuid in leaked:
                 return about._replace(paths=paths)
             data = store.read(name)

@@ -101,8 +101,15 @@ class TestCeph(unittest.TestCase):
         leaked, image, _ = self.backup()
         self.pool.add(image)
         leaked.destroy()
+        not_imported, image, _ = self.backup()
+        self.pool.add(image)
+        change(not_imported, service=None).destroy()
+        self.pool.add(f"volume-{(other := row()).id}.backup.base")
+        backup_row(other, service=backups.CEPH).destroy()
         assert found(run(backups.check_ceph, self.pool)) == sorted(
             [
+                ("Unknown", "Backup", not_imported.id),
+                ("Unknown", "Backup", other.id),
                 ("Missing", "Backup", gone.id),
                 ("Missing", "Backup", increment.id),
                 ("Unknown", "Backup", new),

@@ -106,6 +106,8 @@ class TestNFS(DriverCase):
         overlay = self.export.path(f"{volume.name}.{snapshot.id}")
         self.driver._execute("qemu-img", "rebase", "-u", "-b", "", overlay)
         assert not self.audit().findings
+        os.remove(self.export.path(volume.name + ".info"))
+        assert ("Incomplete", "Volume", volume.id) in found(self.audit())
 
     def test_work_in_progress_is_skipped(self):
         for fields in (
@@ -171,6 +173,15 @@ class TestCeph(unittest.TestCase):
         self.pool.add(image, 1, "snap")
         self.pool.add(forgotten)
         assert found(self.audit("%s")) == [("Unknown", "Volume", forgotten)]
+
+    def test_data_with_the_id_of_a_volume_is_never_a_leak(self):
+        volume = row(_name_id=str(uuid.uuid4()), migration_status="success")
+        row(_name_id=volume.id).destroy()
+        self.pool.add("volume-" + volume.id)
+        assert found(self.audit()) == [
+            ("Missing", "Volume", volume.id),
+            ("Unknown", "Volume", volume.id),
+        ]
 
     def test_snapshots(self):
         volume = row()

@@ -31,6 +31,8 @@ type Steps struct {
 	*Reconciler
 	// LastReport returns the last report of a Cinder, or nil.
 	LastReport func(*v1alpha1.Cinder) *report.Report
+	// Resume starts the stopped Deployments as they are.
+	Resume func(context.Context, *pass.Pass) error
 
 	// sharedDatabase names the other Cinders that use the same database.
 	sharedDatabase string
@@ -68,7 +70,7 @@ func (s *Steps) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	}
 	verdict := upgrade.Of(p.Cinder, p.Backends)
 	if p.Cinder.Status.Stop != nil && verdict.Action != upgrade.Abort {
-		return start(ctx, p, verdict)
+		return s.start(ctx, p, verdict)
 	}
 	if !ready {
 		return ctrl.Result{}, nil

@@ -13,7 +13,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/stop"
 	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -22,14 +21,14 @@ import (
 
 // start runs in place of the migration after a stop, and always ends the pass. It clears status.stop when a Job has found a schema
 // that the services can use. The next pass then starts them.
-func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Result, error) {
+func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Result, error) {
 	const typ = v1alpha1.ConditionDatabaseReady
 	cr, status := p.Cinder, &p.Cinder.Status
 	wait, next := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}, ctrl.Result{RequeueAfter: p.Intervals.NextPass}
 	switch {
 	case status.Stop.StoppedAt == nil, status.InstalledRelease == "":
 		// Nobody could restore the database, or the first migration takes it as it is.
-		return next, endStop(ctx, p)
+		return next, s.endStop(ctx, p)
 	case verdict.Action == upgrade.Hold && !verdict.Pending():
 		reportHold(p, verdict)
 		return wait, nil
@@ -54,12 +53,12 @@ func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Res
 		p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseAccepted, fmt.Sprintf(
 			"the database is accepted for release %s; to compare it with the storage, run: kubectl cinder audit %s -n %s", status.InstalledRelease, cr.Name, cr.Namespace))
 	}
-	return next, endStop(ctx, p)
+	return next, s.endStop(ctx, p)
 }
 
-func endStop(ctx context.Context, p *pass.Pass) error {
+func (s *Steps) endStop(ctx context.Context, p *pass.Pass) error {
 	if p.Cinder.Status.UpgradePhase != "" {
-		if err := stop.Resume(ctx, p); err != nil {
+		if err := s.Resume(ctx, p); err != nil {
 			return err
 		}
 	}
