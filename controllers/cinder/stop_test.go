@@ -171,6 +171,8 @@ func TestStop_WaitsForAMigration(t *testing.T) {
 	f.endNextJob(checkJob)
 	f.awaitChild(&job, "cinder-db-migrate")
 	f.expectRunning("cinder cinder-scheduler cinder-backup cinder-volume-nfs-a cinder-reporter")
+	f.setRollout("cinder-scheduler", 1)
+	f.awaitCondition(v1alpha1.ConditionSchedulerReady, metav1.ConditionTrue, v1alpha1.ReasonSchedulerReady)
 }
 
 func TestStart_GoesBackOnlyWithAnAcceptedDatabase(t *testing.T) {

@@ -43,7 +43,7 @@ also works while a Cinder is stopped. Temporary Jobs on the cluster of the Cinde
 The exit code is:
 
   0  everything was checked, and there is no finding
-  1  the audit could not start, or was interrupted
+  1  the audit could not start for a Cinder, or was interrupted
   2  there are findings
   3  there is no finding, but a part was not checked, such as another driver`,
 		Example: `  kubectl cinder audit cinder -n openstack

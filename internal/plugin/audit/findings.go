@@ -66,6 +66,7 @@ func newResult(s *inspect.Subject, parts []*part, unchecked []string) Result {
 	r := Result{
 		Namespace: s.Cinder.Namespace, Name: s.Cinder.Name, TargetCluster: s.ClusterName(),
 		Findings: []Finding{}, Compared: map[Kind]int{}, Skipped: map[Kind]int{}, Unchecked: []string{},
+		notStarted: len(parts) == 0,
 	}
 	elsewhere, otherData, searched := map[string]place{}, map[string]bool{}, 0
 	for _, p := range parts {

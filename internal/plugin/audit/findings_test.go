@@ -123,7 +123,9 @@ func TestShell_KeepsEachWord(t *testing.T) {
 
 func TestExitCode_AFindingCountsMoreThanAnUncheckedPart(t *testing.T) {
 	clean, unchecked, found := Result{}, Result{Unchecked: []string{"backups"}}, Result{Findings: []Finding{{}}}
-	for want, results := range map[int][]Result{cli.ExitOK: {clean}, ExitUnchecked: {unchecked, clean}, ExitFindings: {unchecked, found, unchecked}} {
+	for want, results := range map[int][]Result{
+		cli.ExitOK: {clean}, cli.ExitFailed: {{notStarted: true}, unchecked}, ExitUnchecked: {unchecked, clean}, ExitFindings: {unchecked, found, unchecked},
+	} {
 		if got := exitCode(results); got != want {
 			t.Errorf("got %d for %+v, want %d", got, results, want)
 		}

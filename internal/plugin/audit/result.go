@@ -32,6 +32,9 @@ type Result struct {
 	Skipped map[Kind]int `json:"skipped"`
 	// Unchecked says what the audit could not check, and why.
 	Unchecked []string `json:"unchecked"`
+
+	// notStarted is true if no Job could run for the Cinder.
+	notStarted bool
 }
 
 // Finding is a difference between the database and the storage, or within the database.
@@ -97,7 +100,9 @@ func exitCode(results []Result) int {
 		if len(results[i].Findings) > 0 {
 			return ExitFindings
 		}
-		if len(results[i].Unchecked) > 0 {
+		if results[i].notStarted {
+			code = cli.ExitFailed
+		} else if len(results[i].Unchecked) > 0 && code == cli.ExitOK {
 			code = ExitUnchecked
 		}
 	}

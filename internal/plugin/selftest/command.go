@@ -79,6 +79,9 @@ func prepare(ctx context.Context, env *cli.Env, name string) (*run, error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.Cinder.Stopped() {
+		return nil, fmt.Errorf("Cinder %s is stopped; first run: kubectl cinder start %s -n %s", key, name, namespace)
+	}
 	r := &run{env: env, hub: hub, s: s, progress: output.NewProgress(env.ErrOut)}
 	for i := range s.Backends {
 		if b := &s.Backends[i]; b.DeletionTimestamp.IsZero() {

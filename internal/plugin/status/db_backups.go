@@ -20,6 +20,8 @@ func (t *treeBuilder) dbBackups(root *output.Node) {
 	parent := root.Add(output.Plain, "Backups of the database")
 	if last := c.Status.LastDBBackupTime; last != nil {
 		parent.Add(dbBackupCell(t.env, c).Style, "the last one is %s old", t.env.Age(*last))
+	} else {
+		parent.Add(output.Plain, "no run of the CronJob is known to have succeeded")
 	}
 	for _, b := range c.Status.DBBackups {
 		if b.CompletionTime != nil {

@@ -23,6 +23,7 @@ type summary struct {
 	TargetCluster    string                       `json:"targetCluster,omitempty"`
 	Ready            bool                         `json:"ready"`
 	Paused           bool                         `json:"paused"`
+	Stopped          bool                         `json:"stopped,omitempty"`
 	Release          string                       `json:"release,omitempty"`
 	TargetRelease    string                       `json:"targetRelease,omitempty"`
 	UpgradePhase     v1alpha1.UpgradePhase        `json:"upgradePhase,omitempty"`
@@ -66,6 +67,7 @@ func summarize(c *v1alpha1.Cinder) summary {
 	}
 	return summary{
 		Namespace: c.Namespace, Name: c.Name, TargetCluster: inspect.ClusterName(c), Ready: inspect.Ready(c), Paused: inspect.PauseConfirmed(c),
+		Stopped: c.Stopped() && c.Status.Reason == v1alpha1.ReasonStopped,
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
 		Cause: (*causeSummary)(inspect.CauseOf(c)), Services: c.Status.Services, Corrections: c.Status.Corrections, Problems: problems,
 		Change: changes[inspect.SpecChange], PreviousChange: changes[inspect.PreviousChange], OperatorUpdate: changes[inspect.OperatorUpdate],

@@ -44,8 +44,10 @@ func NewStartCommand(env *cli.Env) *cobra.Command {
 		Long: `Start a stopped Cinder. The operator first reads the schema of the database. If it is empty,
 or belongs to another release, no service starts, and the command says what to do.
 
-After a restore, add --accept-database. The release in the spec then counts as installed,
-also if it is an earlier one. With --accept-database=Newer, the schema may be that of the next
+After a restore, add --accept-database. If the spec has an earlier release, that one then
+counts as installed. A later one gets an ordinary upgrade after the start.
+
+With --accept-database=Newer, the schema may be that of the next
 release. With --accept-database=Empty, the operator fills an empty database, and Cinder
 forgets all its volumes and backups.`,
 		Example: `  kubectl cinder start cinder -n openstack

@@ -76,7 +76,12 @@ func (w *wait) ask(ctx context.Context) (string, error) {
 	}
 	w.outdated = ""
 	switch {
-	case w.stopped && c.Status.Reason == v1alpha1.ReasonStopped, !w.stopped && inspect.Ready(c):
+	case w.stopped && c.Status.Reason == v1alpha1.ReasonStopped:
+		return "", nil
+	case !w.stopped && inspect.Ready(c):
+		if c.Status.Change.Waits() {
+			w.progress.Note("A change follows the start. See: kubectl cinder status %s -n %s", c.Name, c.Namespace)
+		}
 		return "", nil
 	case !w.stopped && slices.Contains(refusals, c.Status.Reason):
 		return "", errors.New(ready.Message)

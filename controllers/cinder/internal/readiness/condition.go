@@ -52,7 +52,10 @@ func WaitForPods(p *pass.Pass) ctrl.Result {
 // Observer returns the observer of the condition. find says what is missing. A condition that stays True keeps the message of
 // its step, which may have notes.
 func (c Condition) Observer(find func(context.Context, *Children) (missing string, err error)) Observer {
-	return Observer{c.Type, []string{c.Ready, c.Waiting}, func(ctx context.Context, children *Children) error {
+	return Observer{c.Type, []string{c.Ready, c.Waiting, v1alpha1.ReasonStopping, v1alpha1.ReasonStopped}, func(ctx context.Context, children *Children) error {
+		if children.Cinder.Status.Stop != nil {
+			return nil
+		}
 		missing, err := find(ctx, children)
 		if err == nil && (missing != "" || !meta.IsStatusConditionTrue(*children.Conditions(), c.Type)) {
 			c.set(children.Pass, missing, "")
