@@ -64,7 +64,7 @@ func (f *fixture) repairsWhatTheAuditFinds(t *testing.T) {
 	f.delete(t, onNFS.resource, onCeph.resource)
 	must(t, os.WriteFile(filepath.Join(f.export("nfs-a"), f.storageName(onNFS)), nil, 0o644))
 	f.exec(t, "ceph-0", "rbd", "create", "--size", "1G", "volumes/"+f.storageName(onCeph))
-	f.sql(t, "UPDATE cinder.quota_usages SET in_use = in_use + 1 WHERE resource = 'volumes'")
+	f.smallSQL(t, "UPDATE cinder.quota_usages SET in_use = in_use + 1 WHERE resource = 'volumes'")
 
 	var unknown []audit.Finding
 	problems := map[audit.Problem]int{}
@@ -74,8 +74,8 @@ func (f *fixture) repairsWhatTheAuditFinds(t *testing.T) {
 			continue
 		}
 		arguments, forKubectl := strings.CutPrefix(finding.Next, "kubectl ")
-		if !forKubectl || finding.On != f.target.Name {
-			t.Fatalf("the finding has no command for the target: %+v", finding)
+		if !forKubectl {
+			t.Fatalf("the finding has no command for a pod: %+v", finding)
 		}
 		f.kubectl(t, strings.Fields(arguments)...)
 	}

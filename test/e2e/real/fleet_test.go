@@ -30,7 +30,6 @@ func TestFleet(t *testing.T) {
 	f.run(t, "Keystone with a private CA", func(t *testing.T) { f.validatesTokensAtTheEndpoint(t, front) })
 	f.run(t, "access rules", f.followsAccessRules)
 	f.run(t, "bursts", f.survivesBursts)
-	f.run(t, "the audit", f.repairsWhatTheAuditFinds)
 	f.run(t, "a wrong password", f.keepsThePodsWithAWrongPassword)
 	f.run(t, "a wrong CA bundle", f.keepsThePodsWithAWrongBundle)
 	f.run(t, "a silent Keystone", func(t *testing.T) { f.keepsThePodsWhileKeystoneIsSilent(t, front) })

@@ -50,8 +50,6 @@ func TestModel(t *testing.T) {
 
 // followsTheModel is the part of TestModel that runs for each change.
 func (f *fixture) followsTheModel(t *testing.T) {
-	t.Helper()
-	f.addModelBackends(t)
 	fault := modelRun{"a fault", modelSetup{replicas: 1, cephBackups: true}, func(l *modelLab, t *testing.T, setup modelSetup) {
 		l.survivesFaults(t, setup, []int{1}, 1)
 	}}

@@ -33,11 +33,14 @@ func TestSmallCinder_RestoresABackup(t *testing.T) {
 	f.expectSince(t, time.Now(), namedWithin, healthy...)
 	f.expectService(t, smallBackend, v1alpha1.ServiceUp)
 	f.restoreAndDelete(t, f.restartsAfterABackup(t, operator, full))
+	f.delete(t, full.resource)
 	t.Run("a second Cinder leaves the database alone", f.refusesASecondCinder)
 	f.addSnapshotBackend(t)
 	t.Run("snapshots on NFS, in a second zone", f.keepsDataWithSnapshots)
 	t.Run("a backup without Nova", f.endsABackupWithoutNova)
+	f.addModelBackends(t)
 	t.Run("the model", f.followsTheModel)
+	t.Run("the audit", f.repairsWhatTheAuditFinds)
 }
 
 // The backends of the small Cinder, as Deploy of the harness names them.
