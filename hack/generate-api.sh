@@ -20,8 +20,8 @@ cd "$root"
 "$CONTROLLER_GEN" crd paths=./api/v1alpha1 output:crd:dir="$out/config/crd"
 
 # A client-side kubectl apply keeps a copy of the manifest in an annotation of at most 256 KiB. Each service repeats the
-# types for scheduling and rollouts, whose descriptions would fill most of that. This function removes the descriptions of
-# the fields inside these types. The fields that have such a type keep their own description.
+# types for scheduling, resources and rollouts, whose descriptions would fill most of that. This function removes the
+# descriptions of the fields inside these types. The fields that have such a type keep their own description.
 without_scheduling_descriptions() {
   awk '
     { depth = match($0, /[^ ]/) }
@@ -29,7 +29,7 @@ without_scheduling_descriptions() {
     { description = 0 }
     depth && depth <= field { field = 0 }
     field && depth > field + 2 && /^ *description: / { description = depth; next }
-    !field && /^ *(affinity|rollingUpdate|tolerations|topologySpreadConstraints):$/ { field = depth }
+    !field && /^ *(affinity|resources|rollingUpdate|tolerations|topologySpreadConstraints):$/ { field = depth }
     { print }' "$1"
 }
 

@@ -70,6 +70,8 @@ func (s *Server) start() error {
 	s.ControlPlaneStopTimeout = serverTimeout
 	s.CRDInstallOptions.MaxTime = serverTimeout
 	s.Scheme = Scheme
+	// The default has 254 addresses, and the Services of a test stay after its end.
+	s.ControlPlane.GetAPIServer().Configure().Set("service-cluster-ip-range", "10.0.0.0/16")
 	config, err := s.Start()
 	if err != nil {
 		return fmt.Errorf("start an API server from KUBEBUILDER_ASSETS=%q (run the tests with make suite): %w", os.Getenv("KUBEBUILDER_ASSETS"), err)
