@@ -27,8 +27,8 @@ type fact struct {
 	Paths []string
 	// Volume is the volume of a snapshot, a backup or an attachment.
 	Volume string
-	// Detail is what an incomplete object lacks, the format of a file with a wrong size, or the sort of a
-	// problem that has several.
+	// Detail depends on the problem. For Incomplete it is what the object lacks, and for WrongSize the format of the file.
+	// For other problems it is a keyword that selects the message.
 	Detail string
 	// Expected is the GiB of the row, and Actual the bytes of the data. For a quota, they are the real and
 	// the stored usage.

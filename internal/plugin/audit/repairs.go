@@ -129,7 +129,7 @@ func (r repairs) leaked(f fact) (message, next string) {
 		return message + "it goes with volume " + f.Volume, ""
 	}
 	if f.Kind != Backup {
-		// Cinder keeps no record of the difference.
+		// The row of an unmanaged volume or snapshot looks like that of a deleted one.
 		message += "unless it was unmanaged, "
 	}
 	switch at := f.Paths[0]; {

@@ -29,7 +29,8 @@ type wait struct {
 	*options
 	key      client.ObjectKey
 	progress *output.Progress
-	// outdated is the message of Ready until the operator has seen a new annotation, which does not change the generation.
+	// outdated is the message of Ready from before the patch. A new annotation does not change the generation, so only a new
+	// message shows that the operator has seen it.
 	outdated string
 	// shown is the message that the command has printed last.
 	shown string

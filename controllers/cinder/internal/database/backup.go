@@ -71,7 +71,8 @@ func awaitBackup(ctx context.Context, p *pass.Pass) (waits bool, _ error) {
 		return false, nil
 	}
 	if reverted := cr.Status.UpgradePhase == "" && backup.TargetImage != cr.Spec.Image.Reference(); reverted || cr.Spec.DBBackup == nil {
-		// The migration begins only when the record has this, or an abort would take the schema for unchanged.
+		// End the pass, so that the operator stores the cancellation before it migrates. An abort that still finds a pending backup
+		// concludes that the schema is unchanged.
 		p.PollAfter(p.Intervals.NextPass)
 		return true, cancelBackup(ctx, p)
 	}

@@ -27,7 +27,8 @@ func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict
 	wait, next := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}, ctrl.Result{RequeueAfter: p.Intervals.NextPass}
 	switch {
 	case status.Stop.StoppedAt == nil, status.InstalledRelease == "":
-		// Nobody could restore the database, or the first migration takes it as it is.
+		// The schema needs no check. Either the stop never ended, so the services have used the database all the time, or the
+		// Cinder is not installed yet, so the db-sync Job will create the schema.
 		return next, s.endStop(ctx, p)
 	case verdict.Action == upgrade.Hold && !verdict.Pending():
 		reportHold(p, verdict)

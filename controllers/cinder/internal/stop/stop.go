@@ -77,7 +77,7 @@ func setConditions(p *pass.Pass, reason, message string) {
 		v1alpha1.ConditionSchedulerReady, v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionBackupServiceReady,
 		v1alpha1.ConditionDeploymentReady, v1alpha1.ConditionCinderAPIReady, v1alpha1.ConditionDBPurgeReady,
 	} {
-		// On a rebuilt hub, a condition without a result says that the backends may not have arrived.
+		// Leave a condition that has no result yet. On a rebuilt hub, it tells the steps that backends may still be missing.
 		if p.HadResult(typ) && !p.HadReason(typ, v1alpha1.ReasonBackupNotConfigured) {
 			p.SetFalse(typ, reason, "this waits for the start of the Cinder; Ready says more")
 		}
