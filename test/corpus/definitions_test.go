@@ -126,9 +126,9 @@ func TestEveryFieldIsExplained(t *testing.T) {
 	}
 }
 
-// schedulingFields have types of Kubernetes. To keep the CRD small, the fields inside them have no
+// repeatedFields have types of Kubernetes. To keep the CRD small, the fields inside them have no
 // descriptions.
-var schedulingFields = []string{"affinity", "rollingUpdate", "tolerations", "topologySpreadConstraints"}
+var repeatedFields = []string{"affinity", "resources", "rollingUpdate", "tolerations", "topologySpreadConstraints"}
 
 // explained fails the test for each field without a description, which kubectl explain prints. The
 // API server describes the metadata.
@@ -139,7 +139,7 @@ func explained(t *testing.T, schema *apiextensionsv1.JSONSchemaProps, path strin
 		if property.Description == "" && at != "metadata" {
 			t.Errorf("%s has no description", at)
 		}
-		if !slices.Contains(schedulingFields, name) {
+		if !slices.Contains(repeatedFields, name) {
 			explained(t, &property, at)
 		}
 	}
