@@ -161,22 +161,34 @@ func (r *reconciler) reconcile(ctx context.Context, key types.NamespacedName) (b
 	if n, err := r.CountCinders(ctx, key.Name); err == nil {
 		wanted.Status.Cinders = int32(min(n, 1<<30))
 	}
+	if !exists {
+		return true, describeError("create", wanted, r.Client.Create(ctx, wanted))
+	}
+	return true, r.update(ctx, existing, wanted)
+}
 
-	// Each pass writes once. The event of a write starts the next pass, which writes the status.
-	write, what := func() error { return nil }, ""
-	switch {
-	case !exists:
-		write, what = func() error { return r.Client.Create(ctx, wanted) }, "create"
-	case !equality.Semantic.DeepEqual(existing.OwnerReferences, wanted.OwnerReferences):
-		write, what = func() error { return r.Client.Update(ctx, wanted) }, "update"
-	case !equality.Semantic.DeepEqual(existing.Status, wanted.Status), existing.DecodeErrors.InStatus():
-		write, what = func() error { return r.Client.Status().Update(ctx, wanted) }, "update the status of"
-	case !maps.Equal(existing.Labels, wanted.Labels), !maps.Equal(existing.Annotations, wanted.Annotations):
-		// The labels come last: they never become equal if an admission policy changes one.
-		write, what = func() error { return r.Client.Update(ctx, wanted) }, "update the labels of"
+// update changes the TargetCluster once. The event of that change starts the next pass.
+func (r *reconciler) update(ctx context.Context, existing, wanted *v1alpha1.TargetCluster) error {
+	if !equality.Semantic.DeepEqual(existing.OwnerReferences, wanted.OwnerReferences) {
+		return describeError("update", wanted, r.Client.Update(ctx, wanted))
 	}
-	if err := write(); err != nil {
-		return true, fmt.Errorf("%s TargetCluster %s: %w", what, key.Name, err)
+	if !equality.Semantic.DeepEqual(existing.Status, wanted.Status) || existing.DecodeErrors.InStatus() {
+		// An older CRD drops new fields. The write then changes nothing, and no event follows.
+		written := wanted.DeepCopy()
+		if err := r.Client.Status().Update(ctx, written); err != nil || written.ResourceVersion != existing.ResourceVersion {
+			return describeError("update the status of", wanted, err)
+		}
 	}
-	return true, nil
+	// The labels come last: they never become equal if an admission policy changes one.
+	if !maps.Equal(existing.Labels, wanted.Labels) || !maps.Equal(existing.Annotations, wanted.Annotations) {
+		return describeError("update the labels of", wanted, r.Client.Update(ctx, wanted))
+	}
+	return nil
+}
+
+func describeError(verb string, tc *v1alpha1.TargetCluster, err error) error {
+	if err != nil {
+		return fmt.Errorf("%s TargetCluster %s: %w", verb, tc.Name, err)
+	}
+	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -273,4 +274,35 @@ func TestStored_WaitsForTheCache(t *testing.T) {
 	if got := stored(ctx, "absent"); got != nil || ctx.Err() != nil {
 		t.Errorf("a TargetCluster that does not exist is %v (%v)", got, ctx.Err())
 	}
+}
+
+// Helm does not update CRDs, so the API server may drop a field of the status.
+func TestTargetCluster_GetsItsLabelsWithAnOlderCRD(t *testing.T) {
+	const path = "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/"
+	rename := func(from, to string) {
+		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "targetclusters." + v1alpha1.GroupName}}
+		patch := `[{"op":"move","from":"` + path + from + `","path":"` + path + to + `"}]`
+		if err := api.Patch(context.WithoutCancel(t.Context()), crd, client.RawPatch(types.JSONPatchType, []byte(patch))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	rename("cinders", "unused")
+	t.Cleanup(func() { rename("unused", "cinders") })
+	startOperator(t)
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "older", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}}
+	if err := api.Create(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	await(t, secret.Name, func(tc *v1alpha1.TargetCluster, _ error) bool {
+		return len(tc.Status.Conditions) > 0 && tc.Status.Cinders == 0
+	})
+	secret.Labels["stage"] = "canary"
+	if err := api.Update(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	await(t, secret.Name, func(tc *v1alpha1.TargetCluster, _ error) bool { return tc.Labels["stage"] == "canary" })
+	if err := api.Delete(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	await(t, secret.Name, gone)
 }
