@@ -157,7 +157,12 @@ func (c *Cluster) startServing(ctx context.Context) error {
 	if err := dropCutEvent(c.opts.Dir.AuditLog(c.opts.Name)); err != nil {
 		return err
 	}
-	server, err := c.startProgram(programAPIServer, c.opts.Binaries.Path(programAPIServer), c.apiServerArgs(), c.apiServerEnv()...)
+	args, err := c.extraAPIServerArgs()
+	if err != nil {
+		return err
+	}
+	args = append(args, c.apiServerArgs()...)
+	server, err := c.startProgram(programAPIServer, c.opts.Binaries.Path(programAPIServer), args, c.apiServerEnv()...)
 	if err != nil {
 		return err
 	}

@@ -84,6 +84,16 @@ func (c *Cluster) apiServerEnv() []string {
 	return []string{fmt.Sprintf("GOGC=%d", c.opts.GCPercent)}
 }
 
+// extraAPIServerArgs returns the flags that the user has added. They must come first, because the first
+// --service-account-issuer signs the tokens.
+func (c *Cluster) extraAPIServerArgs() ([]string, error) {
+	content, err := os.ReadFile(c.file("apiserver.flags"))
+	if err != nil && !os.IsNotExist(err) {
+		return nil, fmt.Errorf("read the added flags of %s: %w", c.opts.Name, err)
+	}
+	return strings.FieldsFunc(string(content), func(r rune) bool { return r == '\n' }), nil
+}
+
 func (c *Cluster) apiServerArgs() []string {
 	args := []string{
 		"--etcd-servers=" + c.opts.EtcdURL,
