@@ -75,6 +75,9 @@ const (
 // AllNamespaces is the entry of Registration.AllowedNamespaces that allows every namespace.
 const AllNamespaces = registration.AllNamespaces
 
+// HubTokenLifetime is how long a token of RequestHubToken is valid.
+const HubTokenLifetime = registration.HubTokenLifetime
+
 // ErrNotKnownYet says that the state of a cluster is not known yet. The caller must keep the last
 // status and ask again.
 var ErrNotKnownYet = errors.New("the state of the cluster is not known yet")
@@ -107,4 +110,20 @@ func SplitList(value string) []string { return registration.SplitList(value) }
 // not call any cluster. Exactly one of the results is nil.
 func ParseRegistrationSecret(secret *corev1.Secret, opts ParseOptions) (*Registration, *Refusal) {
 	return registration.ParseSecret(secret, opts)
+}
+
+// ParseClusterAPIKubeconfig is ParseRegistrationSecret for the kubeconfig of a Cluster of Cluster API.
+func ParseClusterAPIKubeconfig(name string, kubeconfig []byte, with v1alpha1.Authentication, opts ParseOptions) (*Registration, *Refusal) {
+	return registration.ParseClusterAPI(name, kubeconfig, with, opts)
+}
+
+// ParseAuthentication reads a value in any letter case. An empty value stays empty. The text of the
+// error follows the name of the field.
+func ParseAuthentication(value string) (v1alpha1.Authentication, error) {
+	return registration.ParseAuthentication(value)
+}
+
+// RequestHubToken asks the hub for a token with the Audience of a Registration.
+func RequestHubToken(ctx context.Context, hub client.Client, clustersNamespace, audience string) (string, error) {
+	return registration.RequestHubToken(ctx, hub, clustersNamespace, audience)
 }

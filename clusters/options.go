@@ -18,9 +18,11 @@ const DefaultClustersNamespace = "c5c3-clusters"
 
 // The operator needs these permissions in the namespace of the registrations. A registration is a
 // Secret, or a Cluster if the hub serves Cluster API. The operator records events on both.
+// It requests hub tokens for one ServiceAccount there.
 //
 // +kubebuilder:rbac:roleName=cinder-operator-registrations,groups="",resources=events,verbs=create;patch
 // +kubebuilder:rbac:roleName=cinder-operator-registrations,groups="",resources=secrets,verbs=get;list;watch
+// +kubebuilder:rbac:roleName=cinder-operator-registrations,groups="",resources=serviceaccounts/token,resourceNames=cinder-operator-hub,verbs=create
 // +kubebuilder:rbac:roleName=cinder-operator-registrations,groups=cluster.x-k8s.io,resources=clusters,verbs=list;watch
 
 // The UID of the kube-system namespace identifies the hub. If children live on the hub, the role

@@ -82,7 +82,7 @@ func New(opts Options) (r *Registry, err error) {
 		opts: opts, events: &broadcaster{changed: workqueue.NewTyped[string]()}, turns: make(chan struct{}, connectingAtOnce),
 		accessors: map[string]*remote.Accessor{}, ended: map[string]chan struct{}{}, unread: sets.New[string](),
 	}
-	r.connections = remote.Options{Config: opts.Config, Events: r.events}
+	r.connections = remote.Options{Config: opts.Config, Events: r.events, Hub: opts.Hub.GetClient(), ClustersNamespace: opts.ClustersNamespace}
 	if opts.NamespacesInUse != nil {
 		r.connections.NamespacesInUse = r.namespacesInUse
 	}

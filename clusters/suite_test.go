@@ -55,6 +55,8 @@ func setUp(suite *testenv.Suite) error {
 	}
 	suite.Cleanup(func() error { return os.RemoveAll(folder) })
 	hub, target := testenv.Hub(), &testenv.Server{}
+	// The address of the keys for hub tokens must be the one on which the hub listens.
+	hub.ControlPlane.GetAPIServer().Configure().Set("external-hostname", "127.0.0.1")
 	targetEnvironment = &target.Environment
 	if err := errors.Join(auditWatches(targetEnvironment, folder), shareToken(folder, &hub.Environment, targetEnvironment)); err != nil {
 		return err

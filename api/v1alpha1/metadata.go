@@ -95,6 +95,9 @@ const (
 	// AnnotationAPIServerCIDRs carries, on a Cluster of Cluster API, what the key apiServerCIDRs carries in a Secret.
 	AnnotationAPIServerCIDRs = "cinder.openstack.c5c3.io/api-server-cidrs"
 
+	// AnnotationAuthentication chooses the Authentication for a Cluster of Cluster API. Defaults to Kubeconfig.
+	AnnotationAuthentication = "cinder.openstack.c5c3.io/authentication"
+
 	// RegistrationKeyKubeconfig is the key of a registration Secret that holds the kubeconfig.
 	RegistrationKeyKubeconfig = "kubeconfig"
 

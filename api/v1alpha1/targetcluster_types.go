@@ -18,6 +18,29 @@ const (
 	TargetClusterSourceClusterAPI TargetClusterSource = "ClusterAPI"
 )
 
+// Authentication is the way in which the operator authenticates to a target cluster.
+//
+// +kubebuilder:validation:Enum=Kubeconfig;HubToken;Impersonation
+type Authentication string
+
+// The ways to authenticate.
+const (
+	// AuthenticationKubeconfig uses the token or the client certificate of the kubeconfig.
+	AuthenticationKubeconfig Authentication = "Kubeconfig"
+	// AuthenticationHubToken uses short-lived tokens that the hub issues for HubServiceAccount.
+	AuthenticationHubToken Authentication = "HubToken"
+	// AuthenticationImpersonation uses the kubeconfig only to act as ImpersonatedUser.
+	AuthenticationImpersonation Authentication = "Impersonation"
+)
+
+const (
+	// HubServiceAccount is the ServiceAccount of hub tokens. It is in the namespace of the
+	// registrations, and needs no permissions on the hub.
+	HubServiceAccount = "cinder-operator-hub"
+	// ImpersonatedUser is the user of AuthenticationImpersonation.
+	ImpersonatedUser = "c5c3.io:cinder-operator"
+)
+
 // Values of status.admits that are not a list of namespaces.
 const (
 	AdmitsAll  = "*"
@@ -35,6 +58,11 @@ type TargetClusterStatus struct {
 	// server is the API server's scheme, host and port.
 	// +optional
 	Server string `json:"server,omitempty"`
+
+	// credential describes how the operator authenticates. The field is not set if the
+	// registration is refused.
+	// +optional
+	Credential *TargetClusterCredential `json:"credential,omitempty"`
 
 	// kubernetesVersion is the version of the API server.
 	// +optional
@@ -88,6 +116,33 @@ type TargetClusterStatus struct {
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// TargetClusterCredential describes the credential for a cluster. It contains nothing secret.
+type TargetClusterCredential struct {
+	// authentication is Kubeconfig for a stored token or client certificate, and HubToken
+	// for short-lived tokens of the hub. Impersonation means that the operator uses the
+	// stored credential only to act as the user c5c3.io:cinder-operator.
+	// +optional
+	Authentication Authentication `json:"authentication,omitempty"`
+
+	// audience is the audience of the hub tokens, which the cluster must accept. It
+	// follows from the name, the server and the CA of the registration.
+	// +optional
+	Audience string `json:"audience,omitempty"`
+
+	// expirationTime is the time at which the stored credential expires, if it names one.
+	// +optional
+	ExpirationTime *metav1.Time `json:"expirationTime,omitempty"`
+
+	// neverExpires is true for a stored JSON Web Token without an expiration time.
+	// +optional
+	NeverExpires bool `json:"neverExpires,omitempty"`
+
+	// administrator is true if the cluster allows the operator every verb on every
+	// resource. The field is not set until the operator has checked this.
+	// +optional
+	Administrator *bool `json:"administrator,omitempty"`
 }
 
 // TargetClusterCapabilities are the optional APIs a cluster serves.

@@ -9,6 +9,9 @@ createNamespaces: true
 # -- Leave out the Secret `cinder-operator-token`. Set this after you have replaced that token: on most clusters, a new Secret
 # of the same name makes the old token valid again
 externalToken: false
+# -- Bind the roles to this user, and create no ServiceAccount and no token. For hub tokens, write
+# `ISSUER#system:serviceaccount:c5c3-clusters:cinder-operator-hub`, and for impersonation `c5c3.io:cinder-operator`
+user: ""
 inlineNFSPolicy:
   # -- Refuse pods with an inline volume of csi-driver-nfs, except in `namespaces`. Otherwise every pod of this cluster can
   # mount the exports of your Cinders

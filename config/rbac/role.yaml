@@ -99,6 +99,14 @@ rules:
   - list
   - watch
 - apiGroups:
+  - ""
+  resourceNames:
+  - cinder-operator-hub
+  resources:
+  - serviceaccounts/token
+  verbs:
+  - create
+- apiGroups:
   - cinder.openstack.c5c3.io
   resources:
   - targetclusters

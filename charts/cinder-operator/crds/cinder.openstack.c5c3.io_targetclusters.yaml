@@ -184,6 +184,42 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              credential:
+                description: |-
+                  credential describes how the operator authenticates. The field is not set if the
+                  registration is refused.
+                properties:
+                  administrator:
+                    description: |-
+                      administrator is true if the cluster allows the operator every verb on every
+                      resource. The field is not set until the operator has checked this.
+                    type: boolean
+                  audience:
+                    description: |-
+                      audience is the audience of the hub tokens, which the cluster must accept. It
+                      follows from the name, the server and the CA of the registration.
+                    type: string
+                  authentication:
+                    description: |-
+                      authentication is Kubeconfig for a stored token or client certificate, and HubToken
+                      for short-lived tokens of the hub. Impersonation means that the operator uses the
+                      stored credential only to act as the user c5c3.io:cinder-operator.
+                    enum:
+                    - Kubeconfig
+                    - HubToken
+                    - Impersonation
+                    type: string
+                  expirationTime:
+                    description: expirationTime is the time at which the stored credential
+                      expires, if it names one.
+                    format: date-time
+                    pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                    type: string
+                  neverExpires:
+                    description: neverExpires is true for a stored JSON Web Token
+                      without an expiration time.
+                    type: boolean
+                type: object
               hostAccessNamespaces:
                 description: |-
                   hostAccessNamespaces are the namespaces whose CinderBackends may use

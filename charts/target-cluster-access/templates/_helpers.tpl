@@ -50,7 +50,13 @@ roleRef:
   kind: {{ .kind }}
   name: {{ $name }}
 subjects:
+{{- if .context.Values.user }}
+- apiGroup: rbac.authorization.k8s.io
+  kind: User
+  name: {{ .context.Values.user | quote }}
+{{- else }}
 - kind: ServiceAccount
   name: cinder-operator
   namespace: {{ .context.Release.Namespace }}
+{{- end }}
 {{- end }}

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
+{{- if not .Values.user }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -21,4 +22,5 @@ metadata:
   annotations:
     kubernetes.io/service-account.name: cinder-operator
 type: kubernetes.io/service-account-token
+{{- end }}
 {{- end }}

@@ -9,3 +9,18 @@ tests:
   asserts:
   - hasDocuments: {count: 1}
   - isKind: {of: ServiceAccount}
+- it: creates no account for a user
+  set: {user: "c5c3.io:cinder-operator"}
+  asserts:
+  - hasDocuments: {count: 0}
+---
+suite: a user
+templates: [roles.yaml]
+tests:
+- it: gets the roles in place of the account
+  set: {user: "https://hub.example.org#hub"}
+  documentSelector: {path: kind, value: RoleBinding}
+  asserts:
+  - equal:
+      path: subjects
+      value: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: "https://hub.example.org#hub"}]

@@ -34,7 +34,11 @@ const exportHint = "write the output of: kubectl config view --minify --flatten"
 // rawRegistration holds the data of a registration as a source read it, before any check. A nil
 // pointer or slice means that the key is absent.
 type rawRegistration struct {
+	// Name is the name of the cluster.
+	Name       string
 	Kubeconfig []byte
+	// Authentication is the value of AnnotationAuthentication. It is empty for a Secret.
+	Authentication string
 	// Missing says why there is no kubeconfig. It becomes the message of the refusal.
 	Missing                                       string
 	Namespaces, AllowedNamespaces, APIServerCIDRs *string
@@ -62,19 +66,35 @@ func parseKubeconfig(data rawRegistration, opts ParseOptions) (*Registration, *R
 	if err := yaml.UnmarshalStrict(data.Kubeconfig, &doc); err != nil {
 		return nil, invalid(v1alpha1.RegistrationKeyKubeconfig, "is not valid YAML, or has a duplicate key; "+exportHint)
 	}
-	p := &kubeconfigParser{opts: opts, out: &Registration{}}
+	authentication, err := ParseAuthentication(data.Authentication)
+	if err != nil {
+		return nil, invalid(v1alpha1.AnnotationAuthentication, err.Error())
+	}
+	p := &kubeconfigParser{opts: opts, authentication: authentication, out: &Registration{}}
 	if refusal := p.parseDocument(doc); refusal != nil {
 		return nil, refusal
 	}
 	if refusal := cmp.Or(p.validate(), p.parseLists(data)); refusal != nil {
 		return nil, refusal
 	}
+	if p.usesHubTokens() {
+		p.out.Audience = audienceOf(data.Name, &p.out.Endpoint)
+	}
+	if authentication == v1alpha1.AuthenticationImpersonation {
+		p.out.Impersonate = v1alpha1.ImpersonatedUser
+	}
 	return p.out, nil
 }
 
 type kubeconfigParser struct {
 	opts ParseOptions
-	out  *Registration
+	// authentication is empty if the kubeconfig decides.
+	authentication v1alpha1.Authentication
+	out            *Registration
+}
+
+func (p *kubeconfigParser) usesHubTokens() bool {
+	return p.authentication == v1alpha1.AuthenticationHubToken
 }
 
 func invalid(field, message string) *Refusal {
@@ -96,26 +116,25 @@ func (p *kubeconfigParser) parseDocument(doc map[string]any) *Refusal {
 	if refusal != nil {
 		return refusal
 	}
-	var refs [2]string
-	for i, key := range []string{"cluster", "user"} {
+	// A kubeconfig with an unused user is a mistake, and would leave a credential on the hub.
+	if p.authentication == "" && isEmpty(context["user"]) && isEmpty(doc["users"]) {
+		p.authentication = v1alpha1.AuthenticationHubToken
+	}
+	parseEntry := func(key string, parseField func(key, field string, value any) *Refusal) *Refusal {
 		name, ok := context[key].(string)
 		if !ok || name == "" {
 			return invalid(at+"."+key, "is not set; write the name of an entry of "+key+"s")
 		}
-		refs[i] = name
+		entry, path, refusal := findEntry(doc, key+"s", key, name, "has no entry for the "+key+" of the current context")
+		if refusal != nil {
+			return refusal
+		}
+		return visitFields(entry, path, parseField)
 	}
-	cluster, at, refusal := findEntry(doc, "clusters", "cluster", refs[0], "has no entry for the cluster of the current context")
-	if refusal != nil {
+	if refusal := parseEntry("cluster", p.parseClusterField); refusal != nil || p.usesHubTokens() {
 		return refusal
 	}
-	if refusal := visitFields(cluster, at, p.parseClusterField); refusal != nil {
-		return refusal
-	}
-	user, at, refusal := findEntry(doc, "users", "user", refs[1], "has no entry for the user of the current context")
-	if refusal != nil {
-		return refusal
-	}
-	return visitFields(user, at, p.parseUserField)
+	return parseEntry("user", p.parseUserField)
 }
 
 // findEntry returns the mapping under key of the list entry with the given name, and the path to
@@ -180,7 +199,8 @@ func (p *kubeconfigParser) parseClusterField(key, field string, value any) *Refu
 		if value != true {
 			return invalid(field, "is not a boolean; write true or false without quotes")
 		}
-		if !p.opts.AllowInsecure {
+		// Any server could take a hub token for this cluster.
+		if !p.opts.AllowInsecure || p.usesHubTokens() {
 			return insecure(field, "is refused: the operator must verify the server; put its CA into certificate-authority-data")
 		}
 		p.out.Insecure = true
@@ -325,8 +345,8 @@ func (p *kubeconfigParser) validate() *Refusal {
 		return invalid("users[].user.client-key-data", "is not set, but client-certificate-data is; set both")
 	case len(r.Key) > 0 && len(r.Cert) == 0:
 		return invalid("users[].user.client-certificate-data", "is not set, but client-key-data is; set both")
-	case r.Token == "" && len(r.Cert) == 0:
-		return invalid("users[].user", "has neither a token nor a client certificate; set token, or client-certificate-data and client-key-data")
+	case r.Token == "" && len(r.Cert) == 0 && !p.usesHubTokens():
+		return invalid("users[].user", "has neither a token nor a client certificate; set token, or client-certificate-data and client-key-data. For hub tokens, remove users and the user of the context")
 	}
 	if len(r.Cert) > 0 {
 		if _, err := tls.X509KeyPair(r.Cert, r.Key); err != nil {

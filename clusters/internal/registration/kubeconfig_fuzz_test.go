@@ -60,7 +60,7 @@ func FuzzParseKubeconfig(f *testing.F) {
 			t.Errorf("accepted with a local address: %v, %v", got.Server, got.Proxy)
 		case got.Insecure:
 			t.Error("accepted without verification")
-		case got.Token == "" && (len(got.Cert) == 0 || len(got.Key) == 0):
+		case got.Audience == "" && got.Token == "" && (len(got.Cert) == 0 || len(got.Key) == 0):
 			t.Error("accepted without a credential")
 		case strings.ContainsAny(got.Token+got.ServerName, "\r\n\x00"):
 			t.Error("accepted with a line break")

@@ -76,7 +76,7 @@ func TestParseKubeconfig_Refuses(t *testing.T) {
 		},
 		{
 			name:   "a context without user",
-			raw:    []byte("current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\n"),
+			raw:    []byte("current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: 'https://a.example.org'}}]\nusers: [{name: u, user: {token: hunter2}}]\n"),
 			reason: v1alpha1.ReasonKubeconfigInvalid, field: "contexts[0].context.user",
 		},
 		{

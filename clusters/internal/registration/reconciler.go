@@ -208,6 +208,8 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 	defer cancel()
 	annotations, secretName := cluster.GetAnnotations(), cluster.GetName()+capiKubeconfigSuffix
 	raw := rawRegistration{
+		Name:               cluster.GetName(),
+		Authentication:     annotations[v1alpha1.AnnotationAuthentication],
 		Namespaces:         optionalValue(annotations, v1alpha1.AnnotationNamespaces),
 		AllowedNamespaces:  optionalValue(annotations, v1alpha1.AnnotationAllowedNamespaces),
 		APIServerCIDRs:     optionalValue(annotations, v1alpha1.AnnotationAPIServerCIDRs),

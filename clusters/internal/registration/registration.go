@@ -4,8 +4,6 @@
 package registration
 
 import (
-	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"net/netip"
@@ -23,6 +21,8 @@ import (
 // Registration is an accepted registration. Clients of the cluster are made from these fields only.
 type Registration struct {
 	transport.Endpoint
+	// Audience is the audience of the hub tokens for the cluster. It is empty if Endpoint has a credential.
+	Audience string
 	// Namespaces are the only namespaces of the target that the operator uses, sorted. Empty means all.
 	Namespaces []string
 	// AllowedNamespaces are the namespaces of the hub whose custom resources may use the cluster,
@@ -144,6 +144,7 @@ func rawFromSecret(secret *corev1.Secret) rawRegistration {
 	unknown := sets.KeySet(secret.Data).Delete(v1alpha1.RegistrationKeyKubeconfig, v1alpha1.RegistrationKeyNamespaces,
 		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyHostAccessNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs)
 	return rawRegistration{
+		Name:              secret.Name,
 		Kubeconfig:        secret.Data[v1alpha1.RegistrationKeyKubeconfig],
 		Missing:           missing,
 		Namespaces:        optionalValue(secret.Data, v1alpha1.RegistrationKeyNamespaces),
@@ -157,7 +158,7 @@ func rawFromSecret(secret *corev1.Secret) rawRegistration {
 // unknownAnnotations lists the annotations of a Cluster that look like those of the operator, but are not.
 func unknownAnnotations(annotations map[string]string) string {
 	unknown := sets.KeySet(annotations).Delete(v1alpha1.AnnotationNamespaces, v1alpha1.AnnotationAllowedNamespaces,
-		v1alpha1.AnnotationHostAccessNamespaces, v1alpha1.AnnotationAPIServerCIDRs)
+		v1alpha1.AnnotationHostAccessNamespaces, v1alpha1.AnnotationAPIServerCIDRs, v1alpha1.AnnotationAuthentication)
 	foreign := func(key string) bool { return !strings.HasPrefix(key, "cinder.") }
 	return strings.Join(slices.DeleteFunc(sets.List(unknown), foreign), ", ")
 }
@@ -196,22 +197,8 @@ func ParseSecret(secret *corev1.Secret, opts ParseOptions) (*Registration, *Refu
 	return parseKubeconfig(rawFromSecret(secret), opts)
 }
 
-// ServiceAccountNamespace returns the namespace of the ServiceAccount that a token was issued for.
-// It returns an empty string for any other credential. It does not verify the signature, because
-// the API server does.
-func ServiceAccountNamespace(token string) string {
-	var claims struct {
-		Subject string `json:"sub"`
-	}
-	parts := strings.Split(token, ".")
-	if len(parts) != 3 {
-		return ""
-	}
-	if payload, err := base64.RawURLEncoding.DecodeString(parts[1]); err != nil || json.Unmarshal(payload, &claims) != nil {
-		return ""
-	}
-	if subject := strings.Split(claims.Subject, ":"); len(subject) > 2 && subject[0] == "system" && subject[1] == "serviceaccount" {
-		return subject[2]
-	}
-	return ""
+// ParseClusterAPI parses the kubeconfig of a Cluster of Cluster API by the same rules as the operator.
+// Exactly one of the results is nil.
+func ParseClusterAPI(name string, kubeconfig []byte, with v1alpha1.Authentication, opts ParseOptions) (*Registration, *Refusal) {
+	return parseKubeconfig(rawRegistration{Name: name, Kubeconfig: kubeconfig, Authentication: string(with)}, opts)
 }

@@ -161,7 +161,7 @@ func (a *Accessor) step(st Status) Status {
 		if wanted.Refusal != nil {
 			return st.withConnection(nil)
 		}
-		if usable && st.Conn.transport.SetToken(wanted.Reg.Token) {
+		if usable && wanted.Reg.Token != "" && st.Conn.transport.SetToken(wanted.Reg.Token) {
 			st.Conn.RequestDiscovery() // another account may have other permissions
 		}
 	case wanted.Refusal != nil:
@@ -229,9 +229,11 @@ func (a *Accessor) disconnect(st Status, err error, since time.Time) Status {
 		}
 	}
 	st.State, st.Cause, st.remedy, st.Attempted = StateUnreachable, transport.Describe(err), transport.RemedyOf(err), true
-	switch {
+	switch tokenErr, noToken := errors.AsType[*hubTokenError](err); {
+	case noToken:
+		st.State, st.remedy = StateUnauthorized, tokenErr.remedy()
 	case transport.IsUnauthorized(err):
-		st.State = StateUnauthorized
+		st.State, st.remedy = StateUnauthorized, unauthorizedRemedy(a.name, st.Registration.Reg)
 	case transport.IsLimit(err):
 		st.State, a.retryAt = StateSyncFailed, time.Now().Add(a.opts.RetryMax) // a retry downloads the same data again
 	case errors.Is(err, transport.ErrSync):
@@ -264,6 +266,10 @@ func (a *Accessor) probe(ctx context.Context, st Status) Status {
 	scheduled, ok := a.waitForProbe(ctx, conn)
 	if !ok {
 		return st
+	}
+	// The old token serves until it expires. The next attempt to connect then reports this error.
+	if err := conn.renewHubToken(ctx); err != nil && ctx.Err() == nil {
+		conn.log.Error(err, "Renewing the hub token failed")
 	}
 	a.probes.last = time.Now()
 	err := conn.probe(ctx)

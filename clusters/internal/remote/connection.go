@@ -22,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/version"
 	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/clusters/internal/informers"
 	"c5c3.io/cinder-operator/clusters/internal/registration"
@@ -74,8 +75,11 @@ type Config struct {
 // Options are the dependencies of all connections.
 type Options struct {
 	Config
-	Metrics *Metrics
-	Events  interface {
+	// Hub issues the hub tokens, for a ServiceAccount in ClustersNamespace.
+	Hub               client.Client
+	ClustersNamespace string
+	Metrics           *Metrics
+	Events            interface {
 		// ObjectChanged receives each change of an object. The next change waits until it returns.
 		ObjectChanged(target.Event)
 		// ClusterChanged makes the controllers try a cluster again. It must not block.
@@ -99,6 +103,8 @@ type Connection struct {
 	transport  *transport.Transport // nil for the hub
 	httpClient *http.Client
 	breaker    *circuitBreaker
+	// tokenRenewed is the time at which the transport got its hub token.
+	tokenRenewed time.Time
 
 	uid         types.UID
 	version     string
@@ -169,6 +175,9 @@ func (c *Connection) open(ctx context.Context, name string, answered *atomic.Boo
 	// The configuration cannot leak the credential, because only the transport has it.
 	cfg := &rest.Config{Host: c.reg.Server.String(), Transport: c.transport, QPS: -1, UserAgent: rest.DefaultKubernetesUserAgent()}
 	if err := c.newCache(name, cfg, c.opts.Limits.Objects, serves); err != nil {
+		return err
+	}
+	if err := c.renewHubToken(ctx); err != nil {
 		return err
 	}
 	if err := c.probeReadiness(ctx); err != nil {
@@ -306,10 +315,10 @@ func (c *Connection) callWithDeadline(ctx context.Context, call func(context.Con
 // wrapError turns a failed connection, a 401 response and a missing namespace into an
 // UnavailableError. Other responses of the API server stay as they are.
 func (c *Connection) wrapError(err error, namespace string) error {
-	cause := target.CauseUnreachable
+	cause, remedy := target.CauseUnreachable, ""
 	switch _, failed := errors.AsType[*transport.Error](err); {
 	case transport.IsUnauthorized(err):
-		cause = target.CauseUnauthorized
+		cause, remedy = target.CauseUnauthorized, unauthorizedRemedy(c.Name(), c.reg)
 	case isNamespaceAbsent(err, namespace):
 		return target.NamespaceAbsent(c.Name(), namespace, err)
 	case !failed:
@@ -319,7 +328,7 @@ func (c *Connection) wrapError(err error, namespace string) error {
 	}
 	o := c.breaker.recordFailure(err, true)
 	c.requestProbe()
-	return target.Unavailable(c.Name(), cause, o.since, o.cause, "", err)
+	return target.Unavailable(c.Name(), cause, o.since, o.cause, remedy, err)
 }
 
 func isNamespaceAbsent(err error, namespace string) bool {

@@ -49,6 +49,8 @@ type accountPermissions struct {
 	missing []v1alpha1.MissingPermission
 	// truncated is true if the account lacks more permissions than missing lists.
 	truncated bool
+	// administrator is true if the account may use every verb on every resource.
+	administrator bool
 }
 
 // reviewPermissions finds out which required permissions the account of the connection lacks, and
@@ -61,6 +63,12 @@ func (c *Connection) reviewPermissions(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeoutCause(ctx, c.opts.SyncTimeout, transport.ErrDeadline)
 	defer cancel()
 	missing, err := MissingPermissions(ctx, c.Plain, c.Served().NewMapper(), c.opts.Permissions, namespaces)
+	everything := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
+		ResourceAttributes: &authorizationv1.ResourceAttributes{Verb: "*", Group: "*", Resource: "*"},
+	}}
+	if err == nil && len(missing) == 0 {
+		err = c.Plain.Create(ctx, everything)
+	}
 	if err != nil || len(missing) > 0 {
 		c.reviewDue.Store(true)
 	}
@@ -70,7 +78,7 @@ func (c *Connection) reviewPermissions(ctx context.Context) bool {
 		}
 		return false
 	}
-	found := &accountPermissions{missing[:min(len(missing), maxMissing)], len(missing) > maxMissing}
+	found := &accountPermissions{missing[:min(len(missing), maxMissing)], len(missing) > maxMissing, everything.Status.Allowed}
 	return !reflect.DeepEqual(found, c.permissions.Swap(found))
 }
 

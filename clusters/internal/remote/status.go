@@ -155,6 +155,7 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 	status := &tc.Status
 	status.Source, status.Server, status.Namespaces, status.AllowedNamespaces, status.Admits = parsed.Source, "", nil, nil, ""
 	status.HostAccessNamespaces = nil
+	status.Credential = st.credential(status.Credential)
 	if parsed.Reg != nil {
 		status.Server = parsed.Reg.Host()
 		status.Namespaces = slices.Clone(parsed.Reg.Namespaces)

@@ -43,6 +43,8 @@ type Timing struct {
 	// RetryMin and RetryMax are the minimum and maximum time from the start of a failed attempt to
 	// connect to the start of the next one. Default 500ms and 10s.
 	RetryMin, RetryMax time.Duration
+	// RenewTokenAfter is the age of a hub token from which the next probe renews it. Default 5m.
+	RenewTokenAfter time.Duration
 	// Patience applies if UnresponsiveAfter is zero.
 	//
 	// Deprecated: Use UnresponsiveAfter.
@@ -63,6 +65,7 @@ func (t Timing) WithDefaults() Timing {
 		SyncTimeout:       cmp.Or(t.SyncTimeout, time.Minute),
 		RetryMin:          cmp.Or(t.RetryMin, 500*time.Millisecond),
 		RetryMax:          cmp.Or(t.RetryMax, 10*time.Second),
+		RenewTokenAfter:   cmp.Or(t.RenewTokenAfter, 5*time.Minute),
 	}
 }
 

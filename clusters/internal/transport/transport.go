@@ -16,6 +16,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	authenticationv1 "k8s.io/api/authentication/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 )
@@ -34,6 +35,8 @@ type Endpoint struct {
 	Cert, Key []byte
 	// Token is the bearer token, or empty.
 	Token string
+	// Impersonate is the user that all requests act as, or empty.
+	Impersonate string
 }
 
 // Options configures a Transport.
@@ -52,11 +55,12 @@ type Options struct {
 
 // Transport is the HTTP transport of one connection. It shares no sockets with other connections.
 type Transport struct {
-	opts   Options
-	ctx    context.Context
-	next   http.RoundTripper
-	limits *responseLimits
-	token  atomic.Pointer[string]
+	opts        Options
+	ctx         context.Context
+	next        http.RoundTripper
+	limits      *responseLimits
+	token       atomic.Pointer[string]
+	impersonate string
 }
 
 // New returns a transport. When ctx ends, its sockets close and its calls fail with ErrClosed.
@@ -89,6 +93,7 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	}
 	t := &Transport{opts: opts, ctx: ctx, next: &guard{utilnet.SetTransportDefaults(base), at.Server, opts.Timing}, limits: newResponseLimits(opts.Limits)}
 	t.token.Store(&at.Token)
+	t.impersonate = at.Impersonate
 	return t, nil
 }
 
@@ -116,6 +121,9 @@ func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	req = utilnet.CloneRequest(req)
 	if token := *t.token.Load(); token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
+	}
+	if t.impersonate != "" {
+		req.Header.Set(authenticationv1.ImpersonateUserHeader, t.impersonate)
 	}
 	// The limits can measure only JSON.
 	if accept := req.Header.Get("Accept"); accept != "" {

@@ -7,9 +7,12 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"time"
 
+	"golang.org/x/oauth2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/transport"
 	capikubeconfig "sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -17,32 +20,70 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 )
 
-// ReadRegistration reads the registration of a target cluster from the hub: from the registration
-// Secret, or from the kubeconfig Secret of Cluster API. If the registration is refused, the error
-// contains the reason.
-func ReadRegistration(ctx context.Context, hub client.Reader, source v1alpha1.TargetClusterSource, key client.ObjectKey) (*clusters.Registration, error) {
+// anyAddress also accepts insecure and local addresses. The flags of the operator decide about these,
+// and the plugin does not know them.
+var anyAddress = clusters.ParseOptions{AllowInsecure: true, AllowLocal: true}
+
+// ReadRegistration reads a registration Secret from the hub. If the registration is refused, the
+// error contains the reason.
+func ReadRegistration(ctx context.Context, hub client.Reader, key client.ObjectKey) (*clusters.Registration, error) {
 	secret := &corev1.Secret{}
-	if source == v1alpha1.TargetClusterSourceClusterAPI {
-		raw, err := capikubeconfig.FromSecret(ctx, hub, key)
-		if err != nil {
-			return nil, err
-		}
-		secret.Data = map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: raw}
-	} else if err := hub.Get(ctx, key, secret); err != nil {
+	if err := hub.Get(ctx, key, secret); err != nil {
 		return nil, err
 	}
-	reg, refusal := ParseRegistration(secret)
+	return unlessRefused(ParseRegistration(secret))
+}
+
+// ReadClusterAPIRegistration is ReadRegistration for the kubeconfig Secret of a Cluster of Cluster API.
+func ReadClusterAPIRegistration(ctx context.Context, hub client.Reader, key client.ObjectKey, with v1alpha1.Authentication) (*clusters.Registration, error) {
+	kubeconfig, err := capikubeconfig.FromSecret(ctx, hub, key)
+	if err != nil {
+		return nil, err
+	}
+	return unlessRefused(clusters.ParseClusterAPIKubeconfig(key.Name, kubeconfig, with, anyAddress))
+}
+
+func unlessRefused(reg *clusters.Registration, refusal *clusters.Refusal) (*clusters.Registration, error) {
 	if refusal != nil {
 		return nil, fmt.Errorf("the registration is refused: %s", refusal)
 	}
 	return reg, nil
 }
 
-// ParseRegistration also accepts insecure and local addresses. The flags of the operator decide about
-// these, and the plugin does not know them.
+// ParseRegistration parses a registration Secret, and accepts insecure and local addresses.
 func ParseRegistration(secret *corev1.Secret) (*clusters.Registration, *clusters.Refusal) {
-	return clusters.ParseRegistrationSecret(secret, clusters.ParseOptions{AllowInsecure: true, AllowLocal: true})
+	return clusters.ParseRegistrationSecret(secret, anyAddress)
 }
+
+// AuthenticationOf returns how the operator authenticates to a cluster. Older operators do not report this.
+func AuthenticationOf(tc *v1alpha1.TargetCluster) v1alpha1.Authentication {
+	if tc.Status.Credential == nil {
+		return v1alpha1.AuthenticationKubeconfig
+	}
+	return tc.Status.Credential.Authentication
+}
+
+// ConnectAsOperator connects to a target cluster with the credential that the operator uses.
+func (e *Env) ConnectAsOperator(ctx context.Context, hub *Cluster, name string, reg *clusters.Registration) (*Cluster, error) {
+	cfg := RESTConfig(reg)
+	if reg.Audience != "" {
+		// A command may outlive a token, and cleans up on the target after an interrupt.
+		tokens := transport.NewCachedTokenSource(tokenFunc(func() (*oauth2.Token, error) {
+			token, err := clusters.RequestHubToken(context.WithoutCancel(ctx), hub, e.ClustersNamespace, reg.Audience)
+			return &oauth2.Token{AccessToken: token, Expiry: time.Now().Add(clusters.HubTokenLifetime / 2)}, err
+		}))
+		if _, err := tokens.Token(); err != nil {
+			return nil, fmt.Errorf("target cluster %q: %w", name, err)
+		}
+		cfg.Wrap(transport.TokenSourceWrapTransport(tokens))
+	}
+	return e.Connect(name, cfg)
+}
+
+type tokenFunc func() (*oauth2.Token, error)
+
+// Token implements oauth2.TokenSource.
+func (f tokenFunc) Token() (*oauth2.Token, error) { return f() }
 
 // RESTConfig returns a plain client configuration for a cluster. The operator itself does not use it:
 // the operator runs for months and needs its own transport, which limits the harm that a hostile
@@ -51,6 +92,7 @@ func RESTConfig(r *clusters.Registration) *rest.Config {
 	cfg := &rest.Config{
 		Host:        r.Server.String(),
 		BearerToken: r.Token,
+		Impersonate: rest.ImpersonationConfig{UserName: r.Impersonate},
 		TLSClientConfig: rest.TLSClientConfig{
 			ServerName: r.ServerName, CAData: r.CA, Insecure: r.Insecure, CertData: r.Cert, KeyData: r.Key,
 		},

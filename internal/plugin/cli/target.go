@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters"
 )
 
 // TargetCluster reads a TargetCluster from the hub. After an error, it returns an empty one.
@@ -34,11 +35,13 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 		return e.Context(name, "", e.TargetContext)
 	}
 	key := client.ObjectKey{Namespace: e.ClustersNamespace, Name: name}
-	source := v1alpha1.TargetClusterSourceSecret
-	if tc, err := e.TargetCluster(ctx, hub, name); err == nil && tc.Status.Source != "" {
-		source = tc.Status.Source
+	var reg *clusters.Registration
+	tc, err := e.TargetCluster(ctx, hub, name)
+	if err == nil && tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI {
+		reg, err = ReadClusterAPIRegistration(ctx, hub, key, AuthenticationOf(tc))
+	} else {
+		reg, err = ReadRegistration(ctx, hub, key)
 	}
-	reg, err := ReadRegistration(ctx, hub, source, key)
 	switch {
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("target cluster %q is not registered: there is no Secret %s on the hub", name, key)
@@ -47,5 +50,5 @@ func (e *Env) Target(ctx context.Context, hub *Cluster, name string) (*Cluster, 
 	case err != nil:
 		return nil, fmt.Errorf("read the registration of target cluster %q: %w", name, err)
 	}
-	return e.Connect(name, RESTConfig(reg))
+	return e.ConnectAsOperator(ctx, hub, name, reg)
 }

@@ -41,6 +41,9 @@ type access struct {
 	// namespaces.
 	namespaces []string
 
+	// user has the roles in place of the ServiceAccount, if it is set.
+	user string
+
 	// objects are all manifests except the token.
 	objects []*unstructured.Unstructured
 	// token is the manifest of a Secret that Kubernetes fills with a token. The plugin creates a
@@ -76,6 +79,14 @@ func newAccess(target *cli.Cluster, namespaces []string) (*access, error) {
 		}
 	}
 	return a, nil
+}
+
+// subject names the holder of the roles in messages.
+func (a *access) subject() string {
+	if a.user != "" {
+		return "the user " + a.user
+	}
+	return "the account " + accountNamespace + "/" + accountName
 }
 
 // bindings returns the bindings to apply in place of a ClusterRoleBinding. If the account is
@@ -185,24 +196,35 @@ func (a *access) unbind(ctx context.Context, keep []string) error {
 	return nil
 }
 
-// remove deletes the account and its bindings. It keeps the namespace. It also keeps a role that
-// another binding refers to, because an operator on the target itself may use the same roles.
+// remove deletes the account, its bindings and its unused roles. It keeps the namespace.
 func (a *access) remove(ctx context.Context) error {
 	if err := a.unbind(ctx, nil); err != nil {
 		return err
 	}
 	for _, obj := range slices.Backward(a.objects) {
-		switch obj.GetKind() {
-		case "Namespace":
+		if obj.GetKind() == "Namespace" || obj.GetKind() == "ClusterRole" {
 			continue
-		case "ClusterRole":
-			bound, err := a.bound(ctx, obj.GetName())
-			if err != nil {
-				return err
-			}
-			if bound {
-				continue
-			}
+		}
+		if err := a.target.Delete(ctx, obj); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("delete %s on the target: %w", nameOf(obj), err)
+		}
+	}
+	return a.removeRoles(ctx)
+}
+
+// removeRoles deletes the roles that no binding refers to. Another hub, or an operator on the target
+// itself, may use the same roles.
+func (a *access) removeRoles(ctx context.Context) error {
+	for _, obj := range a.objects {
+		if obj.GetKind() != "ClusterRole" {
+			continue
+		}
+		bound, err := a.bound(ctx, obj.GetName())
+		if err != nil {
+			return err
+		}
+		if bound {
+			continue
 		}
 		if err := a.target.Delete(ctx, obj); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("delete %s on the target: %w", nameOf(obj), err)

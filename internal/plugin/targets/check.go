@@ -27,7 +27,8 @@ func newCheckCommand(env *cli.Env) *cobra.Command {
 		Use:   "check NAME",
 		Short: "Check whether the hub can use a target cluster",
 		Long: `Show the status of a target cluster: the connection, the missing permissions of its account,
-its optional APIs, and the namespaces whose Cinders may use it.
+its optional APIs, and the namespaces whose Cinders may use it. It warns of a credential that
+belongs to an administrator or never expires.
 Each problem comes with a next step. The exit code is 1 if there is a problem.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: env.CompleteClusters,
@@ -59,6 +60,9 @@ func check(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) err
 	describe(env, tc, cinders)
 	problems := findProblems(tc, cinders)
 	painter := output.NewPainter(env.Out)
+	for _, w := range credentialWarnings(tc) {
+		fmt.Fprintf(env.Out, "\n%s: %s\n  Next: %s\n", painter.Paint(output.Warn, "Warning"), w.what, w.next)
+	}
 	if len(problems) == 0 {
 		fmt.Fprintf(env.Out, "\n%s: the hub can use the cluster\n", painter.Paint(output.Good, "OK"))
 		return nil
@@ -71,7 +75,7 @@ func check(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) err
 
 // unreported returns an error that explains why the TargetCluster does not exist.
 func unreported(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) error {
-	_, err := cli.ReadRegistration(ctx, hub, v1alpha1.TargetClusterSourceSecret, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name})
+	_, err := cli.ReadRegistration(ctx, hub, client.ObjectKey{Namespace: env.ClustersNamespace, Name: name})
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("cluster %q is not registered in namespace %s. To register it: %s", name, env.ClustersNamespace, registerAgain(name))
 	}
@@ -87,6 +91,7 @@ func describe(env *cli.Env, tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinde
 	for _, owner := range tc.OwnerReferences {
 		t.Add("Registered by:", owner.Kind+" "+tc.Namespace+"/"+owner.Name)
 	}
+	t.Add("Credential:", credentialSummary(tc.Status.Credential))
 	t.Add("Open to:", openTo(&tc.Status))
 	t.Add("Limited to:", listOr(tc.Status.Namespaces, "no limit: all namespaces of the cluster"))
 	if allowed := tc.Status.HostAccessNamespaces; len(allowed) > 0 {
@@ -152,6 +157,9 @@ func findProblems(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []probl
 		next, ok := nextSteps[c.Reason]
 		if !ok {
 			next = "register the cluster again: %s"
+		}
+		if c.Reason == v1alpha1.ReasonUnauthorized && cli.AuthenticationOf(tc) == v1alpha1.AuthenticationHubToken {
+			next = "test a hub token, and see what the cluster needs: %s"
 		}
 		out = append(out, problem{fmt.Sprintf("%s: %s", c.Reason, c.Message), fmt.Sprintf(next, registerAgain(tc.Name))})
 		break // later conditions depend on this one

@@ -14,16 +14,38 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/plugin/cli"
 )
 
 // refusalStands is how long waitConnected ignores a refusal after the registration was written. The
 // operator may still report a refusal of the previous registration during this time.
 const refusalStands = 5 * time.Second
 
+const checkVersions = "Check that the operator runs, and that it and its CRDs have version 0.3.0 or later"
+
+// finish waits for the operator, and then removes what the previous registration has needed. If the
+// operator cannot use a new way to authenticate, finish calls undo, so that the hub keeps the cluster.
+func (r *register) finish(ctx context.Context, undo func(context.Context) error) error {
+	if err := r.waitConnected(ctx); err != nil {
+		if r.previous == "" || r.previous == r.authentication {
+			return fmt.Errorf("%w\nThe registration is kept, and the operator keeps retrying. To see the status: kubectl cinder clusters check %s", err, r.name)
+		}
+		if undoErr := undo(context.WithoutCancel(ctx)); undoErr != nil {
+			return fmt.Errorf("%w\nThe previous registration could not be restored: %w", err, undoErr)
+		}
+		return fmt.Errorf("%w\nThe previous registration is restored", err)
+	}
+	if err := r.tidy(ctx); err != nil {
+		return err
+	}
+	fmt.Fprintf(r.env.Out, "Cluster %q is connected. Cinders can name it in spec.targetClusterRef.\n", r.name)
+	return nil
+}
+
 // waitConnected waits until the operator reports a connection that uses the new registration.
 func (r *register) waitConnected(ctx context.Context) error {
 	written := time.Now()
-	err := r.progress.Wait(ctx, r.timeout, "the operator to connect", func(ctx context.Context) (string, error) {
+	return r.progress.Wait(ctx, r.timeout, "the operator to connect", func(ctx context.Context) (string, error) {
 		tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
 		if apierrors.IsNotFound(err) {
 			return fmt.Sprintf("the operator has not reported on the cluster. Is it running on the hub, with --clusters-namespace=%s?", r.env.ClustersNamespace), nil
@@ -33,7 +55,14 @@ func (r *register) waitConnected(ctx context.Context) error {
 		}
 		accepted := meta.FindStatusCondition(tc.Status.Conditions, v1alpha1.ConditionAccepted)
 		if accepted != nil && accepted.Status == metav1.ConditionFalse && time.Since(written) > refusalStands {
-			return "", fmt.Errorf("the operator refuses the registration of %q: %s: %s", r.name, accepted.Reason, accepted.Message)
+			err := fmt.Errorf("the operator refuses the registration of %q: %s: %s", r.name, accepted.Reason, accepted.Message)
+			if accepted.Reason == v1alpha1.ReasonKubeconfigInvalid && r.authentication == v1alpha1.AuthenticationHubToken {
+				err = fmt.Errorf("%w. %s", err, checkVersions)
+			}
+			return "", err
+		}
+		if tc.Status.Credential == nil && r.authentication != v1alpha1.AuthenticationKubeconfig {
+			return "the TargetCluster has no status.credential. " + checkVersions, nil
 		}
 		if !r.shownBy(tc) {
 			return "the operator has not read the registration. Is it running on the hub?", nil
@@ -47,15 +76,12 @@ func (r *register) waitConnected(ctx context.Context) error {
 		}
 		return "", nil
 	})
-	if err != nil {
-		return fmt.Errorf("%w\nThe registration is kept, and the operator keeps retrying. To see the status: kubectl cinder clusters check %s", err, r.name)
-	}
-	return nil
 }
 
 // shownBy reports whether the status of the TargetCluster matches the new registration.
 func (r *register) shownBy(tc *v1alpha1.TargetCluster) bool {
 	return tc.Status.Server == r.endpoint.server.Scheme+"://"+r.endpoint.server.Host &&
+		cli.AuthenticationOf(tc) == r.authentication &&
 		sameSet(tc.Status.Namespaces, r.limits()) &&
 		sameSet(tc.Status.AllowedNamespaces, r.registration.list(v1alpha1.RegistrationKeyAllowedNamespaces))
 }

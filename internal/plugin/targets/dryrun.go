@@ -4,6 +4,7 @@
 package targets
 
 import (
+	"context"
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,8 +17,28 @@ import (
 // tokenPlace is the placeholder for the token in the output of --dry-run.
 const tokenPlace = "TOKEN-OF-THE-ACCOUNT"
 
-// print writes the manifests that register would apply. It implements --dry-run.
-func (r *register) print(account *access) error {
+// printAccess writes the manifests that grant would apply. It implements --dry-run.
+func (r *register) printAccess(ctx context.Context) error {
+	switch r.authentication {
+	case v1alpha1.AuthenticationHubToken:
+		needed, err := r.readTrust(ctx)
+		if err != nil {
+			return err
+		}
+		// The output must stay a list of manifests.
+		fmt.Fprintln(r.env.ErrOut, needed)
+		if r.registration.exists && r.previous == v1alpha1.AuthenticationKubeconfig {
+			r.progress.Warn("These manifests do not revoke the previous token. After you have applied them, run the command without --dry-run")
+		}
+		r.account.bindTo(needed.user(), r.id)
+		fmt.Fprintf(r.env.Out, "# On %s\n", r.hub)
+		if err := r.manifest(r.hubAccount()); err != nil {
+			return err
+		}
+	case v1alpha1.AuthenticationImpersonation:
+		r.account.bindTo(v1alpha1.ImpersonatedUser, r.id)
+	case v1alpha1.AuthenticationKubeconfig:
+	}
 	for _, g := range r.gaps {
 		fmt.Fprintf(r.env.Out, "# On %s\n", g.cluster)
 		if err := r.manifest(newNamespace(g.name)); err != nil {
@@ -25,19 +46,23 @@ func (r *register) print(account *access) error {
 		}
 	}
 	fmt.Fprintf(r.env.Out, "# On %s\n", r.target)
-	for _, obj := range account.objects {
+	for _, obj := range r.account.objects {
 		if err := r.manifest(obj.Object); err != nil {
 			return err
 		}
 	}
-	token := account.token.DeepCopy()
+	if r.authentication != v1alpha1.AuthenticationKubeconfig {
+		return nil
+	}
+	token := r.account.token.DeepCopy()
 	token.GenerateName, token.Name = token.Name+"-", ""
 	token.Annotations[annotationRegistration] = r.id
-	if err := r.manifest(token); err != nil {
-		return err
-	}
-
 	r.endpoint.token = tokenPlace
+	return r.manifest(token)
+}
+
+// printRegistration writes the manifest of the registration Secret, without a token.
+func (r *register) printRegistration(context.Context) error {
 	if err := r.registration.connectTo(r.endpoint); err != nil {
 		return err
 	}

@@ -68,7 +68,7 @@ func typed(list *v1alpha1.TargetClusterList) *v1alpha1.TargetClusterList {
 func table(env *cli.Env, items []v1alpha1.TargetCluster, wide bool) *output.Table {
 	t := &output.Table{Header: []string{"NAME", "READY", "REASON", "VERSION", "CINDERS", "ADMITS", "AGE"}}
 	if wide {
-		t.Header = append(t.Header, "SOURCE", "SERVER", "TARGET-NAMESPACES")
+		t.Header = append(t.Header, "SOURCE", "SERVER", "TARGET-NAMESPACES", "CREDENTIAL")
 	}
 	for i := range items {
 		tc := &items[i]
@@ -76,7 +76,7 @@ func table(env *cli.Env, items []v1alpha1.TargetCluster, wide bool) *output.Tabl
 		status := output.Cell{Text: string(ready.Status), Style: output.StyleOf(ready.Status)}
 		row := []any{tc.Name, status, ready.Reason, tc.Status.KubernetesVersion, tc.Status.Cinders, cmp.Or(tc.Status.Admits, "-"), env.Age(tc.CreationTimestamp)}
 		if wide {
-			row = append(row, tc.Status.Source, tc.Status.Server, listOr(tc.Status.Namespaces, "*"))
+			row = append(row, tc.Status.Source, tc.Status.Server, listOr(tc.Status.Namespaces, "*"), credentialSummary(tc.Status.Credential))
 		}
 		t.Add(row...)
 	}

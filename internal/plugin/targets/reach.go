@@ -179,10 +179,12 @@ func names(certificate *x509.Certificate) string {
 	return strings.Join(out, ", ")
 }
 
-// as returns a client of the target cluster that uses the given token.
-func (r *reached) as(token string) (client.Client, error) {
+// as returns a client of the target cluster that uses the credential of a registration.
+func (r *reached) as(reg *clusters.Registration) (client.Client, error) {
 	cfg := rest.CopyConfig(r.config)
-	cfg.BearerToken = token
+	cfg.BearerToken = reg.Token
+	cfg.CertData, cfg.KeyData = reg.Cert, reg.Key
+	cfg.Impersonate.UserName = reg.Impersonate
 	c, err := client.New(cfg, client.Options{Scheme: cli.Scheme})
 	if err != nil {
 		return nil, fmt.Errorf("connect to the target with the new account: %w", err)
@@ -193,8 +195,8 @@ func (r *reached) as(token string) (client.Client, error) {
 // permitted returns a description of the permissions that the account lacks, or an empty string. An
 // API server learns of new roles and tokens through a watch, so the caller must repeat the check
 // for a while.
-func permitted(ctx context.Context, account client.Client, needs []clusters.Permission, namespaces []string) (lacks string, err error) {
-	missing, err := clusters.MissingPermissions(ctx, account, needs, namespaces)
+func (a *access) permitted(ctx context.Context, as client.Client) (lacks string, err error) {
+	missing, err := clusters.MissingPermissions(ctx, as, a.needs, a.namespaces)
 	switch {
 	case apierrors.IsUnauthorized(err):
 		return "the target does not accept the new token: " + err.Error(), nil
@@ -203,6 +205,6 @@ func permitted(ctx context.Context, account client.Client, needs []clusters.Perm
 	case len(missing) == 0:
 		return "", nil
 	}
-	return fmt.Sprintf("the account %s/%s on the target has its roles, but the target still denies these permissions:\n%s\nAsk the administrator of the target whether another authorizer than RBAC denies them",
-		accountNamespace, accountName, permissionList(missing)), nil
+	return fmt.Sprintf("%s on the target has its roles, but the target still denies these permissions:\n%s\nAsk the administrator of the target whether another authorizer than RBAC denies them",
+		a.subject(), permissionList(missing)), nil
 }

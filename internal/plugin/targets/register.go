@@ -4,6 +4,7 @@
 package targets
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,10 +26,6 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/output"
 )
 
-// grantTimeout limits how long register waits for the token of the account, and for its
-// permissions.
-const grantTimeout = 30 * time.Second
-
 // register holds the flags and the state of one run of "kubectl cinder clusters register".
 type register struct {
 	env      *cli.Env
@@ -36,6 +33,7 @@ type register struct {
 	name     string
 
 	admin             cli.AdminFlags
+	authentication    v1alpha1.Authentication
 	server            string
 	serverName        string
 	namespaces        []string
@@ -54,6 +52,11 @@ type register struct {
 	id           string
 	registration *registration
 	endpoint     endpoint
+	// previous is the authentication before this run. It is empty for a new registration.
+	previous v1alpha1.Authentication
+	// wanted is the new registration as the operator reads it. grant adds the token to test it.
+	wanted  *clusters.Registration
+	account *access
 	// gaps are the namespaces to create.
 	gaps []gap
 	// found is the result of the check of the server's address.
@@ -73,10 +76,17 @@ The command creates a ServiceAccount for the operator on the target, with only t
 that the operator needs. It tests this account, and writes the registration on the hub.
 It ends when the operator is connected.
 
+With --authentication HubToken, the hub stores no credential. The target's API server must then
+trust the hub's ServiceAccount issuer. Until it does, the command prints the configuration for it.
+This flag also changes an existing registration or a Cluster of Cluster API. No pod restarts.
+
 Run it again to renew the token, to change the namespaces, or to finish an interrupted run.
 Flags that you omit keep their registered values.`,
 		Example: `  # The cluster of the context edge-1, for the Cinders of two namespaces of the hub
   kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack,staging
+
+  # The hub presents short-lived tokens, and stores only the address and the CA
+  kubectl cinder clusters register edge-1 --target-context edge-1 --authentication HubToken
 
   # The account gets permissions in the namespace openstack only, which is created if it is missing
   kubectl cinder clusters register edge-1 --target-context edge-1 --namespaces openstack --create-namespaces
@@ -96,6 +106,8 @@ Flags that you omit keep their registered values.`,
 	r.admin.Add(flags)
 	r.scope(flags)
 	cli.ListVar(flags, &r.labels, "labels", "Labels of the cluster, which waves of a CinderRollout select: KEY=VALUE sets one, KEY- removes one, and the others stay")
+	flags.StringVar((*string)(&r.authentication), "authentication", "",
+		"Kubeconfig stores a token, and HubToken stores none. Impersonation limits the kubeconfig of Cluster API to the operator's roles. For a new registration, defaults to Kubeconfig")
 	flags.StringVar(&r.server, "server", "", "Address at which the hub reaches the target. For a new registration, defaults to the server of the context")
 	flags.StringVar(&r.serverName, "tls-server-name", "", "Server name for the validation of the certificate. Defaults to the host of the address")
 	flags.BoolVar(&r.allowLocal, "allow-local-targets", false, "Allow a loopback or link-local address, if the operator also runs with this flag")
@@ -112,37 +124,67 @@ func (r *register) scope(flags *pflag.FlagSet) {
 	flags.BoolVar(&r.createNamespaces, "create-namespaces", false, "Create the namespaces that are missing: --namespaces on the target, --allowed-namespaces on both")
 }
 
-func (r *register) run(ctx context.Context) error {
-	for _, step := range []func(context.Context) error{r.connect, r.prepare, r.check} {
-		if err := step(ctx); err != nil {
-			return err
-		}
+func (r *register) run(ctx context.Context) (err error) {
+	if r.authentication, err = clusters.ParseAuthentication(string(r.authentication)); err != nil {
+		return fmt.Errorf("--authentication %w", err)
 	}
-	account, err := newAccess(r.target, r.limits())
+	if err := r.connect(ctx); err != nil {
+		return err
+	}
+	cluster, err := r.clusterOfClusterAPI(ctx)
 	if err != nil {
 		return err
 	}
-	if r.dryRun {
-		return r.print(account)
+	if cluster != nil {
+		return r.runForClusterAPI(ctx, cluster)
 	}
-	for _, step := range []func(context.Context) error{
-		r.makeNamespaces,
-		func(ctx context.Context) error { return r.grant(ctx, account) },
-		r.registration.write,
-	} {
+	return r.runForSecret(ctx)
+}
+
+func (r *register) runForSecret(ctx context.Context) error {
+	before := r.registration.secret.DeepCopy()
+	r.previous = r.registration.authentication()
+	r.authentication = cmp.Or(r.authentication, r.previous, v1alpha1.AuthenticationKubeconfig)
+	if r.authentication == v1alpha1.AuthenticationImpersonation {
+		return fmt.Errorf("--authentication Impersonation needs a Cluster %s/%s of Cluster API with the label %s=true, and no registration Secret. For other clusters, choose HubToken or Kubeconfig",
+			r.env.ClustersNamespace, r.name, v1alpha1.LabelTarget)
+	}
+	if err := inOrder(ctx, r.prepare, r.check, r.plan); err != nil {
+		return err
+	}
+	if r.dryRun {
+		return inOrder(ctx, r.printAccess, r.printRegistration)
+	}
+	if err := inOrder(ctx, r.makeNamespaces, r.grant, r.registration.write); err != nil {
+		return err
+	}
+	r.progress.Done("Wrote the registration, %s, on the hub", r.registration)
+	return r.finish(ctx, func(ctx context.Context) error {
+		r.registration.secret.Data, r.registration.secret.Labels = before.Data, before.Labels
+		return r.registration.write(ctx)
+	})
+}
+
+func inOrder(ctx context.Context, steps ...func(context.Context) error) error {
+	for _, step := range steps {
 		if err := step(ctx); err != nil {
 			return err
 		}
 	}
-	r.progress.Done("Wrote the registration, %s, on the hub", r.registration)
-	if err := r.waitConnected(ctx); err != nil {
-		return err
-	}
-	if err := r.tidy(ctx, account); err != nil {
-		return err
-	}
-	fmt.Fprintf(r.env.Out, "Cluster %q is connected. Cinders can name it in spec.targetClusterRef.\n", r.name)
 	return nil
+}
+
+// plan builds the new registration without a token, and the objects for the target.
+func (r *register) plan(context.Context) (err error) {
+	if err := r.registration.connectTo(r.endpoint); err != nil {
+		return err
+	}
+	var refusal *clusters.Refusal
+	if r.wanted, refusal = r.registration.connection(); refusal != nil {
+		return fmt.Errorf("the operator would refuse this registration: %s", refusal)
+	}
+	r.account, err = newAccess(r.target, r.limits())
+	return err
 }
 
 // connect connects to the hub and to the target, and makes sure that they are different clusters.
@@ -163,6 +205,9 @@ func (r *register) connect(ctx context.Context) error {
 	}
 	if r.targetUID == hub {
 		return errors.New("the target is the hub itself. A Cinder without spec.targetClusterRef runs on the hub and needs no registration; for another cluster choose its context with --target-context")
+	}
+	if err := checkHub(ctx, r.hub, r.env.ClustersNamespace); err != nil {
+		return err
 	}
 	key := client.ObjectKey{Namespace: r.env.ClustersNamespace, Name: r.name}
 	r.id = registrationID(hub, key)
@@ -193,7 +238,6 @@ func (r *register) prepare(ctx context.Context) error {
 	if r.serverName != "" {
 		r.endpoint.serverName = r.serverName
 	}
-	r.endpoint.token = "to-be-made"
 	draft := &registration{secret: &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.env.ClustersNamespace, Name: r.name}}}
 	for _, key := range []string{v1alpha1.RegistrationKeyNamespaces, v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyHostAccessNamespaces} {
 		draft.setList(key, r.registration.list(key), false)
@@ -222,18 +266,6 @@ func (r *register) leadsToTarget(ctx context.Context, old *endpoint) bool {
 // check makes sure that the registration is possible and does not break existing Cinders. It writes
 // nothing to the hub or the target.
 func (r *register) check(ctx context.Context) error {
-	if err := checkHub(ctx, r.hub, r.env.ClustersNamespace); err != nil {
-		return err
-	}
-	if !r.registration.exists {
-		tc, err := r.env.TargetCluster(ctx, r.hub, r.name)
-		if err == nil && tc.Status.Source == v1alpha1.TargetClusterSourceClusterAPI && !r.force {
-			return fmt.Errorf("cluster %q is registered already, by the Cluster %s/%s of Cluster API. Change its annotations instead, or choose another name. To register it with a Secret anyway, add --force", r.name, tc.Namespace, r.name)
-		}
-		if client.IgnoreNotFound(err) != nil {
-			return err
-		}
-	}
 	known, err := authorities(ctx, r.target)
 	if err != nil {
 		return err
@@ -286,60 +318,6 @@ func (r *register) check(ctx context.Context) error {
 
 // limits returns the namespaces of the target cluster that the account is limited to.
 func (r *register) limits() []string { return r.registration.list(v1alpha1.RegistrationKeyNamespaces) }
-
-// grant creates the account and a new token. It then checks with this token that the account has
-// all permissions.
-func (r *register) grant(ctx context.Context, account *access) error {
-	if err := account.apply(ctx); err != nil {
-		return err
-	}
-	r.progress.Done("Applied the account %s/%s and its roles on the target", accountNamespace, accountName)
-	secret, err := account.newToken(ctx, r.id)
-	if err != nil {
-		return err
-	}
-	err = r.progress.Wait(ctx, grantTimeout, "a token of the account", func(ctx context.Context) (string, error) {
-		return account.filled(ctx, secret)
-	})
-	if err != nil {
-		return err
-	}
-	r.token, r.endpoint.token = secret.Name, string(secret.Data[corev1.ServiceAccountTokenKey])
-	as, err := r.found.as(r.endpoint.token)
-	if err != nil {
-		return err
-	}
-	err = r.progress.Wait(ctx, grantTimeout, "the permissions of the account", func(ctx context.Context) (string, error) {
-		return permitted(ctx, as, account.needs, r.limits())
-	})
-	if err != nil {
-		return err
-	}
-	has, lacks, err := served(as.RESTMapper())
-	if err != nil {
-		return err
-	}
-	r.progress.Done("The account has all permissions that the operator needs")
-	r.progress.Done("Optional APIs of the target: %s. Not served: %s", listOr(has, "none"), listOr(lacks, "none"))
-	return r.registration.connectTo(r.endpoint)
-}
-
-// tidy deletes the previous tokens of this registration. It also removes permissions in namespaces
-// that the registration no longer lists, unless the account has tokens of other registrations.
-func (r *register) tidy(ctx context.Context, account *access) error {
-	ours, others, err := account.tokens(ctx, r.id)
-	if err != nil {
-		return err
-	}
-	if err := account.revoke(ctx, ours, r.token); err != nil {
-		return err
-	}
-	if len(others) == 0 {
-		return account.narrow(ctx)
-	}
-	r.progress.Warn("The account has other tokens on the target, so it keeps its previous permissions: %s. Delete these Secrets if no other hub uses them, and run the command again", secretNames(others))
-	return nil
-}
 
 func secretNames(secrets []corev1.Secret) string {
 	var names []string

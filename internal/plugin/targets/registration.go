@@ -117,7 +117,8 @@ type endpoint struct {
 	serverName string
 	proxy      string
 	ca         []byte
-	token      string
+	// token is empty for hub tokens.
+	token string
 }
 
 // endpoint returns the current connection settings without the token. It returns nil if the
@@ -153,15 +154,28 @@ func (r *registration) connection() (*clusters.Registration, *clusters.Refusal) 
 	return cli.ParseRegistration(only)
 }
 
+// authentication returns how the registration authenticates. It is empty without a valid kubeconfig.
+func (r *registration) authentication() v1alpha1.Authentication {
+	reg, refusal := r.connection()
+	if refusal != nil {
+		return ""
+	}
+	return reg.Credential().Authentication
+}
+
 // connectTo writes a kubeconfig for the endpoint into the Secret.
 func (r *registration) connectTo(e endpoint) error {
 	name := r.secret.Name
-	kubeconfig, err := clientcmd.Write(clientcmdapi.Config{
+	config := clientcmdapi.Config{
 		CurrentContext: name,
 		Clusters:       map[string]*clientcmdapi.Cluster{name: {Server: e.server.String(), TLSServerName: e.serverName, ProxyURL: e.proxy, CertificateAuthorityData: e.ca}},
-		AuthInfos:      map[string]*clientcmdapi.AuthInfo{accountName: {Token: e.token}},
-		Contexts:       map[string]*clientcmdapi.Context{name: {Cluster: name, AuthInfo: accountName}},
-	})
+		Contexts:       map[string]*clientcmdapi.Context{name: {Cluster: name}},
+	}
+	if e.token != "" {
+		config.AuthInfos = map[string]*clientcmdapi.AuthInfo{accountName: {Token: e.token}}
+		config.Contexts[name].AuthInfo = accountName
+	}
+	kubeconfig, err := clientcmd.Write(config)
 	if err != nil {
 		return fmt.Errorf("write the kubeconfig of %s: %w", name, err)
 	}
@@ -215,7 +229,7 @@ func (r *registration) checkSame(ctx context.Context, env *cli.Env, target types
 	if refusal != nil {
 		return fmt.Errorf("%s exists on the hub, but its kubeconfig cannot be used to check which cluster it registers: %s", r, refusal)
 	}
-	uid, err := registeredUID(ctx, env, r.secret.Name, old)
+	uid, err := r.clusterUID(ctx, env, old)
 	switch {
 	case err == nil && uid == target:
 		return nil
@@ -228,8 +242,8 @@ func (r *registration) checkSame(ctx context.Context, env *cli.Env, target types
 	return fmt.Errorf("%s on the hub registers the cluster at %s. The command cannot verify that this is the target: %w", r, old.Host(), err)
 }
 
-func registeredUID(ctx context.Context, env *cli.Env, name string, reg *clusters.Registration) (types.UID, error) {
-	c, err := env.Connect(name, cli.RESTConfig(reg))
+func (r *registration) clusterUID(ctx context.Context, env *cli.Env, reg *clusters.Registration) (types.UID, error) {
+	c, err := env.ConnectAsOperator(ctx, r.hub, r.secret.Name, reg)
 	if err != nil {
 		return "", err
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,8 +38,8 @@ func newRemoveCommand(env *cli.Env) *cobra.Command {
 		Aliases: []string{"deregister"},
 		Short:   "Remove the registration of a target cluster",
 		Long: `Delete the registration of a cluster. With --target-context, also delete the operator's account
-on that cluster, or only this hub's token if the account has other tokens. The command deletes
-nothing else there.
+on that cluster, or only this hub's token if the account has other tokens. With hub tokens, it
+deletes the role bindings of the hub's user. The command deletes nothing else there.
 
 It fails while Cinders use the cluster. Delete these Cinders first, so that the operator removes
 their objects.`,
@@ -87,14 +88,42 @@ func (r *remove) run(ctx context.Context) error {
 		return err
 	}
 	switch {
-	case found && account != nil:
-		return r.removeAccount(ctx, account)
+	case account != nil:
+		return r.removeAccess(ctx, account, found)
 	case found:
 		return nil
-	case account != nil:
-		return r.revokeLeft(ctx, account)
 	}
 	return r.notRegistered()
+}
+
+// removeAccess deletes the bindings and the tokens of the registration on the target. registered says
+// that this run has deleted the registration.
+func (r *remove) removeAccess(ctx context.Context, account *access, registered bool) error {
+	unbound, err := account.unbindUsers(ctx, r.id())
+	if err != nil {
+		return err
+	}
+	if unbound > 0 {
+		if err := account.removeRoles(ctx); err != nil {
+			return err
+		}
+		r.progress.Done("Took the operator's roles from the hub's user on the target")
+	}
+	ours, others, err := account.tokens(ctx, r.id())
+	switch {
+	case err != nil:
+		return err
+	case registered && r.registration.authentication() != v1alpha1.AuthenticationHubToken:
+		return r.removeAccount(ctx, account, ours, others)
+	case len(ours) > 0:
+		return r.revokeLeft(ctx, account, ours)
+	case unbound > 0:
+		return nil
+	case registered:
+		r.progress.Warn("The hub's user keeps its roles on the target, because this plugin did not bind them for this hub. Delete its bindings there")
+		return nil
+	}
+	return fmt.Errorf("%w, and the target has no token of this registration. Nothing was deleted", r.notRegistered())
 }
 
 func (r *remove) notRegistered() error {
@@ -172,14 +201,7 @@ func (r *remove) id() string {
 
 // revokeLeft deletes the tokens that an earlier, incomplete run left on the target. It keeps the
 // account: without a registration, only these tokens prove that the user named the right cluster.
-func (r *remove) revokeLeft(ctx context.Context, account *access) error {
-	ours, _, err := account.tokens(ctx, r.id())
-	if err != nil {
-		return err
-	}
-	if len(ours) == 0 {
-		return fmt.Errorf("%w, and the target has no token of this registration. Nothing was deleted", r.notRegistered())
-	}
+func (r *remove) revokeLeft(ctx context.Context, account *access, ours []corev1.Secret) error {
 	if err := account.revoke(ctx, ours, ""); err != nil {
 		return err
 	}
@@ -191,11 +213,7 @@ func (r *remove) revokeLeft(ctx context.Context, account *access) error {
 
 // removeAccount deletes the tokens of the registration. It deletes the account and its roles too,
 // unless the account has other tokens.
-func (r *remove) removeAccount(ctx context.Context, account *access) error {
-	ours, others, err := account.tokens(ctx, r.id())
-	if err != nil {
-		return err
-	}
+func (r *remove) removeAccount(ctx context.Context, account *access, ours, others []corev1.Secret) error {
 	if err := account.revoke(ctx, ours, ""); err != nil {
 		return err
 	}

@@ -14,9 +14,9 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 )
 
-// annotationRegistration is the annotation with the ID of the registration that a token belongs to.
-// A cluster can be registered on two hubs, or twice on one hub. The ID makes sure that each
-// registration deletes only its own tokens.
+// annotationRegistration is the annotation with the ID of the registration that a token or the binding
+// of a user belongs to. A cluster can be registered on two hubs, or twice on one hub. The ID makes sure
+// that each registration deletes only its own objects.
 const annotationRegistration = "cinder.openstack.c5c3.io/registration"
 
 // newToken creates a Secret that Kubernetes fills with a token of the account. Every run creates a

@@ -32,10 +32,11 @@ var excused = map[string]string{
 	"cinder.openstack.c5c3.io/cinderrollouts create":        ownRollout,
 	"cinder.openstack.c5c3.io/cinderrollouts patch":         "the operator keeps Flux from removing an annotation that kubectl has set",
 	"cinder.openstack.c5c3.io/cinderrollouts/status update": ownRollout,
-	"/events patch":                                    "the operator repeats an event",
-	"apps/replicasets list":                            "the operator looks for old revisions",
-	"authentication.k8s.io/tokenreviews create":        readsMetrics,
-	"authorization.k8s.io/subjectaccessreviews create": readsMetrics,
+	"/serviceaccounts/token create":                         "only a registration with hub tokens needs it",
+	"/events patch":                                         "the operator repeats an event",
+	"apps/replicasets list":                                 "the operator looks for old revisions",
+	"authentication.k8s.io/tokenreviews create":             readsMetrics,
+	"authorization.k8s.io/subjectaccessreviews create":      readsMetrics,
 }
 
 const (

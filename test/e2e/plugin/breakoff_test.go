@@ -99,7 +99,7 @@ func TestClustersRegister_CanBreakOffAtEveryWrite(t *testing.T) {
 // lose the cluster.
 func registeredTokenWorks(t *testing.T, key client.ObjectKey) {
 	t.Helper()
-	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret, key)
+	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, key)
 	if apierrors.IsNotFound(err) {
 		return
 	}

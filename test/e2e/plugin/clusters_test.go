@@ -158,7 +158,7 @@ func TestClusters_LeaveTheOperatorOfTheTargetAlone(t *testing.T) {
 	if got := register(t, "edge-2", edge, "--namespaces", "default"); got.Code != cli.ExitOK {
 		t.Fatalf("register: %d\n%s", got.Code, got.both())
 	}
-	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, v1alpha1.TargetClusterSourceSecret,
+	reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client,
 		client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-2"})
 	if err != nil || reg.Insecure {
 		t.Fatalf("want a registration that verifies the server, got error %v", err)
