@@ -3,6 +3,7 @@
 
 # A Cinder that serves volumes from two NFS exports and two Ceph clusters and writes backups to one of the latter. Apply it
 # on the hub; everything runs on edge-1, where prerequisites.yaml stands.
+# This sample shows the types of storage in the lab. For several regions, copy config/samples/gitops.
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:

@@ -33,9 +33,29 @@ func TestEveryCommandOfTheDocumentationWorks(t *testing.T) {
 		}
 		t.Run(page, func(t *testing.T) {
 			resetClusters(t)
+			if page == fleetPage {
+				prepareSites(t)
+			}
 			defer renewTokens(t, commands)
 			runPage(t, dir, commands)
 		})
+	}
+}
+
+const fleetPage = "docs/change/upgrade-a-fleet.md"
+
+// prepareSites creates on each target what config/samples/gitops needs. The CronJob is a stand-in, because the lab
+// has no storage for the claim of the real one.
+func prepareSites(t *testing.T) {
+	t.Helper()
+	for name, target := range lab.Targets {
+		target.ProductionSecrets(t, namespace)
+		kubectl := func(args ...string) {
+			lab.Run(t, append([]string{"kubectl", name, "--", "-n", namespace}, args...)...)
+		}
+		kubectl("create", "cronjob", "cinder-db-backup", "--image=registry.example.org/mariadb", "--schedule=@yearly")
+		t.Cleanup(func() { kubectl("delete", "cronjob", "cinder-db-backup") })
+		kubectl("label", "cronjob", "cinder-db-backup", "cinder.openstack.c5c3.io/db-backup-for=cinder-"+name)
 	}
 }
 

@@ -32,7 +32,7 @@ func TestFlux(t *testing.T) {
 	g.edit("rollout/rollout.yaml", "soak: 1h", "soak: 1s")
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: g.namespace, Name: name} }
 	canary, region := &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-1")}, &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-2")}
-	backend := &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-2")}
+	backend := &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a-edge-2")}
 	upToDate := harness.Want{Type: v1alpha1.ConditionUpToDate, Status: metav1.ConditionTrue}
 	plugin := func(args ...string) {
 		g.run(lab.Root("_output", "bin", "kubectl-cinder"), append(args, "--kubeconfig", lab.Hub.Kubeconfig)...)

@@ -87,12 +87,11 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	g := newGitOps(t, "gitops")
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: g.namespace, Name: name} }
 	canary, region := &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-1")}, &v1alpha1.Cinder{ObjectMeta: named("cinder-edge-2")}
-	first, second := &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-1")}, &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-2")}
+	first, second := &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a-edge-1")}, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a-edge-2")}
 	// With a backup service, a new backend waits.
-	backups, added := harness.BackupBackend(region, "backups"), harness.Backend(region, "added")
+	backups, added := &v1alpha1.CinderBackupBackend{ObjectMeta: named("s3-backups-edge-2")}, harness.Backend(region, "added")
 	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}}
 
-	lab.Hub.Create(t, backups)
 	g.push()
 	g.expect("Progressing", canary, first, backups, rollout)
 
@@ -102,7 +101,7 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 		for _, cinder := range []*v1alpha1.Cinder{canary, region} {
 			hubKubectl(t, "patch", "cinder", cinder.Name, "-n", g.namespace, "--type=merge", "-p", `{"spec":{"deletionProtection":false}}`)
 		}
-		for _, obj := range []client.Object{canary, region, first, second, backups, added} {
+		for _, obj := range []client.Object{canary, region, first, second, backups, added, &v1alpha1.CinderBackupBackend{ObjectMeta: named("s3-backups-edge-1")}} {
 			lab.Remove(t, obj)
 		}
 	})
@@ -114,7 +113,7 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	// Pods with this annotation never start.
 	const held = "  podAnnotations: {" + holdAnnotation + ": 'true'}\n"
 	g.edit("base/cinder.yaml", "  cache:\n", held+"  cache:\n")
-	g.edit("base/cinder.yaml", "path: /volumes", "path: /volumes\n    mountOptions: nfsvers=4.2")
+	g.edit("base/cinder.yaml", "  type: RBD\n", "  type: RBD\n  extraOptions: {rbd_max_clone_depth: '3'}\n")
 	g.push()
 	for _, cinder := range []*v1alpha1.Cinder{canary, region} {
 		lab.WaitFor(t, harness.ReadyTimeout, cinder, harness.Want{Type: v1alpha1.ConditionUpToDate, Reason: v1alpha1.ReasonWaitingForWave})
@@ -133,7 +132,7 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	g.expect("Healthy", region, second)
 
 	g.edit("base/cinder.yaml", held, "")
-	g.edit("sites/edge-2/kustomization.yaml", "# maintenance:\n      #   windows", "maintenance:\n        windows")
+	g.edit("sites/kustomization.yaml", "/spec/maintenance", "/spec/maintenance/waitForIdle")
 	g.edit("sites/edge-2/kustomization.yaml", "Europe/Berlin", "Europe/Nowhere")
 	g.push()
 	g.expect("Healthy", canary)
@@ -156,9 +155,15 @@ func newGitOps(t *testing.T, namespace string) *gitOps {
 	}
 	g.edit("sites/kustomization.yaml", "resources:", "namespace: "+g.namespace+"\nresources:")
 	g.edit("rollout/rollout.yaml", "[openstack]", "["+g.namespace+"]")
-	g.edit("base/cinder.yaml", "cinder-database", "cinder-db")
-	g.edit("base/cinder.yaml", "cinder-messaging", "cinder-rabbit")
+	patches, err := os.ReadFile(lab.Root("test", "e2e", "lifecycle", "testdata", "sites-in-the-lab.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	g.edit("sites/kustomization.yaml", "- edge-2\n", "- edge-2\n"+string(patches))
 	createNamespace(t, g.namespace, lab.Targets["edge-1"], lab.Targets["edge-2"])
+	for _, edge := range lab.Targets {
+		edge.ProductionSecrets(t, g.namespace)
+	}
 	lab.Register(t, "edge-1", lab.Targets["edge-1"], func(s *corev1.Secret) { s.Labels["stage"] = "canary" })
 	lab.Register(t, "edge-2", lab.Targets["edge-2"])
 

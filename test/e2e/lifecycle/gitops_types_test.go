@@ -41,7 +41,8 @@ func TestGitOpsSamples_ChangeAQoSLimitInWaves(t *testing.T) {
 	lab.StartOperator(t)
 	t.Cleanup(func() {
 		for _, obj := range []client.Object{
-			rollout, canary, region, &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-1")}, &v1alpha1.CinderBackend{ObjectMeta: named("volumes-edge-2")},
+			rollout, canary, region, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a-edge-1")}, &v1alpha1.CinderBackend{ObjectMeta: named("rbd-a-edge-2")},
+			&v1alpha1.CinderBackupBackend{ObjectMeta: named("s3-backups-edge-1")}, &v1alpha1.CinderBackupBackend{ObjectMeta: named("s3-backups-edge-2")},
 		} {
 			lab.Remove(t, obj)
 		}
@@ -66,7 +67,7 @@ func TestGitOpsSamples_ChangeAQoSLimitInWaves(t *testing.T) {
 	lab.Run(t, append(refuse, "--exit-code", "10", "--message", `[{"refusal":"the type has volumes"}]`)...)
 	t.Cleanup(func() { lab.Run(t, append(refuse, "--clear")...) })
 	lab.WaitFor(t, harness.ReadyTimeout, region, harness.Want{Type: v1alpha1.ConditionUpToDate, Status: metav1.ConditionTrue})
-	g.edit("base/cinder.yaml", `"800"`, `"900"`+"\n    encryption: {}")
+	g.edit("base/cinder.yaml", `"800"}`, `"900"}`+"\n    encryption: {}")
 	g.push()
 	g.expect("Degraded", rollout)
 	lab.WaitReady(t, harness.ReadyTimeout, canary)

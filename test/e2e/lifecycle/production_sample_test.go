@@ -5,7 +5,6 @@ package lifecycle
 
 import (
 	"context"
-	"encoding/base64"
 	"testing"
 	"time"
 
@@ -19,7 +18,6 @@ import (
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/harness"
-	"c5c3.io/cinder-operator/test/testutil/servertest"
 )
 
 // The test applies config/samples/production.yaml with the Secrets of docs/install/production-checklist.md.
@@ -33,18 +31,7 @@ func TestProductionSample_BecomesReady(t *testing.T) {
 	lab.Run(t, "crds", target, "gateway-api")
 	t.Cleanup(func() { lab.Run(t, "crds", target, "--remove", "gateway-api") })
 	createNamespace(t, sampleNamespace, f.edge)
-	for name, data := range map[string]map[string]string{
-		"cinder-database":      {"username": "cinder", "password": "of-the-database"},
-		"keystone-admin":       {"username": "admin", "password": "of-the-administrator"},
-		"cinder-keystone":      {"password": "of-the-service-user"},
-		"cinder-messaging":     {"transport_url": "rabbit://cinder:of-the-broker@rabbitmq.example.org:5671/cinder"},
-		"locks":                {"backend_url": "etcd3+https://etcd.example.org:2379"},
-		"company-ca":           {"ca.crt": string(servertest.CA(t).CertPEM)},
-		"ceph-client-cinder-a": {"userKey": base64.StdEncoding.EncodeToString([]byte("a key of cinder-a"))},
-		"s3-backups":           {"accessKey": "THE-ACCESS-KEY", "secretKey": "THE-SECRET-KEY"},
-	} {
-		f.edge.Create(t, &corev1.Secret{ObjectMeta: f.named(name), StringData: data})
-	}
+	f.edge.ProductionSecrets(t, sampleNamespace)
 	lab.StartOperator(t)
 
 	t.Cleanup(f.removeProtected)
