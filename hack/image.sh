@@ -46,8 +46,10 @@ if [[ ${1:-} == root ]]; then
 fi
 
 files=$(mktemp -d)
-trap 'rm -rf "${files}"' EXIT
+ids=$(mktemp)
+trap 'rm -rf "${files}" "${ids}"' EXIT
 root "${files}"
+GOOS=linux "${licences}" -ids ./cmd/cinder-operator >"${ids}"
 mkdir -p "${OUTPUT}"
 "${tool}" pack -root "${files}" -output "${OUTPUT}" -reference "${IMAGE:-registry.example.org/c5c3/cinder-operator}:${VERSION}" \
-  -revision "${REVISION}" -created "${SOURCE_DATE_EPOCH:-0}"
+  -licences "${ids}" -revision "${REVISION}" -created "${SOURCE_DATE_EPOCH:-0}"

@@ -33,9 +33,12 @@ done
 
 echo "building the kubectl plugin"
 hack/krew.sh "${version}" "${URL:-https://downloads.example.org/${version}}" >/dev/null
+licences=$(hack/tool.sh licences)
 for archive in "${OUTPUT}"/kubectl-cinder-*.tar.gz; do
   tar --extract --file "${archive}" --to-stdout --wildcards 'kubectl-cinder*' >"${work}/plugin"
-  "$(hack/tool.sh image)" sbom "${work}/plugin" "${version}" "${archive%.tar.gz}.cdx.json"
+  platform=$(basename "${archive##*"${version}"-}" .tar.gz)
+  GOOS=${platform%-*} GOARCH=${platform#*-} "${licences}" -ids ./cmd/kubectl-cinder >"${work}/licences.json"
+  "$(hack/tool.sh image)" sbom "${work}/plugin" "${version}" "${work}/licences.json" "${archive%.tar.gz}.cdx.json"
 done
 
 echo "packing the charts and the manifests"

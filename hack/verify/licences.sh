@@ -8,6 +8,6 @@
 
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-(cd hack/tools/licences && go test .) || fail "the check itself is broken; correct hack/tools/licences"
+(cd hack/tools && go test ./licences ./image) || fail "the tools are broken; correct hack/tools/licences or hack/tools/image"
 "$(hack/tool.sh licences)" -os linux,darwin,windows ./cmd/... >/dev/null ||
   fail "replace these modules; a licence that allows to ship them belongs into hack/tools/licences/main.go"

@@ -6,10 +6,12 @@
 //
 //	image certificates
 //	    prints the CA certificates of the image
-//	image pack -root DIR -output DIR -reference NAME:TAG [-revision COMMIT] [-created SECONDS]
+//	image pack -root DIR -licences FILE -output DIR -reference NAME:TAG [-revision COMMIT] [-created SECONDS]
 //	    writes the files below -root as an OCI archive, and its SBOM beside it
-//	image sbom PROGRAM VERSION FILE
-//	    writes the SBOM of any Go program
+//	image sbom PROGRAM VERSION LICENCES FILE
+//	    writes the SBOM of a program of this repository
+//
+// The licences are a file with the output of "licences -ids".
 package main
 
 import (
@@ -36,19 +38,20 @@ func run(args []string) error {
 		return writeCertificates(os.Stdout)
 	case len(args) > 1 && args[0] == "pack":
 		return pack(args[1:])
-	case len(args) == 4 && args[0] == "sbom":
+	case len(args) == 5 && args[0] == "sbom":
 		program, err := readProgram(args[1])
 		if err != nil {
 			return err
 		}
-		return writeSBOM(args[3], program, args[2])
+		return writeSBOM(args[4], program, args[2], args[3])
 	}
-	return errors.New("usage: image certificates | image pack FLAGS | image sbom PROGRAM VERSION FILE")
+	return errors.New("usage: image certificates | image pack FLAGS | image sbom PROGRAM VERSION LICENCES FILE")
 }
 
 func pack(args []string) error {
 	fs := flag.NewFlagSet("pack", flag.ExitOnError)
 	root := fs.String("root", "", "folder with the files of the image")
+	licences := fs.String("licences", "", "file with the licences of the modules")
 	output := fs.String("output", "", "folder for the archive and its SBOM")
 	reference := fs.String("reference", "", "name and tag of the image")
 	revision := fs.String("revision", "", "commit that the binary was built from")
@@ -72,7 +75,7 @@ func pack(args []string) error {
 		return err
 	}
 	sbom := filepath.Join(*output, binaryName+"-"+program.arch+".cdx.json")
-	if err := writeSBOM(sbom, program, tag.TagStr()); err != nil {
+	if err := writeSBOM(sbom, program, tag.TagStr(), *licences); err != nil {
 		return err
 	}
 	return report(os.Stdout, archive, sbom, img, tag)

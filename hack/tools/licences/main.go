@@ -5,9 +5,10 @@
 // programs. It fails where one of them is not known to allow that a program
 // under Apache-2.0 ships it.
 //
-//	licences [-os OS,...] PACKAGE...
+//	licences [-os OS,...] [-ids] PACKAGE...
 //
 // Without -os it is the platform of the environment, as for go build.
+// With -ids it prints the SPDX identifiers of each module as JSON, for the SBOM, and refuses none.
 package main
 
 import (
@@ -55,14 +56,19 @@ type linked struct {
 
 func main() {
 	systems := flag.String("os", os.Getenv("GOOS"), "operating systems that the programs are for")
+	ids := flag.Bool("ids", false, "print SPDX identifiers instead of texts")
 	flag.Parse()
-	if err := run(strings.Split(*systems, ","), flag.Args()); err != nil {
+	output := write
+	if *ids {
+		output = writeIDs
+	}
+	if err := run(strings.Split(*systems, ","), flag.Args(), output); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(systems, patterns []string) error {
+func run(systems, patterns []string, output func(io.Writer, []linked) error) error {
 	var all []linked
 	for _, system := range systems {
 		packages, err := list(system, patterns)
@@ -71,7 +77,7 @@ func run(systems, patterns []string) error {
 		}
 		all = append(all, packages...)
 	}
-	return write(os.Stdout, all)
+	return output(os.Stdout, all)
 }
 
 // list asks for everything that is linked into the programs.
@@ -142,6 +148,39 @@ func write(w io.Writer, packages []linked) error {
 		if _, err := fmt.Fprintf(w, "%s\n%s\n%s\n\n%s\n\n", line, strings.Join(modules[text], "\n"), line, text); err != nil {
 			return fmt.Errorf("write the licences: %w", err)
 		}
+	}
+	return nil
+}
+
+// writeIDs prints the sorted SPDX identifiers by the path of the module. The standard library has the path "std".
+func writeIDs(w io.Writer, packages []linked) error {
+	ids, seen := map[string][]string{}, map[string]bool{}
+	for _, p := range packages {
+		files, err := filesOf(p)
+		if err != nil {
+			return err
+		}
+		for _, file := range files {
+			if seen[file] || noticeFile.MatchString(filepath.Base(file)) {
+				continue
+			}
+			seen[file] = true
+			content, err := os.ReadFile(file)
+			if err != nil {
+				return fmt.Errorf("read a licence of %s: %w", p.Module.Path, err)
+			}
+			for _, match := range licensecheck.Scan(content).Match {
+				ids[p.Module.Path] = append(ids[p.Module.Path], match.ID)
+			}
+		}
+	}
+	for module, found := range ids {
+		slices.Sort(found)
+		ids[module] = slices.Compact(found)
+	}
+	ids["std"] = ids[goProject]
+	if err := json.NewEncoder(w).Encode(ids); err != nil {
+		return fmt.Errorf("write the licences: %w", err)
 	}
 	return nil
 }

@@ -56,3 +56,28 @@ func TestWrite_RefusesWhatMayNotBeShipped(t *testing.T) {
 		})
 	}
 }
+
+func TestWriteIDs_NamesEachLicenceOnceAndNoNotice(t *testing.T) {
+	var packages []linked
+	for module, files := range map[string]map[string]string{
+		"example.org/m": {"COPYING": isc, "LICENSE": gpl, "LICENSE.old": isc},
+		goProject:       {"LICENSE": isc, "NOTICE": gpl},
+	} {
+		p := linked{ImportPath: module, Dir: t.TempDir()}
+		p.Module = &struct {
+			Path, Version, Dir string
+			Main               bool
+		}{Path: module, Dir: p.Dir}
+		for name, text := range files {
+			if err := os.WriteFile(filepath.Join(p.Dir, name), []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		packages = append(packages, p)
+	}
+	var out bytes.Buffer
+	const want = `{"example.org/m":["GPL-3.0-or-later","ISC"],"golang.org/x/sys":["ISC"],"std":["ISC"]}` + "\n"
+	if err := writeIDs(&out, packages); err != nil || out.String() != want {
+		t.Errorf("got %s (%v), want %s", out.String(), err, want)
+	}
+}

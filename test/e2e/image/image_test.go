@@ -135,14 +135,17 @@ func TestImage(t *testing.T) {
 		}
 	})
 
-	t.Run("has an SBOM with the modules of the binary", func(t *testing.T) {
+	t.Run("has an SBOM with the modules of the binary and their licences", func(t *testing.T) {
 		content, err := os.ReadFile(only(t, output, "*.cdx.json"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		var sbom struct {
 			Metadata   struct{ Component struct{ Name string } }
-			Components []struct{ Name, Version string }
+			Components []struct {
+				Name, Version string
+				Licenses      []struct{ License struct{ ID string } }
+			}
 		}
 		if err := json.Unmarshal(content, &sbom); err != nil {
 			t.Fatal(err)
@@ -150,16 +153,19 @@ func TestImage(t *testing.T) {
 		if name := sbom.Metadata.Component.Name; !strings.HasSuffix(name, "/cmd/cinder-operator") {
 			t.Errorf("the SBOM is of %s, which does not name the program", name)
 		}
-		out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Path}} {{.Version}}",
+		out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Path}} {{.Version}} Apache-2.0",
 			"k8s.io/client-go", "sigs.k8s.io/controller-runtime").Output()
 		if err != nil {
 			t.Fatal(err)
 		}
 		var components []string
 		for _, c := range sbom.Components {
-			components = append(components, c.Name+" "+c.Version)
+			if len(c.Licenses) == 0 {
+				t.Fatalf("the SBOM has no licence for %s", c.Name)
+			}
+			components = append(components, c.Name+" "+c.Version+" "+c.Licenses[0].License.ID)
 		}
-		for _, want := range append(strings.Split(strings.TrimSpace(string(out)), "\n"), "std "+runtime.Version()) {
+		for _, want := range append(strings.Split(strings.TrimSpace(string(out)), "\n"), "std "+runtime.Version()+" BSD-3-Clause") {
 			if !slices.Contains(components, want) {
 				t.Errorf("the SBOM does not list %s", want)
 			}
