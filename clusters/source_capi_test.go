@@ -139,6 +139,28 @@ func TestClusterAPI_RegistersOnceTheControlPlaneIsReady(t *testing.T) {
 	f.unavailable("edge", CauseNotRegistered)
 }
 
+// Cluster API sets no status.initialization.controlPlaneInitialized for such a Cluster.
+func TestClusterAPI_WithoutControlPlaneRefWaitsForTheCondition(t *testing.T) {
+	clusterCRD(t)
+	f := newFleet(t)
+	f.capiSecret("edge", kubeconfig(t, targetConfig, ""))
+	c := f.cluster("edge", nil)
+	report := func(initialized string) {
+		c.Object["status"] = map[string]any{"conditions": []any{
+			map[string]any{"type": "InfrastructureReady", "status": "True"},
+			map[string]any{"type": "ControlPlaneInitialized", "status": initialized},
+		}}
+		if err := hubAdmin.Status().Update(t.Context(), c); err != nil {
+			t.Fatal(err)
+		}
+	}
+	report("True")
+	f.connected("edge")
+	// In the other order, the refusal could come from the Cluster without a status.
+	report("False")
+	f.unavailable("edge", CauseRefused)
+}
+
 func TestClusterAPI_NamesTheMissingKeyOfTheSecret(t *testing.T) {
 	clusterCRD(t)
 	f := newFleet(t)

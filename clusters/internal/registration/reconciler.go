@@ -219,7 +219,7 @@ func (r *Reconciler) fromClusterAPI(ctx context.Context, cluster *unstructured.U
 	}
 	// A Cluster that was moved from another hub may have lost its status. It is registered in any
 	// case, because the operator would otherwise take the cluster for deregistered.
-	if initialized, _, _ := unstructured.NestedBool(cluster.Object, "status", "initialization", "controlPlaneInitialized"); !initialized {
+	if !controlPlaneInitialized(cluster) {
 		raw.Missing = "is not available yet: the control plane of the Cluster is not initialized"
 		return r.parse(v1alpha1.TargetClusterSourceClusterAPI, cluster, raw), nil
 	}
