@@ -5,10 +5,11 @@
 # tool.sh NAME: prints the path of a development tool, building it first where
 # this version of it was never built on this machine.
 #
-# The tools are in four modules, so that their requirements never meet the operator's:
+# The tools are in five modules, so that their requirements never meet the operator's:
 #   hack/tools/kubernetes      tools that use the operator's versions of the Kubernetes libraries
 #   hack/tools/golangci-lint   the linter, which needs exactly its own versions
 #   hack/tools/dashboards      Prometheus, which needs a newer Go, and the dashboards' generator
+#   hack/tools/cluster-api     the core controller of Cluster API, which would raise the etcd client of the other tools
 #   hack/tools                 all others
 # The result lives outside the clone and is shared by all clones of a user:
 #   ${XDG_CACHE_HOME:-$HOME/.cache}/cinder-operator/tools/<name>-<digest>/<name>
@@ -28,6 +29,7 @@ case "${name}" in
   helm-docs) folder=kubernetes package=github.com/norwoodj/helm-docs/cmd/helm-docs ;;
   helm-unittest) folder=kubernetes package=github.com/helm-unittest/helm-unittest/cmd/helm-unittest ;;
   krew | validate-krew-manifest) folder=kubernetes package=sigs.k8s.io/krew/cmd/${name} ;;
+  cluster-api) folder=cluster-api package=sigs.k8s.io/cluster-api/core ;;
   controller-gen) package=sigs.k8s.io/controller-tools/cmd/controller-gen ;;
   kubeconform) package=github.com/yannh/kubeconform/cmd/kubeconform ;;
   # Without the service discoveries, which are half of the code.

@@ -127,6 +127,11 @@ e2e-flux: lab-assets e2e-operator build ## Flux's controllers run the GitOps sam
 	@images="$$(test/e2e/real/images.sh source-controller kustomize-controller)"; \
 	  CINDER_E2E_FLUX="$${images}" $(E2E_ENV) $(GOTEST) -v -count=1 -timeout $(TEST_TIMEOUT) -run '^TestFlux$$' $(TESTFLAGS) ./test/e2e/lifecycle
 
+.PHONY: e2e-cluster-api
+e2e-cluster-api: lab-assets e2e-operator ## Cluster API's core controller with stand-ins as providers: a new cluster, a rotated kubeconfig, a pause and a deletion.
+	@program="$$(hack/tool.sh cluster-api)"; \
+	  CINDER_E2E_CLUSTER_API="$${program}" $(E2E_ENV) $(GOTEST) -v -count=1 -timeout $(TEST_TIMEOUT) -run '^TestClusterAPI$$' $(TESTFLAGS) ./test/e2e/clusters
+
 .PHONY: e2e-kind
 e2e-kind: ## Tilt with real kind clusters: a live update, each button, and make kind-up (with Docker, or as root on Debian).
 	@CINDER_E2E_KIND=1 test/e2e/tilt/with-kind.sh $(GOTEST) -v -count=1 -timeout 90m -run TestRealKind $(TESTFLAGS) ./test/e2e/tilt
