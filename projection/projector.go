@@ -127,6 +127,8 @@ type Scope struct {
 	ownerDeleted bool
 	// digestKey is the Secret that Digest has applied last. A pass needs many digests.
 	digestKey atomic.Pointer[corev1.Secret]
+	// pruningForbidden is the result of PruningForbidden.
+	pruningForbidden atomic.Pointer[error]
 }
 
 // ownerID identifies the owner in the labels and owner references of its children.

@@ -14,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -21,12 +22,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
+// PruningForbidden returns the error with which the cluster has refused to list workloads for PruneRevisions or
+// DeleteUnusedRevisions of this scope, or nil. After such a refusal, both keep all revisions and return nil.
+func (s *Scope) PruningForbidden() error {
+	if err := s.pruningForbidden.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
 // deleteUnused deletes the candidates that no workload uses. If the workloads cannot be read
 // completely, it keeps all candidates and returns nil.
 //
 // It remembers candidates in use together with the state of the owner's workloads, and does not
 // read the workloads live again until one of them changes.
 func (s *Scope) deleteUnused(ctx context.Context, ref Ref, base string, candidates []client.Object) error {
+	if s.pruningForbidden.Load() != nil {
+		return nil
+	}
 	state, err := s.workloadState(ctx, candidates)
 	if err != nil {
 		return err
@@ -43,6 +56,10 @@ func (s *Scope) deleteUnused(ctx context.Context, ref Ref, base string, candidat
 		// Without a complete list of the revisions in use, none may be deleted.
 		log.FromContext(ctx).Info("The operator keeps old Secrets and ConfigMaps, because it cannot list all workloads that may use them", "base", base, "cause", err.Error())
 		s.p.revisionsInUse.set(s.owner.UID, memo, state)
+		return nil
+	case apierrors.IsForbidden(err):
+		// Only this scope remembers the refusal, so that the next pass notices a new permission.
+		s.pruningForbidden.Store(&err)
 		return nil
 	case err != nil:
 		return err

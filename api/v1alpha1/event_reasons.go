@@ -41,6 +41,7 @@ const (
 	EventServiceRemoveJobFailed        = "ServiceRemoveJobFailed"
 	EventBackupCleanupFailed           = "BackupCleanupFailed"
 	EventReplicaCleanupFailed          = "ReplicaCleanupFailed"
+	EventCleanupForbidden              = "CleanupForbidden"
 	EventReporterNotApplied            = "ReporterNotApplied"
 	EventDBSyncEmissionDeferred        = "DBSyncEmissionDeferred"
 	EventDBPurgeEmissionDeferred       = "DBPurgeEmissionDeferred"

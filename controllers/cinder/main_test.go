@@ -36,6 +36,7 @@ import (
 const (
 	clustersNamespace = "c5c3-clusters"
 	limitedAccount    = "limited"
+	namespacedAccount = "namespaced"
 	operatorVersion   = "v9.9.9"
 )
 
@@ -108,6 +109,8 @@ func addAccounts(name string, server *testenv.Server) error {
 		name: {Name: "operator", Groups: []string{"system:masters"}},
 		// The account has only the permissions that a test gives it.
 		name + "-limited": {Name: limitedAccount},
+		// Tests give this account roles in their own namespaces, so they do not affect each other.
+		name + "-namespaced": {Name: namespacedAccount},
 	} {
 		user, err := server.AddUser(account, server.Config)
 		if err == nil {

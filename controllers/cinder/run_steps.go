@@ -62,6 +62,8 @@ func (r *Reconciler) runPlan(ctx context.Context, p *pass.Pass, s *steps, out *o
 	}
 	if run.UseSpecs() {
 		out.res, out.err = r.table(s).Run(ctx, p)
+		// VPAReady belongs to the parallel steps, which run last.
+		p.WarnOfCleanups(out.err == nil && p.Reported(v1alpha1.ConditionVPAReady))
 	}
 	r.failed(ctx, p, out, v1alpha1.ConditionUpToDate, run.Report(ctx))
 	r.failed(ctx, p, out, v1alpha1.ConditionDatabaseReady, release.Store(ctx, p))

@@ -49,7 +49,12 @@ func (s *Steps) HTTPRoute(ctx context.Context, p *pass.Pass) (ctrl.Result, error
 		return ctrl.Result{}, nil
 	}
 	if spec := &p.Cinder.Spec; served && (spec.Gateway == nil || !spec.KeystoneEnabled()) {
-		if err := deleteRoute(ctx, p); err != nil {
+		err := deleteRoute(ctx, p)
+		// Without Keystone, a route that stays would publish an API without authentication.
+		if spec.KeystoneEnabled() {
+			err = p.SkipIfForbidden(pass.CleanupRoutes, err)
+		}
+		if err != nil {
 			return ctrl.Result{}, err
 		}
 	}

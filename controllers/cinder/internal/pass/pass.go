@@ -66,6 +66,8 @@ type Pass struct {
 	reported, causes *sync.Map
 	// keyedDigests maps the plain SHA-256 of each credential to its keyed digest. See SameCredential.
 	keyedDigests *sync.Map
+	// forbiddenCleanups has the error of each Cleanup that the cluster has forbidden.
+	forbiddenCleanups *sync.Map
 	// requeue is the shortest requeue interval that a step asked for; zero for none.
 	requeue time.Duration
 }
@@ -74,7 +76,7 @@ type Pass struct {
 func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
 	return &Pass{
 		Env: e, Cinder: cr, Target: target, Stored: slices.Clone(cr.Status.Conditions),
-		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{}, keyedDigests: &sync.Map{},
+		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{}, keyedDigests: &sync.Map{}, forbiddenCleanups: &sync.Map{},
 		Keep: func(context.Context, *appsv1.Deployment) (*appsv1.Deployment, error) { return nil, nil },
 	}
 }

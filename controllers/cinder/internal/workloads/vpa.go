@@ -43,7 +43,11 @@ func VPA(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		return ctrl.Result{}, nil
 	}
 	if served {
-		if err := applyVPAs(ctx, p); err != nil {
+		err := applyVPAs(ctx, p)
+		if field == "" {
+			err = p.SkipIfForbidden(pass.CleanupVPAs, err)
+		}
+		if err != nil {
 			if _, unavailable := clusters.AsUnavailable(err); unavailable {
 				return ctrl.Result{}, err
 			}
