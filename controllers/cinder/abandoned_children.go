@@ -97,7 +97,7 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	add("Job", render.DBSyncName(cr.Name), true)
 	add("Secret", render.DBConnectionName(cr.Name), true)
 	add("Secret", render.TransportURLName(cr.Name), true)
-	add("Secret", render.ServiceUserName(cr.Name), spec.EffectiveServiceUser() != nil)
+	add("Secret", render.ServiceUserSecret(cr), spec.EffectiveServiceUser() != nil)
 	add("Secret", projection.DigestKeyName(cr.Name), true)
 	for _, v := range cr.Status.VolumeServices {
 		add("the revisions of Secret", render.BackendBase(cr.Name, v.Backend), true)

@@ -23,6 +23,11 @@ import (
 // false. It waits until attempt is refused. The returned function ends the refusal.
 func (f *fixture) refuse(what string, rule admissionv1.RuleWithOperations, expression string, attempt func(context.Context) error) func() {
 	f.Helper()
+	return f.refuseOn(suite.hub, what, rule, expression, attempt)
+}
+
+func (f *fixture) refuseOn(cluster client.Client, what string, rule admissionv1.RuleWithOperations, expression string, attempt func(context.Context) error) func() {
+	f.Helper()
 	name := strings.ToLower(strings.ReplaceAll(what, " ", "-")) + "-" + f.ns
 	policy := &admissionv1.ValidatingAdmissionPolicy{
 		ObjectMeta: metav1.ObjectMeta{Name: name},
@@ -34,8 +39,8 @@ func (f *fixture) refuse(what string, rule admissionv1.RuleWithOperations, expre
 			Validations: []admissionv1.Validation{{Expression: expression, Message: what}},
 		},
 	}
-	f.create(suite.hub, policy)
-	f.create(suite.hub, &admissionv1.ValidatingAdmissionPolicyBinding{
+	f.create(cluster, policy)
+	f.create(cluster, &admissionv1.ValidatingAdmissionPolicyBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: name},
 		Spec:       admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
 	})
@@ -43,7 +48,7 @@ func (f *fixture) refuse(what string, rule admissionv1.RuleWithOperations, expre
 		for _, obj := range []client.Object{
 			&admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: name}}, policy,
 		} {
-			if err := client.IgnoreNotFound(suite.hub.Delete(context.Background(), obj)); err != nil {
+			if err := client.IgnoreNotFound(cluster.Delete(context.Background(), obj)); err != nil {
 				f.Error(err)
 			}
 		}

@@ -8,6 +8,8 @@ import (
 	"encoding/hex"
 	"strings"
 	"time"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 // Limits on the length of names.
@@ -87,6 +89,18 @@ func TransportURLName(cinder string) string { return cinder + "-transport-url" }
 
 // ServiceUserName returns the name of the derived Secret with the password of the service user.
 func ServiceUserName(cinder string) string { return cinder + "-service-user" }
+
+// ServiceUserFallbackName replaces ServiceUserName if the user's own Secret has that name.
+func ServiceUserFallbackName(cinder string) string { return ServiceUserName(cinder) + "-escaped" }
+
+// ServiceUserSecret returns the name of the Secret from which the pods read the password of the service user.
+func ServiceUserSecret(c *v1alpha1.Cinder) string {
+	name := ServiceUserName(c.Name)
+	if user := c.Spec.ServiceUser; user != nil && user.SecretRef.Name == name {
+		return ServiceUserFallbackName(c.Name)
+	}
+	return name
+}
 
 // DBSyncName returns the name of the Job that migrates the schema.
 func DBSyncName(cinder string) string { return FitName(MaxName, cinder, "db-sync") }

@@ -34,7 +34,7 @@ func credentials(c *v1alpha1.Cinder) []corev1.EnvVar {
 			names = append(names, "OS_NOVA__PASSWORD")
 		}
 		for _, name := range names {
-			env = append(env, fromSecret(name, render.ServiceUserName(c.Name), render.KeyPassword))
+			env = append(env, fromSecret(name, render.ServiceUserSecret(c), render.KeyPassword))
 		}
 	}
 	return env

@@ -112,11 +112,15 @@ func (s *Steps) checkSecretStore(ctx context.Context, p *pass.Pass) (reason, mes
 // user. The password is escaped, because oslo.config substitutes dollar signs also in environment
 // variables.
 func (s *Steps) applyServiceUser(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	name := render.ServiceUserName(p.Cinder.Name)
 	user := p.Cinder.Spec.EffectiveServiceUser()
 	if user == nil {
 		s.warnOfLineBreak(p, userPassword{Of: serviceUser}) // ends an earlier warning
-		return ctrl.Result{}, p.DeleteChild(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: p.Cinder.Namespace}})
+		for _, name := range []string{render.ServiceUserName(p.Cinder.Name), render.ServiceUserFallbackName(p.Cinder.Name)} {
+			if err := p.DeleteChild(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: p.Cinder.Namespace}}); err != nil {
+				return ctrl.Result{}, err
+			}
+		}
+		return ctrl.Result{}, nil
 	}
 	secret, message, err := inputs.Secret(ctx, p, user.SecretRef.Name, user.SecretRef.Key)
 	if err != nil {
@@ -127,7 +131,7 @@ func (s *Steps) applyServiceUser(ctx context.Context, p *pass.Pass) (ctrl.Result
 	}
 	password := string(secret.Data[user.SecretRef.Key])
 	s.warnOfLineBreak(p, userPassword{Of: serviceUser, Secret: secret.Name, Key: user.SecretRef.Key, Value: password})
-	derived := pass.DerivedSecret(p.Cinder, name, map[string][]byte{render.KeyPassword: []byte(urls.EscapeEnv(password))})
+	derived := pass.DerivedSecret(p.Cinder, render.ServiceUserSecret(p.Cinder), map[string][]byte{render.KeyPassword: []byte(urls.EscapeEnv(password))})
 	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
 	}

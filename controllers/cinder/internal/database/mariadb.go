@@ -110,14 +110,12 @@ func applyMariaDBObjects(ctx context.Context, p *pass.Pass) (waiting []string, e
 		if err != nil {
 			return nil, err
 		}
-		grant, err := grantForServices(ctx, p)
-		if err != nil {
-			return nil, err
-		}
-		intents = append(intents, userIntent(p.Cinder, services), grant)
+		intents = append(intents, userIntent(p.Cinder, services), grantIntent(p.Cinder))
 	}
 	for _, intent := range intents {
-		live, err := pass.Apply(ctx, p, intent)
+		live, err := pass.ApplyFrom(ctx, p, func(live *unstructured.Unstructured) *unstructured.Unstructured {
+			return withSpellingOf(p.Cinder, intent, live)
+		})
 		if err != nil {
 			return nil, err
 		}

@@ -4,7 +4,6 @@
 package database
 
 import (
-	"context"
 	"crypto/sha1" //nolint:gosec // MariaDB hashes passwords with it
 	"fmt"
 	"strings"
@@ -12,10 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -77,18 +74,30 @@ func passwordHashKey(spec *v1alpha1.DatabaseSpec) string {
 	return "password-hash." + spec.ClusterRef.Name
 }
 
-// grantForServices returns the Grant of the services. A Grant cannot be changed, and running
-// services lose their rights while it is created again. So an existing one keeps its spelling of
-// the database name.
-func grantForServices(ctx context.Context, p *pass.Pass) (*unstructured.Unstructured, error) {
-	intent, live := grantIntent(p.Cinder), mariaDBObject(p.Cinder, projection.MariaDBGrant)
-	if err := p.Scope.Get(ctx, p.Cinder.Name, live); err != nil {
-		return intent, client.IgnoreNotFound(err)
+// withSpellingOf returns the intent with the immutable fields as the live object spells them; live may be nil. Earlier
+// versions and CobaltCore's operator describe the same database and account in other ways. mariadb-operator refuses
+// a change of these fields, and running services lose their rights while an object is created again.
+func withSpellingOf(cr *v1alpha1.Cinder, intent, live *unstructured.Unstructured) *unstructured.Unstructured {
+	if live == nil {
+		return intent
 	}
-	if written, _, _ := unstructured.NestedString(live.Object, "spec", "database"); written == p.Cinder.Spec.Database.Database {
-		return intent, unstructured.SetNestedField(intent.Object, written, "spec", "database")
+	out := intent.DeepCopy()
+	spec, _ := out.Object["spec"].(map[string]any)
+	liveSpec, _ := live.Object["spec"].(map[string]any)
+	if waits, found, _ := unstructured.NestedBool(liveSpec, "mariaDbRef", "waitForIt"); found && !waits {
+		spec["mariaDbRef"] = map[string]any{"name": cr.Spec.Database.ClusterRef.Name, "waitForIt": false}
 	}
-	return intent, nil
+	// The host defaults to %, and the name of a user to that of its object.
+	if liveSpec["host"] == nil {
+		delete(spec, "host")
+	}
+	if liveSpec["name"] == nil && intent.GroupVersionKind() == projection.MariaDBUser {
+		delete(spec, "name")
+	}
+	if unescaped := cr.Spec.Database.Database; liveSpec["database"] == unescaped {
+		spec["database"] = unescaped
+	}
+	return out
 }
 
 // grantIntent escapes the name of the database. In a GRANT, _ matches any character, so the

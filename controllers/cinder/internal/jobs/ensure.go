@@ -18,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/podstatus"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
 )
@@ -32,7 +33,7 @@ func Ensure(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Jo
 	case err != nil:
 		return nil, err
 	case live == nil:
-		return applyJob(ctx, p, intent)
+		return create(ctx, p, intent)
 	case !live.DeletionTimestamp.IsZero():
 		return nil, nil
 	case workload.Done(live, intent), workload.SameJob(live, intent) && (isCopy(live) || hasExpired(p, live)):
@@ -41,6 +42,24 @@ func Ensure(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Jo
 		return reapply(ctx, p, intent, live)
 	}
 	return replace(ctx, p, intent)
+}
+
+// create applies a Job that the cache does not show. Another operator, such as CobaltCore's, may have run a Job
+// of this name for the Cinder. Its template is immutable, and it does not say for which database it ran, so it is replaced.
+func create(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Job, error) {
+	job, applyErr := applyJob(ctx, p, intent)
+	if !apierrors.IsInvalid(applyErr) {
+		return job, applyErr
+	}
+	live := &batchv1.Job{}
+	found, err := p.GetLive(ctx, intent.Name, live)
+	if err != nil {
+		return nil, err
+	}
+	if !found || metav1.HasAnnotation(live.ObjectMeta, render.AnnotationJobHash) {
+		return nil, applyErr
+	}
+	return replaceIfIdle(ctx, p, intent, live)
 }
 
 // replace deletes an outdated Job and applies the new one. It reads the Job from the API server
@@ -60,6 +79,11 @@ func replace(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.J
 	case !live.DeletionTimestamp.IsZero():
 		return nil, nil
 	}
+	return replaceIfIdle(ctx, p, intent, live)
+}
+
+// replaceIfIdle returns nil while the live Job works or is being deleted.
+func replaceIfIdle(ctx context.Context, p *pass.Pass, intent, live *batchv1.Job) (*batchv1.Job, error) {
 	if works, err := Works(ctx, p, live); err != nil || works {
 		return nil, err
 	}
