@@ -60,7 +60,7 @@ func check(ctx context.Context, env *cli.Env, hub *cli.Cluster, name string) err
 	describe(env, tc, cinders)
 	problems := findProblems(tc, cinders)
 	painter := output.NewPainter(env.Out)
-	for _, w := range credentialWarnings(tc) {
+	for _, w := range slices.Concat(credentialWarnings(tc), permissionWarnings(tc)) {
 		fmt.Fprintf(env.Out, "\n%s: %s\n  Next: %s\n", painter.Paint(output.Warn, "Warning"), w.what, w.next)
 	}
 	if len(problems) == 0 {
@@ -164,7 +164,7 @@ func findProblems(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []probl
 		out = append(out, problem{fmt.Sprintf("%s: %s", c.Reason, c.Message), fmt.Sprintf(next, registerAgain(tc.Name))})
 		break // later conditions depend on this one
 	}
-	if missing := tc.Status.MissingPermissions; len(missing) > 0 {
+	if missing := tc.Status.MissingPermissions; lacksRequired(missing) {
 		out = append(out, problem{
 			"the registered account lacks these permissions:\n" + permissionList(missing),
 			"apply its roles again: " + registerAgain(tc.Name),

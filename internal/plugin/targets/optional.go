@@ -5,6 +5,7 @@ package targets
 
 import (
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -67,4 +68,32 @@ func reported(c *v1alpha1.TargetClusterCapabilities) (has, lacks []string) {
 		}
 	}
 	return has, lacks
+}
+
+// optionalPermissions are those that the operator needs only to clean up, or to say why a pod does not start.
+var optionalPermissions = []v1alpha1.MissingPermission{
+	{Verb: "list", Group: "apps", Resource: "replicasets"},
+	{Verb: "list", Resource: "events"},
+	{Verb: "get", Group: "storage.k8s.io", Resource: "csidrivers"},
+}
+
+// lacksRequired reports whether a missing permission is not optional.
+func lacksRequired(missing []v1alpha1.MissingPermission) bool {
+	return slices.ContainsFunc(missing, func(p v1alpha1.MissingPermission) bool {
+		p.Namespace = ""
+		return !slices.Contains(optionalPermissions, p)
+	})
+}
+
+// permissionWarnings warns if the account lacks only optional permissions. Otherwise findProblems lists
+// them with the others.
+func permissionWarnings(tc *v1alpha1.TargetCluster) []problem {
+	missing := tc.Status.MissingPermissions
+	if len(missing) == 0 || lacksRequired(missing) {
+		return nil
+	}
+	return []problem{{
+		"the registered account lacks permissions that the operator needs only to clean up or to explain a fault:\n" + permissionList(missing),
+		"apply its roles again: " + registerAgain(tc.Name),
+	}}
 }
