@@ -87,6 +87,12 @@ func Refused(cluster, refusal, registration string) error {
 		"target cluster %q is refused: %s; correct the registration %s", cluster, refusal, registration)
 }
 
+// NoKubeconfig says that Cluster API provides no kubeconfig, as while it creates or deletes the cluster.
+func NoKubeconfig(cluster, refusal, registration string) error {
+	return unavailable(cluster, CauseRefused, nil,
+		"target cluster %q is refused: %s; wait for Cluster API, or see the conditions of the %s", cluster, refusal, registration)
+}
+
 // Connecting says that the operator is still connecting to the cluster.
 func Connecting(cluster string, cause UnavailableCause, detail string, err error) error {
 	return unavailable(cluster, cause, err,

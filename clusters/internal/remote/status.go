@@ -100,6 +100,8 @@ func (st *Status) DropsDuplicate(tc *v1alpha1.TargetCluster, duplicate string) b
 // use the cluster. Children live in the namespace with the same name on the target.
 func (st *Status) checkNamespace(namespace string, deletion bool) error {
 	switch parsed := st.Registration; {
+	case parsed.Refusal != nil && parsed.Refusal.Reason == v1alpha1.ReasonKubeconfigMissing && parsed.Source == v1alpha1.TargetClusterSourceClusterAPI:
+		return target.NoKubeconfig(st.name, parsed.Refusal.String(), parsed.ObjectName())
 	case parsed.Refusal != nil:
 		return target.Refused(st.name, parsed.Refusal.String(), parsed.ObjectName())
 	case !deletion && !parsed.Reg.Allows(namespace, st.opts.RequireAllowedNamespaces):

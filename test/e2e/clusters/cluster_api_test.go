@@ -51,6 +51,7 @@ func TestClusterAPI(t *testing.T) {
 				{"a new cluster gets a Ready Cinder", c.testCreation},
 				{"the operator changes to a rotated kubeconfig", c.testRotation},
 				{"a paused Cluster does not pause the Cinder", c.testPause},
+				{"with impersonation, the operator has only its own roles", c.testImpersonation},
 				{"a deletion deregisters the cluster and keeps the Cinder", c.testDeletion},
 			} {
 				if !t.Run(step.name, step.run) {
@@ -64,7 +65,7 @@ func TestClusterAPI(t *testing.T) {
 func (c *capiCluster) testCreation(t *testing.T) {
 	c.create(t)
 	c.waitForCondition(t, "ControlPlaneInitialized", metav1.ConditionFalse)
-	waiting := unavailable("the control plane of the Cluster is not initialized")
+	waiting := unavailable("the control plane of the Cluster is not initialized; wait for Cluster API")
 	lab.WaitFor(t, testenv.Timeout, c.cinder, waiting)
 
 	// A kubeconfig exists before the control plane does.
@@ -119,6 +120,19 @@ func (c *capiCluster) testPause(t *testing.T) {
 
 	mergePatch(t, lab.Hub, c.object("Cluster"), `{spec: {paused: false}}`)
 	c.waitForCondition(t, "Paused", metav1.ConditionFalse)
+}
+
+func (c *capiCluster) testImpersonation(t *testing.T) {
+	mergePatch(t, lab.Hub, c.object("Cluster"), `{metadata: {annotations: {`+v1alpha1.AnnotationAuthentication+`: Impersonation}}}`)
+	tc := targetCluster(c.edge.Name)
+	lab.WaitFor(t, testenv.Timeout, tc, harness.Want{Type: v1alpha1.ConditionPermitted, Status: metav1.ConditionFalse})
+
+	for _, role := range []string{"cinder-operator-cluster", "cinder-operator-children"} {
+		lab.Run(t, "kubectl", c.edge.Name, "--", "create", "clusterrolebinding", role+"-user", "--clusterrole", role, "--user", v1alpha1.ImpersonatedUser)
+	}
+	lab.WaitFor(t, testenv.Timeout, tc, harness.Want{Type: v1alpha1.ConditionPermitted, Status: metav1.ConditionTrue})
+	expectRepair(t, c.edge, c.cinder, testenv.Timeout)
+	lab.WaitReady(t, testenv.Timeout, c.cinder)
 }
 
 func (c *capiCluster) testDeletion(t *testing.T) {
