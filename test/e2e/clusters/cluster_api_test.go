@@ -127,9 +127,8 @@ func (c *capiCluster) testImpersonation(t *testing.T) {
 	tc := targetCluster(c.edge.Name)
 	lab.WaitFor(t, testenv.Timeout, tc, harness.Want{Type: v1alpha1.ConditionPermitted, Status: metav1.ConditionFalse})
 
-	for _, role := range []string{"cinder-operator-cluster", "cinder-operator-children"} {
-		lab.Run(t, "kubectl", c.edge.Name, "--", "create", "clusterrolebinding", role+"-user", "--clusterrole", role, "--user", v1alpha1.ImpersonatedUser)
-	}
+	const roleOfTheChart = harness.SystemNamespace + "-cinder-operator"
+	lab.Run(t, "kubectl", c.edge.Name, "--", "create", "clusterrolebinding", "impersonated", "--clusterrole", roleOfTheChart, "--user", v1alpha1.ImpersonatedUser)
 	lab.WaitFor(t, testenv.Timeout, tc, harness.Want{Type: v1alpha1.ConditionPermitted, Status: metav1.ConditionTrue})
 	expectRepair(t, c.edge, c.cinder, testenv.Timeout)
 	lab.WaitReady(t, testenv.Timeout, c.cinder)
