@@ -38,7 +38,11 @@ func (r *register) applyAccount(ctx context.Context) error {
 	if err := r.account.apply(ctx); err != nil {
 		return err
 	}
-	r.progress.Done("Applied %s and its roles on the target", r.account.subject())
+	if r.account.user != "" {
+		r.progress.Done("Bound the operator's roles to %s on the target", r.account.subject())
+	} else {
+		r.progress.Done("Applied %s and its roles on the target", r.account.subject())
+	}
 	return nil
 }
 

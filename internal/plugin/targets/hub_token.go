@@ -63,7 +63,7 @@ func (r *register) tryHubToken(ctx context.Context) (user string, err error) {
 	}
 	fmt.Fprintln(r.env.Out, needed)
 	return "", fmt.Errorf("%s does not accept the tokens of the hub, so the registration is unchanged. Give its API servers the printed configuration, and run the command again. "+
-		"If they have had it for a minute, search their logs for \"oidc\"", r.target)
+		"If they have had it for a minute, compare the audience, check that they can read the two printed addresses without a credential, and search their logs for \"oidc\"", r.target)
 }
 
 // issuer is the ServiceAccount issuer of a cluster.

@@ -87,6 +87,12 @@ func (r *remove) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if found && r.registration.authentication() == v1alpha1.AuthenticationHubToken {
+		r.progress.Warn("The target still accepts tokens of the hub. Remove the audience of %q from the configuration of its API servers", r.name)
+		if account == nil {
+			r.progress.Warn("The role bindings stay on the target. To delete them, run the command again with --target-context")
+		}
+	}
 	switch {
 	case account != nil:
 		return r.removeAccess(ctx, account, found)
@@ -107,7 +113,7 @@ func (r *remove) removeAccess(ctx context.Context, account *access, registered b
 		if err := account.removeRoles(ctx); err != nil {
 			return err
 		}
-		r.progress.Done("Took the operator's roles from the hub's user on the target")
+		r.progress.Done("Deleted the role bindings of this registration on the target")
 	}
 	ours, others, err := account.tokens(ctx, r.id())
 	switch {

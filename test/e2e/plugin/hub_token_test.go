@@ -123,7 +123,7 @@ func TestClustersRegister_WithoutAStoredCredential(t *testing.T) {
 	l.trust(t, one)
 	operator := l.StartOperator(t, harness.QuickProbes()...)
 
-	ns := l.Namespace(t, "keyless", one, two)
+	ns := l.Namespace(t, "keyless", one)
 	l.register(t, one).expect(t, cli.ExitOK, "is connected")
 	l.clusters(t, "check", one.Name).expect(t, cli.ExitOK, "the hub stores a token of the cluster that never expires")
 	stored := l.registration(t, one.Name).Token
@@ -134,6 +134,11 @@ func TestClustersRegister_WithoutAStoredCredential(t *testing.T) {
 	}
 	t.Run("Cluster API", func(t *testing.T) { l.testClusterAPI(t, two, ns) })
 	pods := slices.Sorted(maps.Keys(one.ServicePods(t, cinder)))
+
+	dry := l.register(t, one, hubToken, "--dry-run").expect(t, cli.ExitOK, "do not revoke the previous credential")
+	if strings.Contains(dry.Out, "token:") || !strings.Contains(dry.Out, "name: "+l.Hub.Config.Host+"#system:serviceaccount:") {
+		t.Errorf("want manifests that bind the hub's user and have no token, got:\n%s", dry.Out)
+	}
 
 	t.Log("a change that the operator does not confirm is undone")
 	operator.Stop(t)
@@ -191,7 +196,7 @@ func TestClustersRegister_WithoutAStoredCredential(t *testing.T) {
 	for _, obj := range []client.Object{backend, backups, cinder} {
 		l.Remove(t, obj)
 	}
-	l.clusters(t, "remove", one.Name, "--target-kubeconfig", one.Kubeconfig).expect(t, cli.ExitOK, "Took the operator's roles")
+	l.clusters(t, "remove", one.Name, "--target-kubeconfig", one.Kubeconfig).expect(t, cli.ExitOK, "Deleted the role bindings")
 	awaitAnswer(t, one, token, ns, apierrors.IsForbidden)
 }
 
