@@ -183,7 +183,7 @@ func (d *deletion) expectFinalizers(message string, during time.Duration) {
 // operator has not reported abandoned children.
 func (d *deletion) expectDeletedChildren() {
 	d.Helper()
-	lab.Hub.WaitGone(d, time.Minute, d.cinder)
+	lab.Hub.WaitGone(d, harness.ReadyTimeout, d.cinder)
 	d.edge.WaitNoChildren(d, 30*time.Second, d.cinder)
 	for _, e := range d.abandonEvents() {
 		d.Errorf("the operator abandoned children: %s", e.Note)

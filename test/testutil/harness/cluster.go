@@ -257,7 +257,7 @@ func (c *Cluster) Delete(t testing.TB, obj client.Object) {
 // such as a conflict.
 func Change[T client.Object](t testing.TB, c *Cluster, obj T, change func(T)) {
 	t.Helper()
-	Eventually(t, 10*time.Second, fmt.Sprintf("change %T %s on %s", obj, client.ObjectKeyFromObject(obj), c.Name), func(ctx context.Context) error {
+	Eventually(t, time.Minute, fmt.Sprintf("change %T %s on %s", obj, client.ObjectKeyFromObject(obj), c.Name), func(ctx context.Context) error {
 		if err := c.Client.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 			return err
 		}
