@@ -27,11 +27,12 @@ func reportRows(reason string) []reasonRow {
 }
 
 // report plays faults. It also deletes the reporter, because the hub asks a new one at once, and a
-// running one only every 30 seconds.
+// running one only every 30 seconds. The Deployment may still be missing from the last call,
+// because its old pod can deliver that report.
 func (f *caseFixture) report(faults ...string) {
 	f.Helper()
 	f.cluster.Report(f, f.ns, faults...)
-	f.deleteInBackground(&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-reporter"}})
+	f.cluster.Delete(f, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-reporter"}})
 }
 
 // reportedServices checks faults within a Cinder whose pods are ready. The Cinder stays Ready.

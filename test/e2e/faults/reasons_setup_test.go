@@ -44,6 +44,7 @@ func (f *caseFixture) setupJobs() {
 	f.lab.Hub.Create(f, harness.Backend(f.cinder, "nfs"))
 	f.waitCinder(isFalse(v1alpha1.ConditionRegistered, v1alpha1.ReasonSetupRefused),
 		isTrue(v1alpha1.ConditionInternalTenantReady, v1alpha1.ReasonSetupComplete), isUnknown(types, v1alpha1.ReasonSetupInProgress))
+	f.waitJobRuns("cinder-volume-types")
 
 	// Without a message, the Job has no results.
 	end("cinder-volume-types", "--exit-code", "10")
