@@ -6,9 +6,11 @@ package clusters
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -55,6 +57,20 @@ func (f *fleet) awaitRemedy(name, remedy string) {
 	})
 }
 
+// refusedTokens counts the requests for a token that the hub refuses.
+type refusedTokens struct {
+	next  http.RoundTripper
+	count *atomic.Int32
+}
+
+func (r refusedTokens) RoundTrip(request *http.Request) (*http.Response, error) {
+	response, err := r.next.RoundTrip(request)
+	if err == nil && strings.HasSuffix(request.URL.Path, "/token") && response.StatusCode != http.StatusCreated {
+		r.count.Add(1)
+	}
+	return response, err
+}
+
 func TestHubToken_ConnectsOnceTrustedAndIsRenewed(t *testing.T) {
 	const head = "apiVersion: apiserver.config.k8s.io/v1beta1\nkind: AuthenticationConfiguration\n"
 	file := filepath.Join(t.TempDir(), "authentication.yaml")
@@ -65,7 +81,13 @@ func TestHubToken_ConnectsOnceTrustedAndIsRenewed(t *testing.T) {
 	bindGroup(t, edge.Client, "cluster-admin", "system:authenticated")
 	bindGroup(t, hubAdmin, "system:service-account-issuer-discovery", "system:unauthenticated")
 
-	f := newFleet(t, longTimeouts, func(o *Options) { o.RenewTokenAfter = 300 * time.Millisecond })
+	var refused atomic.Int32
+	counted := rest.CopyConfig(hubConfig)
+	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return refusedTokens{next, &refused} })
+	f := newFleet(t, longTimeouts, func(o *Options) {
+		o.Hub = hubCluster(t, counted)
+		o.RenewTokenAfter = 300 * time.Millisecond
+	})
 	f.register("edge", addressOnly(edge.Config))
 	f.awaitRemedy("edge", "create the ServiceAccount "+f.namespace+"/cinder-operator-hub on the hub")
 
@@ -91,7 +113,14 @@ func TestHubToken_ConnectsOnceTrustedAndIsRenewed(t *testing.T) {
 	})
 
 	// Without its account, the hub issues no token. Neither this nor a changed list may cost the valid one.
+	refused.Store(0)
 	must(t, hubAdmin.Delete(t.Context(), account))
+	testenv.Eventually(t, "repeat a failed renewal", func(context.Context) error {
+		if refused.Load() < 2 {
+			return errNotYet
+		}
+		return nil
+	})
 	before := f.changed("edge")
 	f.register("edge", addressOnly(edge.Config), map[string]string{v1alpha1.RegistrationKeyAllowedNamespaces: "default"})
 	f.awaitChanged("edge", before)
