@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// PruningForbidden returns the error with which the cluster has refused to list workloads for PruneRevisions or
+// PruningForbidden returns the error with which the cluster has refused a list or a delete of PruneRevisions or
 // DeleteUnusedRevisions of this scope, or nil. After such a refusal, both keep all revisions and return nil.
 func (s *Scope) PruningForbidden() error {
 	if err := s.pruningForbidden.Load(); err != nil {
@@ -71,7 +71,12 @@ func (s *Scope) deleteUnused(ctx context.Context, ref Ref, base string, candidat
 			inUse = true
 			continue
 		}
-		errs = append(errs, s.deleteRevision(ctx, refTo(ref.GroupVersionKind, o), o))
+		err := s.deleteRevision(ctx, refTo(ref.GroupVersionKind, o), o)
+		if apierrors.IsForbidden(err) {
+			s.pruningForbidden.Store(&err)
+			return errors.Join(errs...)
+		}
+		errs = append(errs, err)
 	}
 	if err := errors.Join(errs...); err != nil {
 		return err

@@ -73,7 +73,31 @@ func TestCleanup_MissingPermissionCostsOnlyAWarning(t *testing.T) {
 			rules[i].Resources = slices.DeleteFunc(rules[i].Resources, func(r string) bool { return r == resource })
 		}
 	}
-	f, role := underRole(t, slices.DeleteFunc(rules, func(r rbacv1.PolicyRule) bool { return len(r.Resources) == 0 }))
+	rules = slices.DeleteFunc(rules, func(r rbacv1.PolicyRule) bool { return len(r.Resources) == 0 })
+	expectOnlyWarnings(t, rules, "replicasets", "verticalpodautoscalers", "httproutes")
+}
+
+func TestCleanup_ForbiddenDeleteCostsOnlyAWarning(t *testing.T) {
+	t.Parallel()
+	var rules []rbacv1.PolicyRule
+	for _, shipped := range shippedRules(t) {
+		for _, resource := range shipped.Resources {
+			rule := shipped.DeepCopy()
+			rule.Resources = []string{resource}
+			if resource == "configmaps" {
+				rule.Verbs = slices.DeleteFunc(rule.Verbs, func(verb string) bool { return verb == "delete" })
+			}
+			rules = append(rules, *rule)
+		}
+	}
+	expectOnlyWarnings(t, rules, "configmaps")
+}
+
+// expectOnlyWarnings changes a Cinder until it has old configuration. The Cinder must be Ready under the
+// rules, and warn of the resources until its account gets the shipped rules.
+func expectOnlyWarnings(t *testing.T, rules []rbacv1.PolicyRule, resources ...string) {
+	t.Helper()
+	f, role := underRole(t, rules)
 	f.secrets()
 	f.secret("user", map[string]string{"pw": "secret"})
 	f.cinder(withKeystone)
@@ -115,7 +139,7 @@ func TestCleanup_MissingPermissionCostsOnlyAWarning(t *testing.T) {
 			}
 			notes += e.Note
 		}
-		return contains(notes, "replicasets", "verticalpodautoscalers", "httproutes")
+		return contains(notes, resources...)
 	})
 
 	role.Rules = shippedRules(t)
