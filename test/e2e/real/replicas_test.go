@@ -51,7 +51,7 @@ func (n *nodeLoss) grows(t *testing.T) {
 	n.waitApplied(t)
 	n.expectSince(t, time.Now(), namedWithin, healthy...)
 	n.waitSQL(t, "SELECT DISTINCT cluster_name FROM cinder.volumes WHERE NOT deleted", "cinder@rbd-a#rbd-a")
-	n.waitSQL(t, "SELECT DISTINCT value FROM cinder.driver_initiator_data", "active")
+	n.waitSQL(t, "SELECT DISTINCT value FROM cinder.driver_initiator_data WHERE namespace = 'cinder-operator.corrections' AND `key` <> 'cinder_version'", "active")
 	n.testsItself(t, true)
 	for _, components := range [][2]string{{"scheduler", "scheduler"}, {"volume-rbd-a", "volume2-rbd-a"}, {"backup", "backup2"}} {
 		first, second := n.podsOf(t, components[0]), n.podsOf(t, components[1])
