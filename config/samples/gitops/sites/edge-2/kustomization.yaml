@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # The target needs the Secrets of docs/install/production-checklist.md, and config/samples/production-db-backup.yaml
-# with the database host below and the Cinder's name, cinder-edge-2.
+# with the database host below and the label cinder.openstack.c5c3.io/db-backup-for: cinder-edge-2.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../../base]
