@@ -71,7 +71,7 @@ func (c *check) singleton(path *field.Path, d *v1alpha1.DeploymentSpec) {
 		}
 	}
 	if len(d.TopologySpreadConstraints) > 0 {
-		c.invalid(path.Child("topologySpreadConstraints"), len(d.TopologySpreadConstraints), "volume/backup deployments do not support topology spread constraints (each has only one pod)")
+		c.invalid(path.Child("topologySpreadConstraints"), len(d.TopologySpreadConstraints), "volume/backup deployments do not support topology spread constraints; use affinity.podAntiAffinity")
 	}
 }
 

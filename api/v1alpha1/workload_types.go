@@ -58,9 +58,9 @@ type DeploymentSpec struct {
 	Strategy *appsv1.DeploymentStrategy `json:"strategy,omitempty"`
 
 	// topologySpreadConstraints spread the pods over nodes and zones. Without this
-	// field and without affinity.podAntiAffinity, API pods prefer different nodes and
+	// field and without affinity.podAntiAffinity, replicas prefer different nodes and
 	// zones; an empty list disables this default. Volume and backup services allow
-	// only an empty list, because each has one pod.
+	// only an empty list.
 	// +optional
 	// +listType=atomic
 	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitzero"`

@@ -716,9 +716,9 @@ spec:
                       topologySpreadConstraints:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
-                          field and without affinity.podAntiAffinity, API pods prefer different nodes and
+                          field and without affinity.podAntiAffinity, replicas prefer different nodes and
                           zones; an empty list disables this default. Volume and backup services allow
-                          only an empty list, because each has one pod.
+                          only an empty list.
                         items:
                           properties:
                             labelSelector:
@@ -1849,9 +1849,9 @@ spec:
                       topologySpreadConstraints:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
-                          field and without affinity.podAntiAffinity, API pods prefer different nodes and
+                          field and without affinity.podAntiAffinity, replicas prefer different nodes and
                           zones; an empty list disables this default. Volume and backup services allow
-                          only an empty list, because each has one pod.
+                          only an empty list.
                         items:
                           properties:
                             labelSelector:
@@ -4734,9 +4734,9 @@ spec:
                       topologySpreadConstraints:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
-                          field and without affinity.podAntiAffinity, API pods prefer different nodes and
+                          field and without affinity.podAntiAffinity, replicas prefer different nodes and
                           zones; an empty list disables this default. Volume and backup services allow
-                          only an empty list, because each has one pod.
+                          only an empty list.
                         items:
                           properties:
                             labelSelector:
@@ -5676,9 +5676,9 @@ spec:
                       topologySpreadConstraints:
                         description: |-
                           topologySpreadConstraints spread the pods over nodes and zones. Without this
-                          field and without affinity.podAntiAffinity, API pods prefer different nodes and
+                          field and without affinity.podAntiAffinity, replicas prefer different nodes and
                           zones; an empty list disables this default. Volume and backup services allow
-                          only an empty list, because each has one pod.
+                          only an empty list.
                         items:
                           properties:
                             labelSelector:

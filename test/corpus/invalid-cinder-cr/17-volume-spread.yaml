@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # rule: singleton-spread
-# expect: spec.volume.deployment.topologySpreadConstraints: volume/backup deployments do not support topology spread constraints (each has only one pod)
+# expect: spec.volume.deployment.topologySpreadConstraints: volume/backup deployments do not support topology spread constraints; use affinity.podAntiAffinity
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
 metadata:
