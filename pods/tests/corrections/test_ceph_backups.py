@@ -26,14 +26,15 @@ class CephBackups(unittest.TestCase):
     def of_a_snapshot(self, **fields):
         return fresh(backup_row(self.volume, snapshot_id=self.volume.id, **fields))
 
-    @shows_fault("ceph-backups", r"Lists differ: .*ckup\.base")
+    @shows_fault("ceph-backups", "'base', 'base'")
     def test_each_backup_of_a_snapshot_has_its_own_image(self):
         backups = self.of_a_snapshot(), self.of_a_snapshot()
         for backup in backups:
             self.driver._full_backup(backup, None, "volume", 1)
         names = [call.kwargs["name"] for call in self.pool.create.call_args_list]
-        want = [f"volume-{self.volume.id}.backup.{backup.id}" for backup in backups]
-        self.assertEqual(names, want)
+        # unittest would shorten whole names in its message, at a place that depends on the IDs.
+        ends = [name.removeprefix(f"volume-{self.volume.id}.backup.") for name in names]
+        self.assertEqual(ends, [backup.id for backup in backups])
 
     def test_a_backup_after_that_of_a_snapshot_is_a_full_one(self):
         backup = fresh(backup_row(self.volume, parent_id=self.of_a_snapshot().id))
