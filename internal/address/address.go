@@ -37,6 +37,13 @@ func DatabaseID(c *v1alpha1.Cinder) (id string, local bool) {
 	return databaseOn(CanonicalHost(DatabaseHost(c), c.Namespace), c), local
 }
 
+// SameDatabase reports whether the Cinder would keep its database with another spec.
+func SameDatabase(c *v1alpha1.Cinder, spec *v1alpha1.CinderSpec) bool {
+	own, _ := DatabaseID(c)
+	other, _ := DatabaseID(&v1alpha1.Cinder{ObjectMeta: c.ObjectMeta, Spec: *spec})
+	return own == other
+}
+
 // Database is DatabaseID with the host as Server names it. It is for comparing two Cinders.
 func Database(c *v1alpha1.Cinder) (id string, local bool) {
 	host, local := Server(DatabaseHost(c), c.Namespace)

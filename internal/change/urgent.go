@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
@@ -22,6 +23,9 @@ func (in *Input) upgrading() bool { return in.Cinder.Status.UpgradePhase != "" }
 func (in *Input) urgent(c *Change, applied Specs) bool {
 	if in.annotated(v1alpha1.AnnotationApplyNow, c.ID) || in.aborts(applied) || c.Rollout == nil && in.upgrading() {
 		return true
+	}
+	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil && !address.SameDatabase(in.Cinder, &applied.Cinder) {
+		return true // a later move would lose all that the services write into the former database
 	}
 	if in.urgentWithoutUpgrade(c, applied) && in.Record.Specs != nil && in.Wanted.WithImagesOf(applied).Revision() == c.Revision {
 		return true // it has no upgrade

@@ -13,6 +13,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -37,6 +38,10 @@ func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict
 		// The services of the later release must not write into a database that was restored for the earlier one. ReportHold
 		// replaces this message with the cause.
 		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "the services do not start while spec.openStackRelease is before release %s", status.InstalledRelease)
+		return wait, nil
+	case !address.SameDatabase(cr, p.WantedSpec()):
+		// The move waits behind a held upgrade, which ReportHold names.
+		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "the services do not start while the change of spec.database waits")
 		return wait, nil
 	}
 	var accepted v1alpha1.SchemaState
