@@ -65,6 +65,28 @@ func TestValidateCinderBackupBackend_WarnsOfAChangeThatStrandsBackups(t *testing
 	}
 }
 
+func TestValidateCinderBackend_WarnsOfAChangeThatStrandsVolumes(t *testing.T) {
+	for _, c := range []struct {
+		before          *v1alpha1.CinderBackend
+		change, warning string
+	}{
+		{newNFSBackend(), "nfs: {server: other}", "spec: the export nfs:/volumes is removed"},
+		{newRBDBackend(), "rbd: {user: other}", ""},
+		{newRBDBackend(), "rbd: {pool: new}", "spec.rbd.pool: existing volumes stay in volumes,"},
+		{newRBDBackend(), "rbd: {monitors: [mon-c]}", "spec.rbd.monitors: all monitors are new"},
+	} {
+		t.Run(c.change, func(t *testing.T) {
+			changed := c.before.DeepCopy()
+			if err := yaml.UnmarshalStrict([]byte(c.change), &changed.Spec); err != nil {
+				t.Fatal(err)
+			}
+			warnings, errs := ValidateCinderBackend(changed, c.before, CinderBackendFacts{})
+			wantErrors(t, errs, nil)
+			wantWarnings(t, warnings, oneOrNone(c.warning))
+		})
+	}
+}
+
 func TestValidate_WarnsOfBackupsOnTheStorageOfTheVolumes(t *testing.T) {
 	const export = "spec.nfs: CinderBackend nfs-a and CinderBackupBackend backups share an export"
 	for _, c := range []struct{ base, change, warning string }{

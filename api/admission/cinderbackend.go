@@ -60,7 +60,10 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	}
 	c.backendPod(path, obj, facts.Parent)
 	c.backendNames(path, obj, old, facts)
-	c.exportList(path, obj, old)
+	c.exportList(path, obj)
+	if old != nil {
+		c.strandedVolumes(path, spec, before)
+	}
 	if cache := spec.ImageVolumeCache; cache != nil {
 		at := path.Child("imageVolumeCache")
 		atLeast(c, at.Child("maxSizeGB"), cache.MaxSizeGB, 1)

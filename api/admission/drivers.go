@@ -127,20 +127,30 @@ func (c *check) cinderRef(path *field.Path, ref, before v1alpha1.CinderRefSpec) 
 	}
 }
 
-// exportList warns of an export that a backend has twice, and of one of several that it loses. Cinder
-// stores the export of each volume. old is nil on create.
-func (c *check) exportList(path *field.Path, obj, old *v1alpha1.CinderBackend) {
+// exportList warns of an export that a backend has twice.
+func (c *check) exportList(path *field.Path, obj *v1alpha1.CinderBackend) {
 	exports := exportsOf(&obj.Spec)
 	for i, export := range exports {
 		if slices.Contains(exports[:i], export) {
 			c.warn("%s: the export %s is listed twice, so Cinder counts its space twice; remove one entry", path, export)
 		}
 	}
-	if old == nil || len(old.Spec.Exports()) < 2 {
-		return
+}
+
+// strandedVolumes warns if a backend may lose the place of its volumes. Cinder stores the export of each volume as it is
+// spelled, and takes the pool from its current configuration.
+func (c *check) strandedVolumes(path *field.Path, now, before *v1alpha1.CinderBackendSpec) {
+	switch {
+	case now.RBD == nil || before.RBD == nil:
+	case now.RBD.Pool != before.RBD.Pool:
+		c.warn("%s: existing volumes stay in %s, where Cinder no longer finds them; if it has any, change it back and add another CinderBackend",
+			path.Child("rbd", "pool"), before.RBD.Pool)
+	case !shareAMonitor(now.RBD.RBDPoolSpec, before.RBD.RBDPoolSpec):
+		c.warn("%s: all monitors are new; if they belong to another Ceph cluster, Cinder no longer finds the existing volumes, so change it back",
+			path.Child("rbd", "monitors"))
 	}
-	for _, was := range old.Spec.Exports() {
-		if !slices.ContainsFunc(obj.Spec.Exports(), func(is v1alpha1.NFSExportSpec) bool { return is.Export() == was.Export() }) {
+	for _, was := range before.Exports() {
+		if !slices.ContainsFunc(now.Exports(), func(is v1alpha1.NFSExportSpec) bool { return is.Export() == was.Export() }) {
 			c.warn("%s: the export %s is removed, so Cinder cannot use the volumes there; add it again if it has any", path, was.Export())
 		}
 	}
