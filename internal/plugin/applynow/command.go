@@ -160,7 +160,7 @@ func (o *options) describe(cinder *v1alpha1.Cinder, change inspect.Change) {
 	if upgrade == "" {
 		return
 	}
-	fmt.Fprintf(o.env.ErrOut, "Warning: this also begins the upgrade %s. After its end, the Cinder cannot go back.\n", upgrade)
+	fmt.Fprintf(o.env.ErrOut, "Warning: this also begins the upgrade %s. After its end, only a backup of the database undoes it.\n", upgrade)
 	switch {
 	case !o.dryRun:
 		fmt.Fprintln(o.env.ErrOut, "To abort it, set spec.openStackRelease and spec.image back. The flag --without-upgrade leaves an upgrade out.")
