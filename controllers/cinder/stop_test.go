@@ -216,22 +216,18 @@ func TestStart_GoesBackOnlyWithAnAcceptedDatabase(t *testing.T) {
 }
 
 // A later move would lose all that the services write into the former database.
-func TestStart_NeverUsesTheFormerDatabase(t *testing.T) {
+func TestStart_MovesTheDatabaseWithoutAWindow(t *testing.T) {
 	f := withClosedWindow(t)
 	f.stop()
 	f.bump()
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Stopped, cr.Spec.Database.Host = nil, "copy" })
-	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonUpgradePathInvalid, "one at a time")
-	f.absent(&batchv1.Job{}, checkJob)
-
-	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.OpenStackRelease, cr.Spec.Image.Tag = "2026.1", "2026.1" })
 	f.endNextJob(checkJob)
-	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDBSyncInProgress)
+	f.awaitAllowed(syncJob, "any")
 	f.expectRunning("")
-	f.endNextJob(syncJob)
+	f.endJob(syncJob, true)
 	f.awaitReady()
-	if database := f.get().Status.Schema.Database; !strings.HasPrefix(database, "copy") {
-		t.Errorf("the services use the database %s", database)
+	if schema := f.get().Status.Schema; !strings.HasPrefix(schema.Database, "copy") || schema.Image != oldImage {
+		t.Errorf("the schema is %+v; want the copy, and no upgrade before the window", schema)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/address"
 )
 
 const (
@@ -32,6 +33,40 @@ func (s *site) wantWhy(part string) {
 	if why := s.Record.Change.Why; !strings.Contains(why, part) {
 		s.Fatalf("the change waits because %q, want %q in it", why, part)
 	}
+}
+
+func TestDecide_AMoveAfterAStop(t *testing.T) {
+	move := func(s *site) (formerHost string) {
+		s.closeWindow()
+		s.follow()
+		status := &s.Cinder.Status
+		former, _ := address.DatabaseID(s.Cinder)
+		status.Schema = &v1alpha1.SchemaStatus{Database: former}
+		status.Stop, status.Conditions = &v1alpha1.StopStatus{StoppedAt: &metav1.Time{Time: s.Now}}, nil
+		formerHost, s.Cinder.Spec.Database.Host = s.Cinder.Spec.Database.Host, "copy"
+		s.want(runs, "2026.1/")
+		return formerHost
+	}
+	tell(t, map[string]func(*site){
+		"a repair begins at once, until the new database is migrated": func(s *site) {
+			move(s)
+			s.label("repair")
+			s.want(runs, "2026.1/repair")
+			s.Cinder.Status.Stop = nil
+			s.Cinder.Status.Schema.Database, _ = address.DatabaseID(s.Cinder)
+			s.label("later")
+			s.want(forWindow, "2026.1/repair")
+		},
+		"a revert after the check of the schema begins at once, but no upgrade": func(s *site) {
+			former := move(s)
+			s.Cinder.Status.Stop, s.Cinder.Spec.Database.Host = nil, former
+			s.release("2026.2")
+			s.want(forWindow, "2026.1/")
+			if host := s.plan.Specs.Cinder.Database.Host; host != former {
+				s.Errorf("the plan serves the database on %s", host)
+			}
+		},
+	})
 }
 
 func TestDecide_WithoutARollout(t *testing.T) {

@@ -24,9 +24,6 @@ func (in *Input) urgent(c *Change, applied Specs) bool {
 	if in.annotated(v1alpha1.AnnotationApplyNow, c.ID) || in.aborts(applied) || c.Rollout == nil && in.upgrading() {
 		return true
 	}
-	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil && !address.SameDatabase(in.Cinder, &applied.Cinder) {
-		return true // a later move would lose all that the services write into the former database
-	}
 	if in.urgentWithoutUpgrade(c, applied) && in.Record.Specs != nil && in.Wanted.WithImagesOf(applied).Revision() == c.Revision {
 		return true // it has no upgrade
 	}
@@ -47,10 +44,10 @@ func (in *Input) isNew(c *Change) bool {
 	return !in.Record.Change.Waits() || in.Record.Change.Revision != c.Revision
 }
 
-// urgentWithoutUpgrade reports whether all of a change but its upgrade begins at once. The user asks for that, or
-// reverts or repairs a running change that has begun in this way.
+// urgentWithoutUpgrade reports whether all of a change but its upgrade begins at once. The user asks for that, moves
+// the database after a stop, or reverts or repairs a running change that has begun in this way.
 func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
-	if in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID) {
+	if in.annotated(v1alpha1.AnnotationApplyNowWithoutUpgrade, c.ID) || in.movesWhileDown(applied) {
 		return true
 	}
 	running := in.Record.Running()
@@ -61,6 +58,22 @@ func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
 	part := &Change{Revision: specs.Revision()}
 	part.describe(applied, specs)
 	return running.Fault || reverts(part, running)
+}
+
+// movesWhileDown reports whether the change moves a stopped Cinder to another database, or repairs or reverts a move
+// that the services wait for. If it came later, they would first write into the wrong database.
+func (in *Input) movesWhileDown(applied Specs) bool {
+	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil && !address.SameDatabase(in.Cinder, &applied.Cinder) {
+		return true
+	}
+	running := in.Record.Running()
+	if running == nil || running.WasAvailable {
+		return false
+	}
+	served := *in.Cinder
+	served.Spec = applied.Cinder
+	from, to := upgrade.DatabaseChange(&served)
+	return from != to
 }
 
 // aborts reports whether the change takes an upgrade back. A user who does that in two steps leaves specs in the

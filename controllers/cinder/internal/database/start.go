@@ -40,8 +40,8 @@ func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict
 		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "the services do not start while spec.openStackRelease is before release %s", status.InstalledRelease)
 		return wait, nil
 	case !address.SameDatabase(cr, p.WantedSpec()):
-		// The move waits behind a held upgrade, which ReportHold names.
-		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "the services do not start while the change of spec.database waits")
+		// The move could not begin, for example because its specs cannot be rendered.
+		p.SetFalse(typ, v1alpha1.ReasonDBSyncInProgress, "the services do not start while the change of spec.database waits; UpToDate says why")
 		return wait, nil
 	}
 	var accepted v1alpha1.SchemaState
