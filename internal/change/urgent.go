@@ -61,7 +61,7 @@ func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
 }
 
 // movesWhileDown reports whether the change moves a stopped Cinder to another database, or repairs or reverts a move
-// that the services wait for. If it came later, they would first write into the wrong database.
+// that the services wait for. If such a change waited, the services would start on the wrong database.
 func (in *Input) movesWhileDown(applied Specs) bool {
 	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil && !address.SameDatabase(in.Cinder, &applied.Cinder) {
 		return true
