@@ -2,17 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """The probes of the API, with the real keystoneauth. Keystone and the API are mocks."""
 
-import http.server
 import json
 import socket
 import threading
+
+# Cinder imports eventlet, which replaces the attribute http.server with a copy that hangs in a thread.
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
 pytest.importorskip("keystoneauth1")
 
 
-class Mock(http.server.ThreadingHTTPServer):
+class Mock(ThreadingHTTPServer):
     """Answers all requests with one status, and counts the logins."""
 
     def __init__(self, status):
@@ -21,7 +23,7 @@ class Mock(http.server.ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
-class Handler(http.server.BaseHTTPRequestHandler):
+class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(self.server.status)
         self.send_header("X-Subject-Token", "token")
@@ -44,9 +46,10 @@ def keystone(pod):
         "etc/api.conf",
         f"[keystone_authtoken]\nauth_type = v3password\nauth_url = {url}\nuser_id = cinder\n",
     )
-    # The mocks would hide oslo.config. The API gets half an interval for its answer.
+    # The mocks would hide oslo.config.
     del pod.env["PYTHONPATH"]
-    pod.env["CINDER_HEALTH_INTERVAL"] = "1"
+    # The API gets half an interval for its answer, so a short one fails on a busy machine.
+    del pod.env["CINDER_HEALTH_INTERVAL"]
     pod.start("api", OS_KEYSTONE_AUTHTOKEN__PASSWORD="secret")
     return server
 
@@ -60,6 +63,10 @@ def test_a_pod_is_ready_after_one_login_and_while_its_api_answers(pod, keystone)
     ready, alive = (question(pod, name, api.server_port) for name in ("ready", "alive"))
     pod.says("refuses the login of the service user", *ready)
     assert not pod.probe(*alive)
+    # The next login would wait for two minutes.
+    [pause] = pod.tmp.glob("cinder-keystone-*.pause")
+    assert pause.stat().st_size == 120
+    pause.unlink()
     keystone.status = 201
     pod.becomes_ready(*ready)
     keystone.status, logins = 503, keystone.logins
