@@ -220,7 +220,15 @@ func TestStart_MovesTheDatabaseWithoutAWindow(t *testing.T) {
 	f := withClosedWindow(t)
 	f.stop()
 	f.bump()
-	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Stopped, cr.Spec.Database.Host = nil, "copy" })
+	// While the specs cannot be rendered, the operator cannot separate the move from the upgrade.
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.Stopped, cr.Spec.Database.Host = nil, "copy"
+		cr.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"my_ip": "two\nlines"}}
+	})
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonUpgradePathInvalid, "one at a time")
+	f.absent(&batchv1.Job{}, checkJob)
+
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.ExtraConfig = nil })
 	f.endNextJob(checkJob)
 	f.awaitAllowed(syncJob, "any")
 	f.expectRunning("")
