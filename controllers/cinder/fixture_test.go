@@ -307,6 +307,13 @@ func (f *fixture) endJobAt(name string, ok bool, now metav1.Time) *batchv1.Job {
 	f.Helper()
 	var job batchv1.Job
 	f.awaitChild(&job, name)
+	if err := f.writeJobEnd(&job, ok, now); err != nil {
+		f.Fatalf("end Job %s: %v", name, err)
+	}
+	return &job
+}
+
+func (f *fixture) writeJobEnd(job *batchv1.Job, ok bool, now metav1.Time) error {
 	if job.Status.StartTime == nil {
 		job.Status.StartTime = &now
 	}
@@ -325,10 +332,7 @@ func (f *fixture) endJobAt(name string, ok bool, now metav1.Time) *batchv1.Job {
 		}
 	}
 	job.ResourceVersion = "" // the operator may write the spec meanwhile
-	if err := f.children.Status().Update(f.Context(), &job); err != nil {
-		f.Fatalf("end Job %s: %v", name, err)
-	}
-	return &job
+	return f.children.Status().Update(f.Context(), job)
 }
 
 // install brings the sample Cinder with one backend and one backup target to

@@ -31,7 +31,10 @@ func TestConditions_ReportWhyPodsDoNotRun(t *testing.T) {
 
 	var job batchv1.Job
 	f.awaitChild(&job, "cinder-db-sync")
+	f.awaitMessage(v1alpha1.ConditionDatabaseReady, "Job cinder-db-sync has no pod yet; its events on the hub say why")
 	f.event(&job, "Job", "FailedCreate", `Error creating: pods "cinder-db-sync-x7k2p" is forbidden: no PriorityClass with name gold was found`)
+	// Events are not watched, and nothing polls in this test.
+	f.update(func(cr *v1alpha1.Cinder) { cr.Annotations = map[string]string{"test/again": "event"} })
 	f.awaitMessage(v1alpha1.ConditionDatabaseReady, `Job cinder-db-sync has no pod yet: pods "cinder-db-sync" is forbidden: no PriorityClass with name gold was found`)
 
 	attempt := f.podOf("cinder-db-sync-f2m8q", map[string]string{batchv1.ControllerUidLabel: string(job.UID)})

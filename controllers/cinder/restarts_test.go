@@ -19,6 +19,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -353,8 +354,13 @@ func (s *storage) endJobs() {
 		s.Fatal(err)
 	}
 	for _, job := range list.Items {
-		if len(job.Status.Conditions) == 0 && job.DeletionTimestamp == nil {
-			s.endJob(job.Name, true)
+		if len(job.Status.Conditions) > 0 || job.DeletionTimestamp != nil {
+			continue
+		}
+		// The operator may delete or replace the Job meanwhile. The next call ends the new one.
+		err := s.writeJobEnd(&job, true, metav1.Now())
+		if client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+			s.Fatalf("end Job %s: %v", job.Name, err)
 		}
 	}
 }
