@@ -126,7 +126,7 @@ func TestEachAlertFires(t *testing.T) {
 	t.Setenv("MEMORY_LIMIT", "2000000000") // only the standby has a limit
 	standby := startStandby(t)
 	prometheus.Scrape(t, op, standby)
-	reconnectRepeatedly(t, op, "unstable")
+	reconnectRepeatedly(t, op, prometheus, "unstable")
 
 	for _, want := range [][]string{
 		{"CinderTargetClusterDown", "cluster", "refused"},
@@ -298,7 +298,7 @@ func startStandby(t *testing.T) *harness.Operator {
 
 // reconnectRepeatedly registers a cluster and switches several times between an invalid and a valid
 // token.
-func reconnectRepeatedly(t *testing.T, op *harness.Operator, name string) {
+func reconnectRepeatedly(t *testing.T, op *harness.Operator, prometheus *harness.Prometheus, name string) {
 	t.Helper()
 	registration := lab.Register(t, name, lab.Targets["edge-1"])
 	good := registration.Data[v1alpha1.RegistrationKeyKubeconfig]
@@ -324,5 +324,13 @@ func reconnectRepeatedly(t *testing.T, op *harness.Operator, name string) {
 			harness.Change(t, lab.Hub, registration, func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyKubeconfig] = state.kubeconfig })
 			waitUp(state.up)
 		}
+		// increase() does not count what happened before the first sample.
+		harness.Eventually(t, time.Minute, "Prometheus has read the counter of reconnects", func(context.Context) error {
+			query := fmt.Sprintf(`cinder_operator_target_cluster_reconnects_total{cluster=%q,reason="Unauthorized"}`, name)
+			if len(prometheus.Ask(t, query)) == 0 {
+				return fmt.Errorf("%s has no sample", query)
+			}
+			return nil
+		})
 	}
 }
