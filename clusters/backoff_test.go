@@ -70,7 +70,7 @@ func TestFailingCalls_WakeControllersLessAndLessOften(t *testing.T) {
 	const intervals = 20
 	messages := map[string]int{}
 	handled, first, began := -1, f.changed("edge"), time.Now()
-	testenv.Within(t, time.Minute, "wait", func(ctx context.Context) error {
+	testenv.Within(t, time.Minute, "the notifications of several probe intervals", func(ctx context.Context) error {
 		if now := f.changed("edge"); now != handled {
 			handled = now
 			err := target.APIReader().Get(ctx, client.ObjectKey{Namespace: "default", Name: "cut"}, &corev1.ConfigMap{})

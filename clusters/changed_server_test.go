@@ -43,7 +43,7 @@ func TestRegistry_AChangedServerGetsNoTokenOfTheFormerOne(t *testing.T) {
 		if i%3 != 0 {
 			continue
 		}
-		testenv.Within(t, soon, "wait", func(context.Context) error {
+		testenv.Within(t, soon, "the server receives its token", func(context.Context) error {
 			mu.Lock()
 			defer mu.Unlock()
 			if !received[names[at]][token] {

@@ -120,7 +120,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, "", withToken(first.token)))
 	target := f.connected("edge")
 	f.reads(t, target, client.ObjectKeyFromObject(secret), "one")
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "an event of the Secret", func(context.Context) error {
 		if f.saw("edge", "password", true) == 0 {
 			return errNotYet
 		}
@@ -143,7 +143,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "one event of each object", func(context.Context) error {
 		if f.saw("edge", "edited", false) != 1 || f.saw("edge", "password", true) != 1 {
 			return errNotYet
 		}
@@ -270,7 +270,7 @@ func TestReconnect_HappensBeforeTheOldConnectionEnds(t *testing.T) {
 			}()
 			running := <-started
 			f.register("edge", change.kubeconfig, change.more)
-			testenv.Within(t, soon, "wait", func(context.Context) error {
+			testenv.Within(t, soon, "a new connection", func(context.Context) error {
 				now, err := f.resolve("edge", "default")
 				if err != nil {
 					t.Fatalf("between the two connections: %v", err)
@@ -346,7 +346,7 @@ func TestTokenRotation_LeaksNothing(t *testing.T) {
 	}
 	for i := 1; i <= rotations; i++ {
 		f.register("edge", rotation(i))
-		testenv.Within(t, soon, "wait", func(context.Context) error {
+		testenv.Within(t, soon, "the connection after the rotation", func(context.Context) error {
 			now, err := f.resolve("edge", "default")
 			if err != nil {
 				return err

@@ -90,7 +90,7 @@ func TestPermissions_AreReviewedSeldomUntilACallIsForbidden(t *testing.T) {
 	// count returns the reviews during the next 10 discoveries.
 	count := func() int64 {
 		before, end := reviews.Load(), discoveries.Load()+10
-		testenv.Within(t, time.Minute, "wait", func(context.Context) error {
+		testenv.Within(t, time.Minute, "more discoveries", func(context.Context) error {
 			if discoveries.Load() < end {
 				return errNotYet
 			}
@@ -140,7 +140,7 @@ func TestGet_ReturnsAClusterWithCachedChildrenAndInformers(t *testing.T) {
 	if err := provided.GetClient().Get(t.Context(), client.ObjectKeyFromObject(cm), cm); err != nil {
 		t.Error(err)
 	}
-	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+	testenv.Within(t, soon, "the informer syncs", func(ctx context.Context) error {
 		informer, err := provided.GetCache().GetInformer(ctx, cm)
 		if err == nil && !informer.HasSynced() {
 			return errNotYet
@@ -192,7 +192,7 @@ func TestStart_KeepsTheStatusOfAClusterThatAnswersWhileItsCachesFill(t *testing.
 	})
 	stored.OwnerReferences = []metav1.OwnerReference{{UID: f.register("edge", s.kubeconfig(t)).UID}}
 	f.start()
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "a list, and the end of the grace period", func(context.Context) error {
 		if !listed.Load() || f.changed("edge") < 2 { // the second change is the end of the grace period
 			return errNotYet
 		}
@@ -234,7 +234,7 @@ func TestStart_KeepsTheNameOfADuplicateThatConnectsLater(t *testing.T) {
 		o.ClustersNamespace, o.Stored = first.namespace, func(_ context.Context, name string) *v1alpha1.TargetCluster { return all[name] }
 	})
 	f.connected("edge")
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "the end of the grace period", func(context.Context) error {
 		if !f.graceOver.Load() {
 			return errNotYet
 		}

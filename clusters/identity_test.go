@@ -54,7 +54,7 @@ func TestReplacedCluster_IsAnotherTarget(t *testing.T) {
 
 	r.lead(hubConfig)
 	r.cut()
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "a connection to the new cluster", func(context.Context) error {
 		now, err := f.resolve("edge", "default")
 		if err != nil {
 			return err
@@ -133,7 +133,7 @@ func TestConnect_CancelledAttemptsLeakNothing(t *testing.T) {
 		sent := f.requests("edge", "200")
 		f.register("edge", config, map[string]string{"namespaces": lists[i%2]})
 		// The next attempt has started. It is cancelled at an arbitrary point.
-		testenv.Within(t, soon, "wait", func(context.Context) error {
+		testenv.Within(t, soon, "more successful requests", func(context.Context) error {
 			if f.requests("edge", "200") < sent+float64(i) {
 				return errNotYet
 			}

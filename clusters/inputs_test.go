@@ -129,7 +129,7 @@ func TestInputs_AreWatchedOnlyInNamespacesInUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	secretIn(t, elsewhere, "late", "x")
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "one event of the Secret", func(context.Context) error {
 		if f.saw("edge", "password", true) != 1 {
 			return errNotYet
 		}
@@ -266,7 +266,7 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 	code.Store(http.StatusForbidden)
 	s.CloseClientConnections()
 	awaitAnswers := func(n int64, meanwhile func()) {
-		testenv.Within(t, soon, "wait", func(context.Context) error {
+		testenv.Within(t, soon, "more answered requests", func(context.Context) error {
 			if meanwhile(); answered.Load() < n {
 				return errNotYet
 			}
@@ -274,7 +274,7 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 		})
 	}
 	awaitAnswers(1, func() {})
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "the watch loses its sync", func(context.Context) error {
 		if _, synced, _ := in.Watched(); synced {
 			return errNotYet
 		}
@@ -285,7 +285,7 @@ func TestInputs_AreReadLiveUntilARefusedWatchHasListedAgain(t *testing.T) {
 	code.Store(http.StatusInternalServerError)
 	// A second answer may never come: after this failure, the operator renews the caches.
 	awaitAnswers(refusals+1, target.(*remote.Connection).RequestDiscovery)
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "the connection notices the failure", func(context.Context) error {
 		if conn := target.(*remote.Connection); !conn.AnyFailed() && conn.Check() == nil {
 			conn.RequestDiscovery()
 			return errNotYet

@@ -79,7 +79,7 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 	if err := hubAdmin.Create(t.Context(), onHub); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "the requests of the hub and the target", func(context.Context) error {
 		mu.Lock()
 		defer mu.Unlock()
 		for _, want := range []string{"changed-edge", "changed-", "edge-remote-child", "-local-child"} {
@@ -140,7 +140,7 @@ func TestManager_ReconnectsANameRegisteredAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		secret = f.register("edge", kubeconfig(t, targetConfig, ""))
-		testenv.Within(t, soon, "wait", func(context.Context) error {
+		testenv.Within(t, soon, "a new connection", func(context.Context) error {
 			now, err := f.resolve("edge", "default")
 			if err != nil {
 				return err
@@ -153,7 +153,7 @@ func TestManager_ReconnectsANameRegisteredAgain(t *testing.T) {
 		})
 	}
 	tc := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
-	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+	testenv.Within(t, soon, "the new Secret owns the TargetCluster", func(ctx context.Context) error {
 		var err error
 		if tc, err = f.targetCluster("edge"); err != nil {
 			return err

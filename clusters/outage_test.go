@@ -49,7 +49,7 @@ func TestOutage_KeepsItsTimeAndMessage(t *testing.T) {
 				t.Errorf("given up: %q, at first %q", message, first.Message)
 			}
 			before := f.requests("edge", "error")
-			testenv.Within(t, soon, "wait", func(context.Context) error {
+			testenv.Within(t, soon, "two more failed requests", func(context.Context) error {
 				if f.requests("edge", "error") < before+2 {
 					return errNotYet
 				}
@@ -229,7 +229,7 @@ func TestOutage_IsNoticedAndEndsWhenTheServerReturns(t *testing.T) {
 		t.Errorf("events: %v", got)
 	}
 	attempts := f.requests("edge", "error")
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "three more failed requests", func(context.Context) error {
 		if f.requests("edge", "error") < attempts+3 {
 			return errNotYet
 		}
@@ -292,7 +292,7 @@ func TestOutage_FreshCachesServeARestoredConnection(t *testing.T) {
 	f.connected("edge")
 	r.stop()
 	// By then the reflectors wait several seconds between retries.
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "40 failed requests", func(context.Context) error {
 		if f.requests("edge", "error") < 40 {
 			return errNotYet
 		}
@@ -416,7 +416,7 @@ func TestResolve_ReportsStartingDuringTheGracePeriod(t *testing.T) {
 func (f *fleet) waitForProbes(target Target) {
 	f.t.Helper()
 	n := f.probes(target.Name())
-	testenv.Within(f.t, soon, "wait", func(context.Context) error {
+	testenv.Within(f.t, soon, "three more probes", func(context.Context) error {
 		if f.probes(target.Name()) < n+3 {
 			return errNotYet
 		}

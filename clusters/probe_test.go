@@ -50,7 +50,7 @@ func TestProbe_ReadsTheVersionWhereReadyzIsForbidden(t *testing.T) {
 			s.act.Store(&answer)
 			before := asked.Load()
 			if tt.lost == "" {
-				testenv.Within(t, soon, "wait", func(context.Context) error {
+				testenv.Within(t, soon, "more probes", func(context.Context) error {
 					if asked.Load() < before+int32(2*f.opts.ProbeFailures) {
 						return errNotYet
 					}

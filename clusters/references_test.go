@@ -39,7 +39,7 @@ func TestReferences_CacheOnlyTheStatus(t *testing.T) {
 		}
 		ns := newNamespace(t, admin)
 		var got *unstructured.Unstructured
-		testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+		testenv.Within(t, soon, "the reference comes from the cache", func(ctx context.Context) error {
 			var err error
 			if got, err = target.Inputs().Reference(ctx, gvkNamespace, types.NamespacedName{Name: ns}); err != nil {
 				return err
@@ -98,7 +98,7 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 	if err := targetAdmin.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+	testenv.Within(t, soon, "an event of the namespace", func(ctx context.Context) error {
 		if f.saw("edge", ns, false) == 0 {
 			return errNotYet
 		}

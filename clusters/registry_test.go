@@ -261,7 +261,7 @@ func TestResolve_ChecksAllowedNamespacesExceptForDeletion(t *testing.T) {
 		_, err := f.resolve("edge", "other")
 		return err
 	})
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "a notification of the controllers", func(context.Context) error {
 		if f.changed("edge") == notified {
 			return errNotYet
 		}
@@ -362,7 +362,7 @@ func TestRegistry_SendsNoEventsWhileNothingChanges(t *testing.T) {
 	f.waitForProbes(f.connected("edge"))
 	before := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	changes, probes := f.changed("edge"), f.probes("edge")
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "ten more probes", func(context.Context) error {
 		if f.probes("edge") < probes+10 {
 			return errNotYet
 		}

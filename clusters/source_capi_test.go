@@ -206,7 +206,7 @@ func TestClusterAPI_SecretOfTheSameNameTakesPrecedence(t *testing.T) {
 	if err := hubAdmin.Delete(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+	testenv.Within(t, soon, "the source is Cluster API", func(ctx context.Context) error {
 		tc, err := f.targetCluster("edge")
 		if err != nil {
 			return err

@@ -92,7 +92,7 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	if err := targetAdmin.Create(t.Context(), newWidget(ns, "first")); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+	testenv.Within(t, soon, "an event of the new kind", func(ctx context.Context) error {
 		if f.saw("edge", "first", false) == 0 {
 			return errNotYet
 		}
@@ -143,7 +143,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 		t.Fatal(err)
 	}
 	var seen client.Object // the cached copy
-	testenv.Within(t, soon, "wait", func(context.Context) error {
+	testenv.Within(t, soon, "an event of the foreign object", func(context.Context) error {
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		for _, ev := range f.objects {
@@ -166,7 +166,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 		if err := targetAdmin.Update(t.Context(), mine); err != nil {
 			t.Fatal(err)
 		}
-		testenv.Within(t, soon, "wait", func(context.Context) error {
+		testenv.Within(t, soon, "the deletion event of the child", func(context.Context) error {
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			for _, ev := range f.objects {
@@ -218,7 +218,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 				t.Fatal(err)
 			}
 			f.reads(t, on.Target, key, "two")
-			testenv.Within(t, soon, "wait", func(context.Context) error {
+			testenv.Within(t, soon, "an event of the Secret", func(context.Context) error {
 				if f.saw(on.Name(), "password", true) == 0 {
 					return errNotYet
 				}
@@ -405,7 +405,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 	if _, err := target.Inputs().ConfigMap(t.Context(), client.ObjectKeyFromObject(cm)); err != nil {
 		t.Fatal(err)
 	}
-	testenv.Within(t, soon, "wait", func(ctx context.Context) error {
+	testenv.Within(t, soon, "both events on the hub", func(ctx context.Context) error {
 		if f.saw("", "local", false) == 0 || f.saw("", "local", true) == 0 {
 			return errNotYet
 		}

@@ -6,6 +6,9 @@ package testenv
 import (
 	"context"
 	"errors"
+	"fmt"
+	"path"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -45,7 +48,21 @@ func Within(t testing.TB, timeout time.Duration, what string, ask func(context.C
 	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	if last := Poll(ctx, longestPause, nil, ask); last != nil {
-		t.Fatalf("%s: not within %s: %v", what, timeout, last)
+		t.Fatalf("%s at %s: not within %s: %v", what, callers(), timeout, last)
+	}
+}
+
+// callers returns the lines of test files that lead to a wait. The testing package leaves out those in helpers.
+func callers() string {
+	var places []string
+	for depth := 0; ; depth++ {
+		_, file, line, ok := runtime.Caller(depth)
+		if !ok {
+			return strings.Join(places, ", called from ")
+		}
+		if strings.HasSuffix(file, "_test.go") {
+			places = append(places, fmt.Sprintf("%s:%d", path.Base(file), line))
+		}
 	}
 }
 

@@ -6,6 +6,8 @@ package testenv
 import (
 	"context"
 	"errors"
+	"fmt"
+	"regexp"
 	"testing"
 	"time"
 )
@@ -24,6 +26,25 @@ func TestWait_ChecksAgainAfterAChange(t *testing.T) {
 	})
 	if err != nil || asked != 3 {
 		t.Errorf("after %d questions the answer is %v", asked, err)
+	}
+}
+
+type failure struct {
+	testing.TB
+	message string
+}
+
+func (f *failure) Fatalf(format string, args ...any) { f.message = fmt.Sprintf(format, args...) }
+
+func TestWithin_NamesTheWaitInAHelperAndItsCaller(t *testing.T) {
+	f := &failure{TB: t}
+	helper := func() {
+		Within(f, time.Millisecond, "a pod", func(context.Context) error { return errors.New("none") })
+	}
+	helper()
+	want := regexp.MustCompile(`^a pod at wait_test.go:\d+, called from wait_test.go:\d+: not within 1ms: none$`)
+	if !want.MatchString(f.message) {
+		t.Errorf("the message is %q, want %s", f.message, want)
 	}
 }
 
