@@ -2,12 +2,14 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# release.sh [NAME]: prints the folder with a release of hack/releases.txt, by default the newest:
+# release.sh [NAME]: prints the folder with a release, by default the newest:
 #   cinder-operator   the binary
 #   source            the sources, with the charts
 #
 # It is built once on each machine, outside the clone, from the commit in the
 # history of this clone. A shallow clone may lack it: the exit code is 3 then.
+#
+# release.sh --list: prints the name and the commit of each release, the newest last.
 
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -15,7 +17,19 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=hack/go-env.sh
 source hack/go-env.sh
 
-read -r version commit < <(awk -v name="${1-}" '!/^#/ && NF && (name == "" || $1 == name) { line = $0 } END { print line }' hack/releases.txt)
+# Until hack/releases.txt has the newest version of the changelog, the commit that added its heading stands for it.
+list() {
+  local closed
+  grep '^[^#]' hack/releases.txt
+  closed=$(awk -F '[][]' '/^## \[[0-9]/ { print $2; exit }' CHANGELOG.md)
+  grep -q "^v${closed} " hack/releases.txt || git log -1 --format="v${closed} %H" -S "## [${closed}]" -- CHANGELOG.md
+}
+if [[ ${1-} == --list ]]; then
+  list
+  exit
+fi
+
+read -r version commit < <(list | awk -v name="${1-}" 'name == "" || $1 == name { line = $0 } END { print line }')
 if [[ -z "${commit}" ]]; then
   echo "release.sh: hack/releases.txt has no release ${1-}; add a line with its name and its commit" >&2
   exit 1

@@ -24,11 +24,11 @@ import (
 // A model stands for the pods: they fail with a label whose value begins with "bad".
 func TestRandomDays_AChangeBeginsOnlyOnEvidenceOrOnAWord(t *testing.T) {
 	reasons := map[string]int{}
-	seeds := uint64(20)
+	first, seeds := uint64(0), uint64(20)
 	if soak.Enabled() {
-		seeds = 500
+		first, seeds = soak.Seed(t), 500
 	}
-	for seed := range seeds {
+	for seed := first; seed < first+seeds; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w := newWorld(t, seed, reasons)
 			for range 50 {

@@ -65,7 +65,6 @@ func TestHostileResponses_NeitherExhaustMemoryNorDelayOtherClusters(t *testing.T
 			lab.Register(t, name, edge, harness.With(proxy.Kubeconfig(t)))
 			tenant := harness.Cinder(ns, name, name)
 			lab.Deploy(t, tenant)
-			slowest, most := time.Duration(0), 0.0
 			attacked := func() bool { return by.sent.Load() > 0 || kind == redirects } // a redirect has no content
 			harness.Eventually(t, time.Minute, "the operator sends a request that the attack applies to", func(context.Context) error {
 				if !attacked() {
@@ -73,7 +72,9 @@ func TestHostileResponses_NeitherExhaustMemoryNorDelayOtherClusters(t *testing.T
 				}
 				return nil
 			})
+			first := time.Now()
 			expectRepair(t, home, fine, repairTimeout)
+			slowest, most := time.Since(first), heapInUse(t, op)
 			for began := time.Now(); harness.Soak() && time.Since(began) < attackDuration; {
 				deleted := time.Now()
 				expectRepair(t, home, fine, repairTimeout)

@@ -196,6 +196,9 @@ func (w *worker) runWithKills(t *testing.T, number int, random *rand.Rand) {
 	w.waitEmpty(t)
 	w.traceOf(t, l, since).Check(t, w.trace)
 	w.checkPodLists(t, since)
+	if len(kills) == 0 {
+		t.Errorf("lifecycle %d had no kill", number)
+	}
 	t.Logf("lifecycle %d took %s; kills: %q", number, time.Since(began).Round(time.Millisecond), kills)
 }
 

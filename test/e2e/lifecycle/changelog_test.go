@@ -20,15 +20,15 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// releases returns the names in hack/releases.txt, the newest last.
+// releases returns the names of the releases, the newest last. A version counts as soon as a commit closes it in the changelog.
 func releases(t *testing.T) (names []string) {
 	t.Helper()
-	list, err := os.ReadFile(lab.Root("hack", "releases.txt"))
+	list, err := exec.CommandContext(t.Context(), lab.Root("hack", "release.sh"), "--list").Output()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("hack/release.sh --list: %v", err)
 	}
 	for line := range strings.Lines(string(list)) {
-		if fields := strings.Fields(line); len(fields) > 0 && !strings.HasPrefix(line, "#") {
+		if fields := strings.Fields(line); len(fields) > 0 {
 			names = append(names, fields[0])
 		}
 	}

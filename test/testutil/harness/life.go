@@ -7,9 +7,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -23,20 +21,10 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/soak"
 )
 
-// Seed returns the seed for random samples and logs it. The value comes from CINDER_SEED. The
-// default is a constant, so that a new failure comes from a code change and not from another
-// sample.
+// Seed returns the seed for random samples and logs it.
 func Seed(t testing.TB) uint64 {
 	t.Helper()
-	seed := uint64(20260101)
-	if s := os.Getenv("CINDER_SEED"); s != "" {
-		var err error
-		if seed, err = strconv.ParseUint(s, 10, 64); err != nil {
-			t.Fatalf("CINDER_SEED: %v", err)
-		}
-	}
-	t.Logf("CINDER_SEED=%d repeats this sample", seed)
-	return seed
+	return soak.Seed(t)
 }
 
 // Soak reports whether tests must try all cases instead of a sample, and compare durations and memory.
