@@ -80,7 +80,7 @@ krew: ## Pack the kubectl plugin for krew into _output/krew (VERSION=v1.2.3, and
 
 ##@ Checks
 
-VERIFY := scripts headers words checks generate compatibility charts dashboards krew licences vulnerabilities tidy lint
+VERIFY := scripts headers words checks levels generate compatibility charts dashboards krew licences vulnerabilities tidy lint
 .PHONY: verify $(VERIFY:%=verify-%)
 verify: $(VERIFY:%=verify-%) ## Every check that needs no cluster; each part also runs alone, see below.
 
@@ -90,7 +90,9 @@ verify-headers: ## Source files open with the licence lines.
 	@hack/verify/headers.sh
 verify-words: ## No line matches hack/verify/forbidden-words.txt.
 	@hack/verify/words.sh
-verify-checks: ## Test verify-scripts, verify-headers and verify-words with invalid files.
+verify-levels: ## Every test belongs to a level.
+	@hack/levels.py check
+verify-checks: ## Test verify-scripts, verify-headers and verify-words with invalid files, and the scripts that run the suites.
 	@for name in shellcheck ruff mypy; do hack/conda-tool.sh "$${name}" >/dev/null || [[ $$? == 77 ]]; done
 	@$(GOTEST) -count=1 ./hack/verify
 verify-compatibility: ## What the releases of hack/releases.txt offered is still there.
@@ -137,10 +139,12 @@ TEST_PARALLEL ?= 3
 TESTFLAGS ?=
 PACKAGES ?=
 
-# The folder decides the tier: the packages below test/e2e are in that of make test-e2e, and all others in that of make test.
+# make test-e2e has the packages below test/e2e, and make test has all others.
 # The longest packages are first, so that none of them is left to run alone.
 E2E_PACKAGES := $(addprefix ./test/e2e/,clusters lifecycle faults api plugin rollouts admission tilt ...)
 TEST_PACKAGES = $(call without,./controllers/cinder ./clusters ./...,./test/e2e/... ./hack/verify)
+# These tests need more than a lab, and have suites of their own.
+SKIP_OTHER_SUITES = -skip '^Test(ClusterAPI|Flux|RealKind)$$'
 
 WITHOUT_GOROUTINES := ./api/admission ./api/catalog ./api/v1alpha1 ./config/... ./hack/... ./internal/change ./internal/render/... ./test/...
 # The race detector makes these packages several times as slow, and most of their tests use the same goroutines.
@@ -153,7 +157,10 @@ without = $(filter-out $(shell go list -e $2),$(shell go list -e $1))
 
 # make verify runs go vet, and nobody debugs these binaries: linking them takes half as
 # long without the debugger's tables.
-GOTEST := go test -vet=off -ldflags=-w
+PLAIN_GOTEST := go test -vet=off -ldflags=-w
+GOTEST := $(CURDIR)/hack/timed.py $(PLAIN_GOTEST)
+export TEST_SUITE = $@
+export TEST_TIMES := $(OUTPUT)/times
 # A program under the race detector waits a second before it exits. The suites end
 # hundreds of programs.
 export GORACE ?= atexit_sleep_ms=50
@@ -164,7 +171,7 @@ E2E_OPERATOR := $(BIN)/e2e/cinder-operator
 E2E_ENV = CINDER_E2E_LAB="$(LAB)" CINDER_E2E_OPERATOR="$(E2E_OPERATOR)"
 
 # $(call run-tests,PACKAGES,FLAGS)
-run-tests = KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(WITHOUT_RACE)" \
+run-tests = KUBEBUILDER_ASSETS="$$($(LAB) assets)" $(E2E_ENV) RACE="$(RACE)" WITHOUT_RACE="$(if $(RACE),$(WITHOUT_RACE))" \
   hack/test.sh "$1" -p $(TEST_PARALLEL) -timeout $(TEST_TIMEOUT) $2 $(TESTFLAGS)
 
 .PHONY: test
@@ -182,7 +189,8 @@ test-e2e: ## The operator, its charts, the plugin, the docs and Tilt on labs, th
 	@$(MAKE) -j2 e2e-suites test-lab
 	@$(MAKE) test-pods
 	@$(MAKE) test-real
-	@$(MAKE) bench-fleet FLEET=3:2 REST=10s # it fails if a restart writes; nobody checks its figures here
+	@$(MAKE) e2e-one-node
+	@$(MAKE) e2e-small-fleet
 
 .PHONY: e2e-tools e2e-operator e2e-suites
 e2e-tools:
@@ -191,7 +199,7 @@ e2e-tools:
 e2e-operator:
 	@$(if $(RACE_OPERATOR),CGO_ENABLED=1 go build -race,go build) -ldflags=-w -o $(E2E_OPERATOR) ./cmd/cinder-operator
 e2e-suites: lab-assets e2e-operator
-	@$(call run-tests,$(call without,$(E2E_PACKAGES),./test/e2e/real),-count=1)
+	@$(call run-tests,$(call without,$(E2E_PACKAGES),./test/e2e/real),-count=1 $(SKIP_OTHER_SUITES))
 
 .PHONY: suite
 suite: lab-assets e2e-operator ## The tests of PACKAGES, also those below test/e2e (TESTFLAGS adds flags).
@@ -230,4 +238,4 @@ kind-up: ## A hub and KIND_TARGETS targets in kind, with this tree's operator (n
 kind-down: ## Delete the clusters of kind-up.
 	hack/kind.sh down
 
-include hack/make/soak.mk hack/make/real.mk
+include hack/make/soak.mk hack/make/real.mk hack/make/levels.mk

@@ -2,9 +2,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# bench.sh COMMIT RESULTS [TEST...]: compares the operator of this tree with that of another
+# bench.sh COMMIT RESULTS: compares the operator of this tree with that of another
 # commit, and writes the figures to the JSON file RESULTS (test/bench says which).
-# TEST are other arguments of `go test`, in place of those for test/bench.
 #
 #   CINDER_E2E_LAB   the lab's command line
 #   BENCH            a pattern that selects benchmarks
@@ -17,8 +16,6 @@ if [[ -z ${1-} ]]; then
 fi
 commit=$(git rev-parse --verify "$1^{commit}")
 results=$2
-shift 2
-(($# > 0)) || set -- ./test/bench -run '^$' -bench "${BENCH:-.}" -benchtime 1x
 folder=$(dirname "${results}")
 mkdir -p "${folder}"
 
@@ -30,5 +27,5 @@ git worktree add --detach --quiet "${tree}/base" "${commit}"
 export CINDER_E2E_OPERATOR=${folder}/cinder-operator
 go build -o "${CINDER_E2E_OPERATOR}" ./cmd/cinder-operator
 CINDER_BENCH_BASE=${tree}/cinder-operator CINDER_BENCH_RESULTS=${results} \
-  go test "$@" -timeout 3h
+  go test ./test/bench -run '^$' -bench "${BENCH:-.}" -benchtime 1x -timeout 3h
 echo "The figures are in ${results}."

@@ -11,7 +11,7 @@ set -euo pipefail
 
 read -ra packages <<<"$1"
 shift
-go_test=(go test -vet=off -ldflags=-w "$@")
+go_test=(hack/timed.py go test -vet=off -ldflags=-w "$@")
 if [[ -z ${RACE:-} ]]; then
   exec "${go_test[@]}" "${packages[@]}"
 fi

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Runs the tiers of .ci/run side by side, and publishes a release for a tag. CONTRIBUTING.md names the variables and the secret for that.
+# Runs the suites of hack/levels.ini side by side, and publishes a release for a tag. CONTRIBUTING.md names the variables and the secret for that.
 name: CI
 
 on:
@@ -9,20 +9,51 @@ on:
   push:
     branches: [main]
     tags: ["v*"]
+  schedule:
+  - cron: "17 1 * * 6"
 
 permissions:
   contents: read
 
 jobs:
-  test:
-    # The tests with a real Cinder need root on Debian. Here they say that they are left out.
+  select:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix: {tier: [test, verify, test-e2e]}
+    timeout-minutes: 10
+    outputs:
+      anywhere: ${{ steps.suites.outputs.anywhere }}
+      debian: ${{ steps.suites.outputs.debian }}
     steps:
     - uses: actions/checkout@v5
+      with: {fetch-depth: 0, persist-credentials: false}
+    - id: suites
+      shell: bash
+      env:
+        BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+      run: |
+        if [[ ${GITHUB_EVENT_NAME} == schedule ]]; then
+          level=(schedule)
+        elif git cat-file -e "${BASE}^{commit}"; then
+          level=(change "${BASE}")
+        else
+          level=(labs) # a tag and a first push have no base
+        fi
+        suites=$(hack/levels.py list gate && hack/levels.py list "${level[@]}")
+        # The job pods stands for test-pods.
+        jq -nr --arg all "${suites}" --arg debian "$(hack/levels.py list debian)" '
+          ($all / "\n" - ["test-pods"]) as $all | ($all - $debian / "\n") as $anywhere |
+          "anywhere=\($anywhere)", "debian=\($all - $anywhere)"' >>"${GITHUB_OUTPUT}"
+
+  test:
+    needs: select
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.select.outputs.anywhere) }}
+    steps:
+    - &history
+      uses: actions/checkout@v5
       with:
         # The tests build earlier releases from the history.
         fetch-depth: 0
@@ -41,15 +72,35 @@ jobs:
           ~/go/pkg/mod
           ~/.cache/go-build
           ~/.cache/cinder-operator
-        key: ${{ matrix.tier }}-${{ hashFiles('**/go.sum', 'hack/conda-tool.sh') }}
-        restore-keys: ${{ matrix.tier }}-
+        key: ${{ matrix.suite == 'verify' && 'verify' || 'test' }}-${{ hashFiles('**/go.sum', 'hack/conda-tool.sh') }}
+        restore-keys: ${{ matrix.suite == 'verify' && 'verify' || 'test' }}-
     - name: Allow user namespaces, for the test of the image
       run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-    - run: make "${TIER}" RACE=1
+    - &suite
+      run: make "${TARGET}" slowest
       env:
-        TIER: ${{ matrix.tier }}
+        TARGET: ${{ matrix.suite }}
         # setup-go forbids other toolchains, and one tool needs a newer Go.
         GOTOOLCHAIN: auto
+
+  real:
+    needs: select
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    # The nodes make overlay mounts in /tmp, so it must not be an overlay itself.
+    container: {image: "debian:trixie", options: --privileged --init --volume /tmp}
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.select.outputs.debian) }}
+    steps:
+    - run: |
+        apt-get update
+        apt-get install --yes --no-install-recommends ca-certificates curl debian-archive-keyring git gpg iproute2 make openssl perl procps python3
+        git config --system --add safe.directory "${GITHUB_WORKSPACE}"
+    - *history
+    - *go
+    - *suite
 
   pods:
     # The Python and shell code, against the Cinder of each release.
@@ -69,7 +120,7 @@ jobs:
 
   publish:
     if: github.ref_type == 'tag'
-    needs: [test, pods]
+    needs: [test, real, pods]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

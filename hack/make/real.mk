@@ -4,26 +4,30 @@
 ##@ With a real Cinder, real Flux or real kind (docs/contributing/real-cinder.md)
 
 # images.sh ends with 77 on a machine that cannot run real nodes, and says why.
-SMALL_IMAGES := test/e2e/real/images.sh node servers 2026.1 || [[ $$? == 77 ]]
+SMALL_IMAGES := test/e2e/real/images.sh node servers 2026.1
 REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"
 
 .PHONY: real-images
 real-images:
-	@{ $(SMALL_IMAGES); test/e2e/real/images.sh pytest || [[ $$? == 77 ]]; } >/dev/null
+	@$(SMALL_IMAGES) pytest >/dev/null || [[ $$? == 77 ]]
 
 .PHONY: test-pods
 test-pods: ## pytest for the code in the pods, in an image of Cinder (as root on Debian; RELEASES picks the images, TESTFLAGS the tests).
-	@pods/tests/run $(RELEASES) -- $(TESTFLAGS) || [[ $$? == 77 ]]
+	@pods/tests/run $(RELEASES) -- $(TESTFLAGS) || hack/left-out.sh $$?
 
 .PHONY: bench-pods
-bench-pods: lab-assets ## The CPU, the start and the speed of a real Cinder beside those of BASE, by default 0.2.0 (as root on Debian). For a quiet machine.
-	@images="$$(test/e2e/real/images.sh node servers 2026.1)"; CINDER_E2E_IMAGES="$${images}" $(REAL_ENV) \
-	  hack/bench.sh "$(or $(BASE),aa39a5d3)" $(OUTPUT)/bench/pods.json -v -count=1 -run TestBenchmark ./test/e2e/real
+bench-pods: lab-assets e2e-operator ## A region of 500, 5,000 and 50,000 volumes, beside a Cinder with its own defaults (as root on Debian). For a quiet machine.
+	@images="$$($(SMALL_IMAGES))"; \
+	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" CINDER_E2E_BENCH=1 $(GOTEST) -v -count=1 -timeout $(SOAK_TIMEOUT) -run TestBenchmark $(TESTFLAGS) ./test/e2e/real
 
-.PHONY: test-real
+ONE_NODE_TEST = images="$$($(SMALL_IMAGES))" || exec hack/left-out.sh $$?; \
+  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) ./test/e2e/real -count=1 -timeout $(TEST_TIMEOUT)
+
+.PHONY: test-real e2e-one-node
 test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a real node (as root on Debian; elsewhere it says that it is left out).
-	@images="$$($(SMALL_IMAGES))"; [[ $$(wc -l <<<"$${images}") != 3 ]] || \
-	  $(REAL_ENV) CINDER_E2E_IMAGES="$${images}" $(GOTEST) -count=1 -timeout $(TEST_TIMEOUT) -run TestSmallCinder $(TESTFLAGS) ./test/e2e/real
+	@$(ONE_NODE_TEST) -run '^TestSmallCinder_' $(TESTFLAGS)
+e2e-one-node: lab-assets e2e-operator ## The longer tests in the environment of test-real.
+	@$(ONE_NODE_TEST) -run '^TestOneNode_' $(TESTFLAGS)
 
 # Debian's packages install on one core, so the Go programs are built beside them.
 .PHONY: real-assets real-packages real-programs real-operator
@@ -54,6 +58,19 @@ e2e-model: lab-assets e2e-operator ## The corrections, and random operations com
 	@pods/tests/run 2025.1 2026.1 2026.2
 	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
 	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestModel $(TESTFLAGS)
+
+# $(call model-test,RELEASE,FIRST,LAST) runs the setups and faults of these seeds with new requests. They repeat after 20 seeds.
+model-test = images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
+  offset=$$((CINDER_SEED % 1000 * 20)); export CINDER_MODEL_{STEPS,FAULTS,COMPARE}="$$((offset + $2))-$$((offset + $3))"; \
+  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestModel/$1 $(TESTFLAGS)
+.PHONY: e2e-model-current e2e-model-others
+e2e-model-current: lab-assets e2e-operator ## The model on 2026.1, with new seeds.
+	@$(call model-test,2026.1,1,20)
+e2e-model-others: lab-assets e2e-operator ## The corrections and the model on the other releases, with new seeds.
+	@pods/tests/run 2025.1 2026.2
+	@$(call model-test,2025.1,1,5)
+	@$(call model-test,2026.2,11,15)
+
 .PHONY: e2e-ipv6
 e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
 	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \
@@ -74,12 +91,17 @@ e2e-node-loss: lab-assets real-operator ## A client keeps working during lost no
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns locks >/dev/null
 	@UNMANAGED=1 $(FLEET_TEST) -run TestNodeLoss $(TESTFLAGS)
 e2e-outages: real-assets e2e-operator ## The Cinder of e2e-life while its cluster, its operator, its servers or its storage fail.
-	@CINDER_E2E_IMAGES="$$($(SMALL_IMAGES))" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
+	@images="$$($(SMALL_IMAGES))"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestFaults $(TESTFLAGS)
 
 .PHONY: e2e-way-back
 e2e-way-back: lab-assets real-operator ## A backup before an upgrade, the return to the earlier release, a lost database, and the audit.
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns >/dev/null
 	@UNMANAGED=1 $(FLEET_TEST) -run TestWayBack $(TESTFLAGS)
+
+.PHONY: e2e-region
+e2e-region: lab-assets real-operator ## A Cinder in a region with Keystone and Glance.
+	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance >/dev/null
+	@UNMANAGED=1 $(FLEET_TEST) -run TestRegion $(TESTFLAGS)
 
 .PHONY: e2e-tempest
 e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the Cinder of e2e-life, with Glance on Ceph.
@@ -134,7 +156,7 @@ e2e-cluster-api: lab-assets e2e-operator ## Cluster API's core controller with s
 
 .PHONY: e2e-kind
 e2e-kind: ## Tilt with real kind clusters: a live update, each button, and make kind-up (with Docker, or as root on Debian).
-	@CINDER_E2E_KIND=1 test/e2e/tilt/with-kind.sh $(GOTEST) -v -count=1 -timeout 90m -run TestRealKind $(TESTFLAGS) ./test/e2e/tilt
+	@CINDER_E2E_KIND=1 test/e2e/tilt/with-kind.sh $(PLAIN_GOTEST) -v -count=1 -timeout 90m -run TestRealKind $(TESTFLAGS) ./test/e2e/tilt
 
 .PHONY: real-up
 real-up: real-assets ## Bring up the environment of e2e-real in LAB_DIR; lab-down ends it.

@@ -17,7 +17,7 @@ soak-operator-kills: lab-assets e2e-operator ## The operator is killed before an
 soak-target-kills: lab-assets e2e-operator ## The API server of the target is killed at each write of a lifecycle.
 	@$(SOAK_TEST) -run TargetIsKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
 soak-clusters: lab-assets e2e-operator ## Larger fleets with slow and broken targets, with limits on durations and memory.
-	@$(SOAK_TEST) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters
+	@$(SOAK_TEST) $(SKIP_OTHER_SUITES) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters
 soak-updates: lab-assets e2e-operator ## The update from each release, 500 random rollouts, and a second build of the image.
 	@$(SOAK_TEST) $(TESTFLAGS) ./test/e2e/image
 	@$(SOAK_TEST) -run 'RandomDays|UpdatesFromTheRelease' $(TESTFLAGS) ./controllers/rollout ./test/e2e/lifecycle
@@ -45,7 +45,7 @@ bench-fleet: lab-assets e2e-operator ## Memory, CPU, requests and the cost of a 
 	@mkdir -p $(OUTPUT)/bench
 	@$(if $(PROVIDER),go build -ldflags=-w -o $(BIN)/provider ./test/bench/provider)
 	@$(E2E_ENV) CINDER_BENCH_FLEET="$(FLEET)" CINDER_BENCH_REST="$(REST)" CINDER_BENCH_PROVIDER="$(if $(PROVIDER),$(BIN)/provider)" \
-	  CINDER_BENCH_RESULTS=$(OUTPUT)/bench/fleet.json $(GOTEST) ./test/bench -v -run '^$$' -bench Fleet -benchtime 1x -timeout 6h
+	  CINDER_BENCH_RESULTS=$(OUTPUT)/bench/fleet.json $(PLAIN_GOTEST) ./test/bench -v -run '^$$' -bench Fleet -benchtime 1x -timeout 6h
 	@echo "The figures and the heap profiles are in $(OUTPUT)/bench."
 
 # Needs more than the tests do: see hack/dashboard-pictures.sh.
