@@ -17,7 +17,7 @@ CREATE TEMPORARY TABLE model AS SELECT v.*, t.name AS type_name
 
 -- The order of the IDs is unrelated to the age, as in a real region. The key makes the inserts follow that order.
 CREATE TEMPORARY TABLE added (PRIMARY KEY (id)) AS
-  SELECT n, deleted, MD5(n % 200) AS project_id, (n + n DIV 200) % 2 = 0 AS has_snapshot,
+  SELECT n, deleted, MD5(n % 200) AS project_id, (n + (n - 1) DIV 200) % 2 = 0 AS has_snapshot,
     CONCAT(head, '8', tail) AS id, CONCAT(head, '9', tail) AS snapshot_id, CONCAT(head, 'a', tail) AS other_id,
     moment - INTERVAL 1 DAY AS created_at, moment AS updated_at, IF(deleted, moment, NULL) AS deleted_at
   FROM (
