@@ -25,7 +25,6 @@ MESSAGE_FILE = os.environ.get('TERMINATION_LOG', '/dev/termination-log')
 # Kubernetes keeps 4096 bytes.
 MESSAGE_LIMIT = 1000
 SOMETHING_LEFT = 10
-PAGE = 1000
 # An older migration counts as stuck. It must not hold every detach for ever.
 LONGEST_MIGRATION = timedelta(days=1)
 
@@ -78,19 +77,6 @@ def disable(context, objects, exception, host):
             service.cluster.save()
 
 
-def count_snapshots(context, objects, host):
-    """Count page by page: a host may have more than fit into memory."""
-    count, marker = 0, None
-    while True:
-        page = objects.SnapshotList.get_all(
-            context, {'host': host}, marker=marker, limit=PAGE,
-            sort_keys=['id'], sort_dirs=['asc'])
-        count += len(page)
-        if len(page) < PAGE:
-            return count
-        marker = page[-1].id
-
-
 def count_migrations(context, objects):
     """Count the running migrations whose destination is unknown.
 
@@ -123,7 +109,7 @@ def count(host, arguments):
     # The first host comes last, because the volumes of a removed replica move there.
     hosts = replica_hosts(host)[::-1]
     return (sum(db.volume_data_get_for_host(admin, each, count_only=True) for each in hosts),
-            sum(count_snapshots(admin, objects, each) for each in hosts), migrations)
+            sum(db.calculate_resource_count(admin, 'snapshot', {'host': each}) for each in hosts), migrations)
 
 
 def main():

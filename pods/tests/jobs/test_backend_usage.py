@@ -21,7 +21,7 @@ DETACHED = "the backend is being detached"
 def count(tmp_path):
     """Return a function that runs the Job, and returns its exit code and its message."""
     message = tmp_path / "message"
-    backend_usage.MESSAGE_FILE, backend_usage.PAGE = message, 2
+    backend_usage.MESSAGE_FILE = message
     sys.argv = ["backend_usage.py", HOST, "--config-file", *CONF.config_file]
 
     def run():
@@ -51,14 +51,19 @@ def test_the_reason_of_a_person_stays(count):
     assert fresh(stored).disabled_reason == "disk replacement"
 
 
-def test_all_replicas_and_all_pages_count_without_a_service(count):
+def test_all_replicas_count_without_a_service_and_without_loading_rows(count):
     row(host="cinder_replica5@nfs-a#pool")
     volume = row(host=HOST + "#pool")
     for _ in range(5):
         objects.Snapshot(
             CONTEXT, volume_id=volume.id, volume_type_id=TYPE, **OWNER
         ).create()
-    assert count() == (10, "volumes=2 snapshots=5")
+    elsewhere = row(host="cinder@nfs-b#pool").id
+    objects.Snapshot(
+        CONTEXT, volume_id=elsewhere, volume_type_id=TYPE, **OWNER
+    ).create()
+    with mock.patch.object(objects.Snapshot, "_from_db_object", None):
+        assert count() == (10, "volumes=2 snapshots=5")
 
 
 def test_a_volume_may_be_on_its_way(count):
