@@ -40,6 +40,23 @@ REMOVE_EMPTY_CLUSTER = """UPDATE clusters SET deleted = 1, deleted_at = UTC_TIME
 WHERE deleted = 0 AND name = :first
   AND NOT EXISTS (SELECT 1 FROM services WHERE deleted = 0 AND cluster_name = :first)"""
 
+BATCH = 1000
+BATCH_END = "SELECT MAX(id) FROM (SELECT id FROM volumes WHERE id > :after ORDER BY id LIMIT :size) AS batch"
+IN_BATCH = " AND id > :after AND id <= :last"
+
+
+def move_volumes(engine: Any, names: dict[str, object]) -> None:
+    """One transaction for all volumes would block their requests until its end."""
+    batch = {**names, "after": "", "size": BATCH}
+    while True:
+        with engine.begin() as connection:
+            batch["last"] = connection.scalar(sqlalchemy.text(BATCH_END), batch)
+            if batch["last"] is None:
+                return
+            for statement in MOVE.format("volumes"), MOVE_SERVICE:
+                connection.execute(sqlalchemy.text(statement + IN_BATCH), batch)
+        batch["after"] = batch["last"]
+
 
 def remove_row(service: Any, first: str) -> None:
     statements = [MOVE_BACKUPS]
@@ -55,6 +72,9 @@ def remove_row(service: Any, first: str) -> None:
     engine = sqlalchemy.create_engine(
         cfg.CONF.database.connection, isolation_level="READ COMMITTED"
     )
+    if service.binary == VOLUME:
+        move_volumes(engine, names)
+    # This also moves a clone that has got the old host from its source in the meantime.
     with engine.begin() as connection:
         for statement in *statements, REMOVE, REMOVE_EMPTY_CLUSTER:
             connection.execute(sqlalchemy.text(statement), names)
