@@ -425,6 +425,12 @@ type CinderStatus struct {
 	// +listType=atomic
 	Corrections []CorrectionsStatus `json:"corrections,omitempty"`
 
+	// memoryKills are the workloads that ran out of memory in the last hour. They do
+	// not count for Ready.
+	// +optional
+	// +listType=atomic
+	MemoryKills []MemoryKillStatus `json:"memoryKills,omitempty"`
+
 	// targetCluster is the cluster that has the objects of this Cinder. The operator
 	// compares its UID to detect that the registration points to another cluster.
 	// +optional

@@ -42,6 +42,7 @@ const (
 	EventBackupCleanupFailed           = "BackupCleanupFailed"
 	EventReplicaCleanupFailed          = "ReplicaCleanupFailed"
 	EventCleanupForbidden              = "CleanupForbidden"
+	EventOutOfMemory                   = "OutOfMemory"
 	EventReporterNotApplied            = "ReporterNotApplied"
 	EventDBSyncEmissionDeferred        = "DBSyncEmissionDeferred"
 	EventDBPurgeEmissionDeferred       = "DBPurgeEmissionDeferred"

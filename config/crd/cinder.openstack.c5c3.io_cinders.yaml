@@ -6428,6 +6428,36 @@ spec:
                 format: date-time
                 pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
+              memoryKills:
+                description: |-
+                  memoryKills are the workloads that ran out of memory in the last hour. They do
+                  not count for Ready.
+                items:
+                  description: |-
+                    MemoryKillStatus says that the kernel has killed a container, or one of its
+                    processes, for lack of memory.
+                  properties:
+                    message:
+                      description: message names the workload and the field to raise.
+                      type: string
+                    time:
+                      description: |-
+                        time is the time of the last kill, by the clock of its node. While the kills
+                        repeat, it changes in steps of at least five minutes.
+                      format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                      type: string
+                    workload:
+                      description: workload is api, scheduler, volume-BACKEND, backup,
+                        reporter or job.
+                      type: string
+                  required:
+                  - message
+                  - time
+                  - workload
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: observedGeneration is the generation of the spec that
                   this status describes.

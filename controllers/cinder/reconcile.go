@@ -66,6 +66,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (ct
 	res, err = r.observeAfter(ctx, p, res, err)
 	s.state.Update(ctx, p)
 	p.RestoreSpec()
+	if len(p.Cinder.Status.MemoryKills) > 0 && res.IsZero() && err == nil {
+		res.RequeueAfter = r.Intervals.Resync // no event says that an entry has expired
+	}
 	database.ReportLastBackup(ctx, p)
 	r.applied.ReportBlocked(ctx, p)
 	return r.finish(ctx, p, status, res, err)

@@ -26,6 +26,7 @@ const (
 	CannotStart         Kind = "CannotStart"
 	Crashed             Kind = "Crashed"
 	DatabaseUnreachable Kind = "DatabaseUnreachable" // a crash with this cause
+	OutOfMemory         Kind = "OutOfMemory"         // a crash with this cause
 	ProbeFailed         Kind = "ProbeFailed"
 	NodeNotReady        Kind = "NodeNotReady"
 	Terminating         Kind = "Terminating"
@@ -35,7 +36,7 @@ const (
 
 // IsFault reports whether a pod fails in a way that a change of its spec can cause, and that no normal start shows.
 func (k Kind) IsFault() bool {
-	return slices.Contains([]Kind{Refused, Unschedulable, ImagePull, MountFailed, CannotStart, Crashed, DatabaseUnreachable}, k)
+	return slices.Contains([]Kind{Refused, Unschedulable, ImagePull, MountFailed, CannotStart, Crashed, DatabaseUnreachable, OutOfMemory}, k)
 }
 
 // Cause says why a workload does not run. The message stays the same while the cause does.

@@ -147,8 +147,8 @@ func userHint(pod *corev1.Pod, w *corev1.ContainerStateWaiting) string {
 }
 
 func crashReason(pod *corev1.Pod, container string, ended *corev1.ContainerStateTerminated) Cause {
-	if ended.Reason == "OOMKilled" {
-		return Cause{Crashed, fmt.Sprintf("container %s needs more memory than its limit (OOMKilled)", container)}
+	if ended.Reason == oomKilled {
+		return Cause{OutOfMemory, fmt.Sprintf("container %s needs more memory than its limit (OOMKilled)", container)}
 	}
 	said := errorLine(pod, ended.Message)
 	if said == "" {

@@ -63,7 +63,7 @@ func (r *Report) Summary(now time.Time) string {
 		note(part.Fresh(now), part.Error)
 	}
 	note(r.Services.ReadOnly, r.Services.Items)
-	note(r.Corrections.Items)
+	note(r.Corrections.Items, r.MemoryKills.Items)
 	note(r.Schema.Fresh(now), r.Schema.ID, r.Schema.State)
 	note(r.TypeDigests.Items, r.UnservedTypes.Items)
 	note(r.Notifications.Fresh(now), r.Notifications.Error, r.Notifications.Consumed)

@@ -44,6 +44,7 @@ func Parse(body []byte, now time.Time) (*Report, error) {
 	r.Work.clean(now)
 	r.Corrections.clean(now)
 	r.Schema.clean(now)
+	r.MemoryKills.clean(now)
 	for _, part := range r.parts() {
 		part.clean(now)
 	}

@@ -31,6 +31,8 @@ type Report struct {
 	Corrections Corrections `json:"corrections"`
 	// Schema is empty in the report of an older reporter.
 	Schema Schema `json:"schema"`
+	// MemoryKills is empty in the report of an older reporter.
+	MemoryKills MemoryKills `json:"memoryKills"`
 	Optional
 }
 

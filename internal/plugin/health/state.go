@@ -27,6 +27,9 @@ func (c *checker) checkState(cinder *v1alpha1.Cinder) {
 		c.add(Finding{Level: level, Check: check, Namespace: cinder.Namespace, Name: cinder.Name, Message: fmt.Sprintf(format, args...), Next: next})
 	}
 
+	for _, kill := range cinder.Status.MemoryKills {
+		add(Warning, "Memory", status, "in Cinder %s, %s ago, %s", name, c.env.Age(kill.Time), kill.Message)
+	}
 	reportedFull := false
 	for _, condition := range inspect.ReportConditions(cinder, metav1.ConditionFalse) {
 		if !followsFromReady(cinder, condition, c.now) {

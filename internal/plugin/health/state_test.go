@@ -63,6 +63,7 @@ func TestCheckCinder_ReportsEachProblemOnce(t *testing.T) {
 		want    string
 	}{
 		"enough space":                 {[]change{backend(up, 84)}, ""},
+		"a kill for memory":            {[]change{func(s *v1alpha1.CinderStatus) { s.MemoryKills = make([]v1alpha1.MemoryKillStatus, 1) }}, "Warning Memory"},
 		"nearly full":                  {[]change{backend(up, 85)}, "Warning Capacity"},
 		"one of two backends is full":  {[]change{services(v1alpha1.ReasonBackendFull), backend(full, 100), backend(up, 1)}, "Warning Services"},
 		"no backend takes volumes":     {[]change{services(v1alpha1.ReasonBackendFull), backend(full, 100)}, "Critical Services"},

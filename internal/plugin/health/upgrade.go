@@ -75,7 +75,7 @@ func fails(pod *corev1.Pod, now time.Time) bool {
 	}
 	cause := podstatus.Explain([]corev1.Pod{*pod}, false, now, func(*corev1.Pod) []corev1.Event { return nil })
 	return pod.Status.Phase != corev1.PodFailed && slices.Contains([]podstatus.Kind{
-		podstatus.Unschedulable, podstatus.ImagePull, podstatus.CannotStart, podstatus.Crashed, podstatus.DatabaseUnreachable,
+		podstatus.Unschedulable, podstatus.ImagePull, podstatus.CannotStart, podstatus.Crashed, podstatus.DatabaseUnreachable, podstatus.OutOfMemory,
 	}, cause.Kind)
 }
 

@@ -55,10 +55,13 @@ func fullestCell(c *v1alpha1.Cinder) output.Cell {
 	return cell
 }
 
-// firstProblem returns the most urgent condition from the reporter that is False, or nil.
+// firstProblem returns the most urgent condition from the reporter that is False, else a kill for memory, or nil.
 func firstProblem(c *v1alpha1.Cinder) *metav1.Condition {
 	if problems := inspect.ReportConditions(c, metav1.ConditionFalse); len(problems) > 0 {
 		return &problems[0]
+	}
+	if kills := c.Status.MemoryKills; len(kills) > 0 {
+		return &metav1.Condition{Reason: v1alpha1.EventOutOfMemory, Message: kills[0].Message}
 	}
 	return nil
 }

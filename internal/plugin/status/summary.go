@@ -30,6 +30,7 @@ type summary struct {
 	Cause            *causeSummary                `json:"cause,omitempty"`
 	Services         []v1alpha1.ServiceStatus     `json:"services,omitempty"`
 	Corrections      []v1alpha1.CorrectionsStatus `json:"corrections,omitempty"`
+	MemoryKills      []v1alpha1.MemoryKillStatus  `json:"memoryKills,omitempty"`
 	Problems         []problemSummary             `json:"problems,omitempty"`
 	Change           *v1alpha1.ChangeStatus       `json:"change,omitempty"`
 	PreviousChange   *v1alpha1.ChangeStatus       `json:"previousChange,omitempty"`
@@ -71,7 +72,7 @@ func summarize(c *v1alpha1.Cinder) summary {
 		Release: c.Status.InstalledRelease, TargetRelease: c.Status.TargetRelease, UpgradePhase: c.Status.UpgradePhase,
 		Cause: (*causeSummary)(inspect.CauseOf(c)), Services: c.Status.Services, Corrections: c.Status.Corrections, Problems: problems,
 		Change: changes[inspect.SpecChange], PreviousChange: changes[inspect.PreviousChange], OperatorUpdate: changes[inspect.OperatorUpdate],
-		LastDBBackupTime: c.Status.LastDBBackupTime, DBBackups: c.Status.DBBackups,
+		LastDBBackupTime: c.Status.LastDBBackupTime, DBBackups: c.Status.DBBackups, MemoryKills: c.Status.MemoryKills,
 	}
 }
 

@@ -192,8 +192,14 @@ func (t *treeBuilder) changes(parent *output.Node) {
 // warnings adds one line for the problems that only events describe. A ready Cinder can have them.
 func (t *treeBuilder) warnings(parent *output.Node) {
 	c := t.s.Cinder
+	for _, kill := range c.Status.MemoryKills {
+		parent.Add(output.Warn, "%s ran out of memory %s ago: %s", kill.Workload, t.env.Age(kill.Time), t.message(kill.Message))
+	}
 	var names []string
 	for _, w := range c.Status.Warnings {
+		if w.Reason == v1alpha1.EventOutOfMemory {
+			continue
+		}
 		if w.Subject != "" {
 			w.Reason += " (" + w.Subject + ")"
 		}

@@ -16,6 +16,8 @@ import urllib.parse
 from collections.abc import Iterator
 from typing import Any
 
+from corrections import _memory
+
 from . import heartbeat
 from .probes import Probe
 from .settings import INTERVAL, TMP
@@ -24,6 +26,14 @@ FINDINGS = os.path.join(TMP, "cinder-health.json")
 # This file exists once the service has had a connection to its database.
 SEEN_DATABASE = os.path.join(TMP, "cinder-health-seen-database")
 ESTABLISHED = "01"
+# How long a kill for memory explains that the service has not started again.
+RECENT_KILL = 60 * INTERVAL
+MEMORY_FIELDS = {
+    "cinder-scheduler": "spec.scheduler.deployment.resources.limits.memory",
+    "cinder-backup": "spec.backup.deployment.resources.limits.memory",
+    "cinder-volume": "spec.volume.deployment.resources.limits.memory, "
+    "or spec.deployment.resources.limits.memory of a CinderBackend with its own resources",
+}
 
 
 def read_findings() -> dict[str, Any]:
@@ -116,6 +126,23 @@ def missing_connection() -> str | None:
     return None
 
 
+def memory_kill(seconds: float) -> str | None:
+    """Return a message if a process was killed for lack of memory within that time."""
+    if time.time() - _memory.last_kill() > seconds:
+        return None
+    service = os.environ.get("CINDER_CORRECTIONS_SERVICE", "")
+    field = MEMORY_FIELDS.get(service, "its memory limit")
+    return (
+        f"memory: a process of the service was killed for lack of memory; raise {field}"
+    )
+
+
+def has_started(findings: dict[str, Any], notes: dict[str, Any]) -> bool:
+    """Tell whether the driver has started, and the process of the last heartbeat still runs."""
+    runs = notes and heartbeat.process(notes)[0] not in ("", "Z")
+    return bool(runs and findings.get("reported", True))
+
+
 def problem() -> str | None:
     """Return why the service cannot work, or None. The text does not change while the cause stays."""
     findings, notes = read_findings(), heartbeat.read()
@@ -123,7 +150,17 @@ def problem() -> str | None:
         return f"storage: {findings['problem']}"
     if findings.get("conflict"):
         return str(findings["conflict"])
-    if cause := heartbeat.halted(notes) or missing_connection():
+    if cause := heartbeat.halted(notes):
+        return cause
+    cause = symptom(findings, notes)
+    if cause and not has_started(findings, notes):
+        return memory_kill(RECENT_KILL) or cause
+    return cause
+
+
+def symptom(findings: dict[str, Any], notes: dict[str, Any]) -> str | None:
+    """Return a problem that a killed process can cause too, or None."""
+    if cause := missing_connection():
         return cause
     if findings and not findings["reported"]:
         return "storage driver: it has not started yet; if this lasts, the container's log says why"

@@ -91,6 +91,9 @@ class Supervisor:
             ).start()
         code = process.wait()
         cause = self._stuck or (watcher and watcher.driver_failure())
+        if code == -signal.SIGKILL:
+            # This also notes the kill, which the next container then reports.
+            cause = cause or readiness.memory_kill(INTERVAL)
         if (code >= 0 or cause) and not self._stopping:
             cause = (
                 cause

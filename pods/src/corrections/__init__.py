@@ -10,6 +10,7 @@ that it runs: api/v1alpha1/corrections.go has the list.
     _patch       checks the names and signatures of Cinder, and changes them
     _loader      applies the corrections when a service starts, and to each volume driver
     _states      writes their states to the log and to the database
+    _memory      finds kills for lack of memory, which _states writes too
     _refusals    the operations that a guard can refuse
     _database    the context, the transactions and the time of Cinder's database
     _replicas    the heartbeats that decide which replica gets work

@@ -10,6 +10,7 @@ import time
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
+from . import _memory
 from ._correction import VOLUME
 from ._patch import load
 
@@ -17,6 +18,8 @@ LOG = logging.getLogger("cinder.corrections")
 
 # The rows are in Cinder's table for the keys and values of drivers. reporter/queries.py reads them.
 NAMESPACE = "cinder-operator.corrections"
+# The row of a service's last kill for memory. A new pod leaves it as it is.
+KILLS = "cinder-operator.memory-kills"
 # Seconds between two writes of the same states. The reporter ignores rows that nobody renews.
 RENEWAL = 300
 # Seconds until a changed state is written, and until a failed write is repeated.
@@ -62,6 +65,11 @@ def host(conf: Any, service: str) -> str:
 
 
 def write(conf: Any, service: str, states: dict[str, str]) -> None:
+    version = load("cinder.version").version_string()
+    replace(conf, service, NAMESPACE, states | {"cinder_version": version})
+
+
+def replace(conf: Any, service: str, namespace: str, states: dict[str, str]) -> None:
     """Replace the rows of a service. The connection is not Cinder's, which must survive a fork."""
     sqlalchemy = load("sqlalchemy")
     url = conf.database.connection
@@ -74,8 +82,7 @@ def write(conf: Any, service: str, states: dict[str, str]) -> None:
         connect_args={"connect_timeout": 10, "read_timeout": 30, "write_timeout": 30},
     )
     now = datetime.now(timezone.utc).replace(tzinfo=None)
-    row = {"namespace": NAMESPACE, "initiator": f"{service} {host(conf, service)}"}
-    states = states | {"cinder_version": load("cinder.version").version_string()}
+    row = {"namespace": namespace, "initiator": f"{service} {host(conf, service)}"}
     with engine.begin() as connection:
         connection.execute(sqlalchemy.text(DELETE), row | {"expired": now - EXPIRY})
         for name, state in states.items():
@@ -86,21 +93,21 @@ def write(conf: Any, service: str, states: dict[str, str]) -> None:
 def publish(conf: Any, service: str) -> None:
     """Keep the rows current. A volume service learns more states when it loads its driver."""
     written: dict[str, str] = {}
-    due = 0.0
+    due, written_kill = 0.0, 0
     while True:
         time.sleep(PAUSE)
-        states = dict(STATES)
-        if states == written and time.monotonic() < due:
-            continue
+        states, kill = dict(STATES), int(_memory.last_kill())
         try:
-            write(conf, service, states)
+            if kill > written_kill:
+                replace(conf, service, KILLS, {"time": str(kill)})
+                written_kill = kill
+            if states != written or time.monotonic() >= due:
+                write(conf, service, states)
+                written, due = states, time.monotonic() + RENEWAL
         except Exception as error:  # noqa: BLE001 - the service works without the rows
             # The text of the error may quote the URL with its password.
             LOG.debug("cannot store the corrections: %s", type(error).__name__)
             time.sleep(RETRY)
-        else:
-            written = states
-            due = time.monotonic() + RENEWAL
 
 
 def publish_from_now_on(conf: Any, service: str) -> None:

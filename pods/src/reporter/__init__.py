@@ -16,6 +16,7 @@ main thread serves HTTP. They share only results, so none of them waits for anot
     scheduler  the call to the scheduler
 
 type_digests, unserved_types and notifications read the parts that only some Cinders have.
+memory_kills reads which services have lost a process for lack of memory.
 
 Only main, database, scheduler and notifications need the libraries of Cinder's image. No module
 imports Cinder itself, because its modules move between releases.

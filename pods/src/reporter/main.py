@@ -20,6 +20,7 @@ from oslo_config import cfg
 
 from . import (
     locks,
+    memory_kills,
     notifications,
     scheduler,
     schema,
@@ -28,7 +29,7 @@ from . import (
     unserved_types,
 )
 from .database import Database
-from .readers import BusCall, DatabaseReader, PoolReader, read_part
+from .readers import BusCall, DatabaseReader, PoolReader, read_part, utc_now
 from .report import Report, describe
 
 LOG = logging.getLogger("reporter")
@@ -78,6 +79,16 @@ def schema_step(report: Report, database: Database) -> Step:
     own = {"id": os.environ.get("REPORT_SCHEMA_ID", "")}
     return lambda: read_part(
         part, lambda: {**own, "state": schema.read(database.query)}, "database"
+    )
+
+
+def kill_step(report: Report, database: Database) -> Step:
+    """Return the step for the kills for memory."""
+    part = report.add("memoryKills")
+    return lambda: read_part(
+        part,
+        lambda: {"items": memory_kills.read(database.query, utc_now())},
+        "database",
     )
 
 
@@ -151,10 +162,11 @@ def main() -> int:
     get_pools = scheduler.Scheduler(conf).get_pools
     pools = PoolReader(report, get_pools, ratio, scheduler.DEADLINE)
     types = type_steps(report, database, pools)
+    kills = kill_step(report, database)
     rows = DatabaseReader(report, database, down_time)
     listener = server.listen(int(os.environ.get("REPORT_PORT", "8776")))
     for steps in (
-        ([schema_step(report, database), rows.step], types),
+        ([schema_step(report, database), rows.step], [kills, *types]),
         ([pools.step], []),
         ([], notification_steps(report, conf)),
         ([], lock_steps(report, conf)),

@@ -8,8 +8,8 @@ from unittest import mock
 
 import sqlalchemy
 
-from corrections import _states
-from reporter import queries
+from corrections import _memory, _states
+from reporter import memory_kills, queries
 from tests.real_cinder import CONF
 
 
@@ -26,3 +26,27 @@ class States(unittest.TestCase):
             )
         self.assertEqual(item["active"], ["one"])
         self.assertRegex(item["version"], r"^\d\d\.\d")
+
+    def test_a_kill_for_memory_is_written_once_and_outlives_its_pod(self):
+        engine = sqlalchemy.create_engine(CONF.database.connection)
+        for kills, writes in ([0, 1234.5, 1234.5], 2), ([0], 1):
+            with (
+                mock.patch.object(
+                    sqlalchemy, "create_engine", return_value=engine
+                ) as connect,
+                mock.patch.object(_states, "PAUSE", 0),
+                mock.patch.object(
+                    _memory, "last_kill", side_effect=[*kills, SystemExit]
+                ),
+                self.assertRaises(SystemExit),
+            ):
+                _states.publish(CONF, "cinder-api")
+            self.assertEqual(connect.call_count, writes)
+        with engine.connect() as connection:
+            items = memory_kills.read(
+                lambda sql, values: connection.execute(sqlalchemy.text(sql), values),
+                datetime.now(timezone.utc).replace(tzinfo=None),
+            )
+        self.assertEqual(
+            items, [{"binary": "cinder-api", "host": CONF.host, "time": 1234}]
+        )

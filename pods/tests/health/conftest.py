@@ -91,6 +91,7 @@ class Pod:
             "PYTHONDONTWRITEBYTECODE": "1",
             "CINDER_HEALTH_INTERVAL": "0.25",
             "CINDER_HEALTH_PATIENCE": "2",
+            "CINDER_HEALTH_CGROUPS": folder / "cgroup",
             "CINDER_AMQP_PORT": str(self.broker.port),
             "OS_DATABASE__CONNECTION": f"mysql+pymysql://cinder:s%40cret@127.0.0.1:{self.database.port}{self.tmp}/database",
             "PLAYED_HOST": HOSTS[binary],

@@ -6,6 +6,7 @@ package livepods
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -25,7 +26,7 @@ const (
 )
 
 // ListRaw lists pods from the API server: a read through the cache would start an informer for all
-// pods of the cluster. Their messages can contain credentials.
+// pods of the cluster. Their messages can contain credentials. It notes their kills for memory in the facts.
 func ListRaw(ctx context.Context, p *pass.Pass, labels map[string]string) ([]corev1.Pod, error) {
 	var list corev1.PodList
 	err := p.Target.APIReader().List(ctx, &list,
@@ -33,6 +34,7 @@ func ListRaw(ctx context.Context, p *pass.Pass, labels map[string]string) ([]cor
 	if err != nil {
 		return nil, fmt.Errorf("list pods of %s/%s on %s: %w", p.Cinder.Namespace, p.Cinder.Name, p.Target, err)
 	}
+	p.Facts.MemoryKills = slices.Concat(p.Facts.MemoryKills, memoryKills(p, list.Items))
 	return list.Items, nil
 }
 
@@ -89,13 +91,19 @@ func redactor(ctx context.Context, p *pass.Pass) (*redact.Redactor, error) {
 // lacks that detail.
 func Explain(ctx context.Context, p *pass.Pass, pods []corev1.Pod, oneAtATime bool) podstatus.Cause {
 	var err error
-	return podstatus.Explain(pods, oneAtATime, p.Now(), func(pod *corev1.Pod) (events []corev1.Event) {
+	cause := podstatus.Explain(pods, oneAtATime, p.Now(), func(pod *corev1.Pod) (events []corev1.Event) {
 		if err == nil {
 			events, err = Events(ctx, p, pod.UID)
 			pass.LogUnread(ctx, err)
 		}
 		return events
 	})
+	if kills := memoryKills(p, pods); cause.Kind == podstatus.OutOfMemory && len(kills) > 0 {
+		if limit, known := MemoryLimitOf(ctx, p, kills[0].Component); known {
+			cause.Message += "; raise " + limit.Field
+		}
+	}
+	return cause
 }
 
 // Redact makes a text from a pod safe for the status: it has one line, and no credential of the Cinder.

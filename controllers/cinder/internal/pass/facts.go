@@ -5,6 +5,7 @@ package pass
 
 import (
 	"slices"
+	"time"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -41,6 +42,8 @@ type Facts struct {
 	Fault bool
 	// LostPods are the pods that this pass has found on nodes that are not ready. It may have duplicates.
 	LostPods []LostPod
+	// MemoryKills are the kills in the status of the pods that this pass has read. It may have duplicates.
+	MemoryKills []MemoryKill
 	// Updated says for each applied Deployment whether all its pods are new and available.
 	Updated map[string]bool
 	// DeletionBlocker says what the deletion of the Cinder waits for.
@@ -49,6 +52,12 @@ type Facts struct {
 
 // LostPod is a pod on a node that is not ready.
 type LostPod struct{ Node, Component string }
+
+// MemoryKill is a kill for lack of memory, in a pod with this value of render.LabelComponent.
+type MemoryKill struct {
+	Component string
+	Time      time.Time
+}
 
 // Backend is a CinderBackend, and the decision about its volume service.
 type Backend struct {

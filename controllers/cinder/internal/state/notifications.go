@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/livepods"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -48,6 +49,11 @@ func (r *Steps) usageAuditProblem(ctx context.Context, p *pass.Pass) (string, er
 	// The next run hides no failure before its end.
 	if succeeded || len(s.Active) > 0 && !p.HadReason(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonUsageAuditFailed) {
 		return r.usageAuditError, nil
+	}
+	if !p.HadReason(v1alpha1.ConditionNotificationsReady, v1alpha1.ReasonUsageAuditFailed) {
+		// No step reads the pods of this Job. The list notes a kill for memory.
+		_, err := livepods.ListRaw(ctx, p, render.Labels(p.Cinder.Name, render.ComponentJob))
+		pass.LogUnread(ctx, err)
 	}
 	return fmt.Sprintf("the last run of CronJob %s/%s on %s has failed, so the usage of the period that ended before %s is missing; "+
 		"look at its Job, and send that period again as the guide to notifications says", cron.Namespace, cron.Name, p.Target, s.LastScheduleTime.UTC().Format(time.RFC3339)), nil

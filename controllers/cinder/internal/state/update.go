@@ -26,7 +26,7 @@ import (
 // Conditions are the types of the conditions that come from the report.
 var Conditions = []string{v1alpha1.ConditionServicesUp, v1alpha1.ConditionVolumesHealthy, v1alpha1.ConditionUpgradeable, v1alpha1.ConditionNotificationsReady}
 
-// Update writes status.services, status.corrections and the Conditions. It reads only from memory while
+// Update writes status.services, status.corrections, status.memoryKills and the Conditions. It reads only from memory while
 // the reporter works. If a read fails, the status stays as it is: the steps report the same failure.
 func (r *Steps) Update(ctx context.Context, p *pass.Pass) {
 	cr := p.Cinder
@@ -46,6 +46,7 @@ func (r *Steps) Update(ctx context.Context, p *pass.Pass) {
 	case p.Scope != nil:
 		pass.LogUnread(ctx, r.update(ctx, p))
 	}
+	r.updateMemoryKills(ctx, p)
 	if cr.Spec.Notifications == nil {
 		meta.RemoveStatusCondition(p.Conditions(), v1alpha1.ConditionNotificationsReady)
 	}
@@ -91,6 +92,9 @@ func (r *Steps) update(ctx context.Context, p *pass.Pass) error {
 	v := view{cinder: cr.Name, now: p.Now(), services: servicesOf(cr, backends, byName), apiReady: hasReadyPod(byName[cr.Name])}
 	reporter := byName[render.ReporterName(cr.Name)]
 	v.lostNodes = describeLostNodes(ctx, p, reporter)
+	if reporter != nil {
+		deployments.Availability(ctx, p, reporter) // notes a kill for memory, also if the pod is back before the next fetch
+	}
 	v.hasLockServer = cr.Spec.Coordination != nil
 	pending, err := r.addReport(ctx, p, &v, reporter)
 	if err != nil {
