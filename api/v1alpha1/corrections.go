@@ -182,6 +182,10 @@ func Corrections() []Correction {
 			Risk: "Requests wait or fail while a service finishes its work before it stops.",
 		},
 		{
+			Name: "request-queue", Components: []Component{ComponentAPI},
+			Risk: "A few requests for a backend or a service that hangs stop the whole API, and its pods restart.",
+		},
+		{
 			Name: "shared-locks", Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
 			Risk: "A replica that stops gives up the locks of its running work, and an outage of the lock server leaves volumes stuck.",
 		},

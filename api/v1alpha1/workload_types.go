@@ -207,7 +207,9 @@ type UWSGISpec struct {
 	// +kubebuilder:validation:Minimum=1
 	Processes *int32 `json:"processes,omitempty"`
 
-	// threads is the number of threads of each process. Defaults to 1.
+	// threads sets how many requests each process runs at once: two for each thread,
+	// of which one can be a long list. Requests that wait for a backend or another
+	// service do not count. Defaults to 1.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1
@@ -220,8 +222,9 @@ type UWSGISpec struct {
 	HTTPKeepAlive *bool `json:"httpKeepAlive,omitempty"`
 
 	// harakiri is the number of seconds after which uWSGI ends a request and restarts
-	// its worker. It must be less than terminationGracePeriodSeconds minus
-	// preStopSleepSeconds. Defaults to no limit.
+	// its worker, which also ends the other requests of that worker. A request that
+	// only waits can take longer. It must be less than terminationGracePeriodSeconds
+	// minus preStopSleepSeconds. Defaults to no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Harakiri *int32 `json:"harakiri,omitempty"`

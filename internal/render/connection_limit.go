@@ -46,7 +46,7 @@ func PeakConnections(c *v1alpha1.Cinder, volumeServices int) int32 {
 
 // connections counts perService connections for every pod of the scheduler, of the volume services and of the
 // backup service. It counts two for one migration Job, and two for every thread of the API, which
-// works on one request at a time. For the API, it takes the maximum number of pods under
+// runs two requests at a time. For the API, it takes the maximum number of pods under
 // autoscaling, plus the pods that a rollout starts beside them. The reporter has one connection.
 func connections(c *v1alpha1.Cinder, volumeServices int, perService int64) float64 {
 	_, pods := c.Spec.EffectiveAPIReplicaBounds()

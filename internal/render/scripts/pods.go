@@ -83,6 +83,7 @@ var runBy = []struct {
 	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination }},
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
+	{"corrections/_request_queue.py", in(api)},
 	{"corrections/_lost_work.py", in(scheduler)},
 	{"corrections/_lost_quota.py", in(scheduler, volume, backup)},
 	{"corrections/_refusals.py", in(api, volume, backup)},

@@ -28,7 +28,7 @@ const PortName = "api"
 // allAddresses comes before a port, and stands for IPv4 and IPv6. The script start changes it for a kernel without IPv6.
 const allAddresses = "[::]:"
 
-// loopbackPort is where an API with TLS also serves plain HTTP, for its probes alone.
+// loopbackPort is where an API with TLS also serves plain HTTP, for its readiness probe alone.
 const loopbackPort = "8777"
 
 // auditDrivers has the driver of oslo.messaging for each destination of the audit log.
@@ -50,10 +50,10 @@ func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	m.mounts = append(m.mounts, corev1.VolumeMount{
 		Name: volumeConfig, MountPath: render.DefaultConf, SubPath: render.KeyCinderConf, ReadOnly: true,
 	})
-	liveness, readiness := healthcheck(c, 15, 4), healthcheck(c, 10, 3)
+	m.env = append(m.env, fewArenas, corev1.EnvVar{Name: "CINDER_API_THREADS", Value: strconv.Itoa(int(c.Spec.EffectiveUWSGI().Threads))})
+	readiness := healthcheck(c, 10, 3)
 	if c.Spec.KeystoneEnabled() {
-		askKeystone(c, liveness, "alive", 60)
-		askKeystone(c, readiness, "ready", 180)
+		requireLogin(c, readiness)
 	}
 	return deployment(c, f, service{
 		name:      c.Name,
@@ -67,7 +67,7 @@ func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 			Env:            append(credentials(c), m.env...),
 			Ports:          []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},
 			StartupProbe:   healthcheck(c, 5, 60),
-			LivenessProbe:  liveness,
+			LivenessProbe:  healthcheck(c, 15, 8),
 			ReadinessProbe: readiness,
 			VolumeMounts:   m.mounts,
 		},
@@ -111,7 +111,7 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 		// By default the HTTP router ends a request after 60 seconds, before the Gateway would.
 		"--http-timeout", number(requestTimeout(c)),
 		"--processes", number(settings.Processes),
-		"--threads", number(settings.Threads),
+		"--threads", strconv.FormatInt(uwsgiThreads(c), 10),
 	})
 	if settings.HTTPKeepAlive && settings.HTTPKeepAliveTimeout != nil {
 		command = append(command, "--http-keepalive="+number(*settings.HTTPKeepAliveTimeout))
@@ -130,6 +130,17 @@ func uwsgi(c *v1alpha1.Cinder) []string {
 	return append(command,
 		"--module", module+":application",
 		"--pyargv", strings.Join(sharedConfAlone(), " "))
+}
+
+// uwsgiThreads returns the threads of a process. Most of them only hold a request that waits: the
+// correction request-queue lets two requests run for each thread of the spec.
+func uwsgiThreads(c *v1alpha1.Cinder) int64 {
+	const waitingPerPod, minWaitingPerProcess = 256, 64
+	settings := c.Spec.EffectiveUWSGI()
+	if slices.Contains(c.Spec.DisabledCorrectionsOf(v1alpha1.ComponentAPI), "request-queue") {
+		return int64(settings.Threads)
+	}
+	return 2*int64(settings.Threads) + int64(max(waitingPerPod/max(settings.Processes, 1), minWaitingPerProcess))
 }
 
 func listeners(c *v1alpha1.Cinder) []string {
@@ -157,7 +168,7 @@ func requestTimeout(c *v1alpha1.Cinder) int32 {
 }
 
 // healthcheck returns a probe of the API's health check. The health check does not depend on the
-// database or the message broker, so it is safe as a liveness probe.
+// database or the message broker and waits for no other request, so it is safe as a liveness probe.
 func healthcheck(c *v1alpha1.Cinder, period, failures int32) *corev1.Probe {
 	scheme := corev1.URISchemeHTTP
 	if c.Spec.APITLS() != nil {
@@ -168,22 +179,22 @@ func healthcheck(c *v1alpha1.Cinder, period, failures int32) *corev1.Probe {
 			Path: render.HealthPath, Port: intstr.FromString(PortName), Scheme: scheme,
 		}},
 		PeriodSeconds:    period,
-		TimeoutSeconds:   5,
+		TimeoutSeconds:   period,
 		FailureThreshold: failures,
 	}
 }
 
-// askKeystone changes a probe, so that it gets its answer from cinder_health/api.py. That program has
+// requireLogin changes the readiness probe, so that it gets its answer from cinder_health/api.py. That program has
 // its own timeouts, and waits up to two minutes between two refused logins.
-func askKeystone(c *v1alpha1.Cinder, probe *corev1.Probe, question string, timeout int32) {
+func requireLogin(c *v1alpha1.Cinder, probe *corev1.Probe) {
 	port := strconv.Itoa(int(render.APIPort))
 	if c.Spec.APITLS() != nil {
 		port = loopbackPort
 	}
 	probe.ProbeHandler = corev1.ProbeHandler{Exec: &corev1.ExecAction{
-		Command: append([]string{probeScript, question, strconv.Itoa(int(probe.PeriodSeconds)), port}, sharedConfAlone()...),
+		Command: append([]string{probeScript, "ready", strconv.Itoa(int(probe.PeriodSeconds)), port}, sharedConfAlone()...),
 	}}
-	probe.TimeoutSeconds = probeStay + timeout
+	probe.TimeoutSeconds = probeStay + 180
 }
 
 // Service renders the Service of the API. Its selector contains the component, so it never selects

@@ -45,6 +45,15 @@ func TestDisabledCorrections_ChangeOnlyThePodsThatRunThem(t *testing.T) {
 				}
 				*env = slices.Delete(*env, i, i+1)
 			}
+			if slices.Contains(want, "request-queue") {
+				// Without the queue, nothing else limits how many requests run.
+				command := template.Spec.Containers[0].Command
+				i := slices.Index(command, "--threads") + 1
+				if command[i] != "2" {
+					t.Errorf("without request-queue, uWSGI has %s threads instead of the 2 of the spec", command[i])
+				}
+				command[i] = before[name].Spec.Containers[0].Command[i]
+			}
 			if !reflect.DeepEqual(template, before[name]) {
 				t.Errorf("%v changes %s, which runs only %v of them", c.Spec.Corrections.Disabled, name, want)
 			}

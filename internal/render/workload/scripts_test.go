@@ -97,6 +97,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/glance_region.py":      "api-company",
 		"corrections/notification_queue.py": "api-company backup-company",
 		"corrections/_lost_quota.py":        scheduler + volume + backup,
+		"corrections/_request_queue.py":     api,
 		"corrections/_lost_work.py":         scheduler,
 		"corrections/shared_locks.py":       "api-company backup-company",
 		scripts.RemoveReplicas:              "replica-cleanup",

@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""The probes of an API with Keystone.
+"""The readiness probe of an API with Keystone.
 
-  probe ready PERIOD PORT OPTION...   the readiness probe of the API on this port
-  probe alive PERIOD PORT OPTION...   its liveness probe
+  probe ready PERIOD PORT OPTION...
 
 The options name the configuration files.
 
@@ -25,7 +24,7 @@ from .probes import Probe
 from .settings import DEADLINE, FAILS, HEALTH, INTERVAL, REFUSED, TMP, WORKS
 
 # Seconds that the API gets for an answer.
-API_TIMEOUT = INTERVAL / 2
+API_TIMEOUT = INTERVAL
 # The longest pause between two failed logins, in seconds. Keystone may lock a user after many of
 # them, and the kubelet records only 25 failed probes of a pod.
 MAX_PAUSE = 120
@@ -73,7 +72,7 @@ def first_login(probe: Probe, options: tuple[str, ...]) -> str | None:
         return None
 
 
-def alive(_: Probe, port: str, *options: str) -> str | None:
+def health_check(port: str) -> str | None:
     """Return why the health check of the API fails, or None."""
     try:
         with socket.create_connection(("127.0.0.1", int(port)), API_TIMEOUT) as api:
@@ -81,9 +80,7 @@ def alive(_: Probe, port: str, *options: str) -> str | None:
             with api.makefile("rb") as answer:
                 status = answer.readline().decode("ascii", "replace").split()
     except TimeoutError:
-        # The workers of the API may all be waiting for Keystone.
-        keystone_is_down = log_in(options)[0] in (FAILS, REFUSED)
-        return None if keystone_is_down else "the API does not answer in time"
+        return "the API does not answer in time"
     except OSError as error:
         return f"the API does not answer: {error.strerror}"
     if status[1:2] == ["200"]:
@@ -92,9 +89,8 @@ def alive(_: Probe, port: str, *options: str) -> str | None:
 
 
 def ready(probe: Probe, port: str, *options: str) -> str | None:
-    return first_login(probe, options) or alive(probe, port, *options)
+    return first_login(probe, options) or health_check(port)
 
 
 def serve() -> NoReturn:
-    probes.start("alive", alive)
     probes.serve("ready", ready)

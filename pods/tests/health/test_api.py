@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""The probes of the API, with the real keystoneauth. Keystone and the API are mocks."""
+"""The readiness probe of the API, with the real keystoneauth. Keystone and the API are mocks."""
 
 import json
 import socket
@@ -48,7 +48,7 @@ def keystone(pod):
     )
     # The mocks would hide oslo.config.
     del pod.env["PYTHONPATH"]
-    # The API gets half an interval for its answer, so a short one fails on a busy machine.
+    # The API gets one interval for its answer, so a short one fails on a busy machine.
     del pod.env["CINDER_HEALTH_INTERVAL"]
     pod.start("api", OS_KEYSTONE_AUTHTOKEN__PASSWORD="secret")
     return server
@@ -60,9 +60,8 @@ def question(pod, name, port):
 
 def test_a_pod_is_ready_after_one_login_and_while_its_api_answers(pod, keystone):
     keystone.status, api = 401, Mock(200)
-    ready, alive = (question(pod, name, api.server_port) for name in ("ready", "alive"))
+    ready = question(pod, "ready", api.server_port)
     pod.says("refuses the login of the service user", *ready)
-    assert not pod.probe(*alive)
     # The next login would wait for two minutes.
     [pause] = pod.tmp.glob("cinder-keystone-*.pause")
     assert pause.stat().st_size == 120
@@ -73,16 +72,10 @@ def test_a_pod_is_ready_after_one_login_and_while_its_api_answers(pod, keystone)
     assert not pod.probe(*ready)
     assert keystone.logins == logins
     api.status = 503
-    for arguments in ready, alive:
-        assert (
-            pod.probe(*arguments)
-            == "the health check of the API answers: 503 Service Unavailable"
-        )
+    pod.says("the health check of the API answers: 503 Service Unavailable", *ready)
 
 
-def test_a_silent_api_is_alive_only_while_keystone_is_down(pod, keystone):
+def test_a_silent_api_is_not_ready(pod, keystone):
     with socket.create_server(("127.0.0.1", 0)) as silent:
-        alive = question(pod, "alive", silent.getsockname()[1])
-        pod.says("the API does not answer in time", *alive)
-        keystone.status = 503
-        assert not pod.probe(*alive)
+        ready = question(pod, "ready", silent.getsockname()[1])
+        pod.says("the API does not answer in time", *ready)
