@@ -47,7 +47,7 @@ spec:
       resources: {requests: {cpu: 200m}}
       startupProbe: {tcpSocket: {port: 5671}, periodSeconds: 2, failureThreshold: 150}
       volumeMounts: [{name: settings, mountPath: /settings}, {name: tls, mountPath: /tls}]
-  volumes: [{name: settings, secret: {secretName: secure}}, {name: tls, secret: {secretName: secure-tls}}, {name: data, emptyDir: {}}]
+  volumes: [{name: settings, secret: {secretName: secure}}, {name: tls, secret: {secretName: secure-tls}}, {name: data, emptyDir: {medium: Memory}}]
 ---
 apiVersion: v1
 kind: Service

@@ -15,7 +15,7 @@ spec:
       resources: {requests: {cpu: 200m}}
       startupProbe: {tcpSocket: {port: 3306}, periodSeconds: 2, failureThreshold: 150}
       volumeMounts: [{name: start, mountPath: /start}, {name: run, mountPath: /run/mysqld}, {name: data, mountPath: /var/lib/mysql}]
-  volumes: [{name: start, configMap: {name: start}}, {name: run, emptyDir: {}}, {name: data, emptyDir: {}}]
+  volumes: [{name: start, configMap: {name: start}}, {name: run, emptyDir: {}}, {name: data, emptyDir: {medium: Memory}}]
 ---
 apiVersion: v1
 kind: Service

@@ -13,7 +13,7 @@
 # node.sh unplug   lets no packet through the connection, until node.sh plug
 #
 # The node has namespaces of its own. It runs in the files of a Debian image, and
-# keeps its changes in memory. Everything in it ends with this script, and the
+# keeps its changes in memory, except for the volumes of pods. Everything in it ends with this script, and the
 # connection disappears. The settings come from the environment:
 #
 #   NAME        name of the node
@@ -157,6 +157,9 @@ enter_network() {
   fi
 }
 
+# A node with its own kernel reaches the disk only through hostfs, which is no place for the kubelet.
+has_disk() { [[ ${KERNEL:-own} == shared ]]; }
+
 enter_image() {
   local new folder images=(${IMAGES})
   new="${CONFIG}/root"
@@ -172,6 +175,12 @@ enter_image() {
     mount --bind "${folder}" "${new}/root${folder}"
   done
   cd "${new}/root"
+  # In memory, the files of an emptyDir would count for the memory limit of their pod.
+  if has_disk; then
+    rm -rf "${CONFIG}/kubelet"
+    mkdir -p "${CONFIG}/kubelet" var/lib/kubelet
+    mount --bind "${CONFIG}/kubelet" var/lib/kubelet
+  fi
   mkdir machine
   pivot_root . machine
   umount --lazy /machine
@@ -252,7 +261,7 @@ podLogsDir: "${LOGS}/pods"
 # The disk is that of the machine, and its state is none of the node's business.
 evictionHard: {memory.available: 100Mi, nodefs.available: 0%, imagefs.available: 0%, nodefs.inodesFree: 0%, imagefs.inodesFree: 0%}
 imageGCHighThresholdPercent: 100
-localStorageCapacityIsolation: false
+localStorageCapacityIsolation: $(has_disk && echo true || echo false)
 EOF
   kubelet --config /etc/kubelet.yaml --kubeconfig "${CONFIG}/kubelet.kubeconfig" --hostname-override "${NAME}" \
     --node-ip "${ADDRESS}" --housekeeping-interval 1m "$@" >"${LOGS}/kubelet.log" 2>&1 &
