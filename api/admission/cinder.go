@@ -208,7 +208,7 @@ func (c *check) purge(path *field.Path, p *v1alpha1.DBPurgeSpec) {
 func (c *check) retention(obj, old *v1alpha1.Cinder) {
 	before, after := old.Spec.EffectiveDBPurge().RetentionDays, obj.Spec.EffectiveDBPurge().RetentionDays
 	if after < before {
-		c.warn("spec.dbPurge.retentionDays is lowered from %d to %d: the next purge removes all rows between these ages in one transaction; if there are many, lower the value step by step", before, after)
+		c.warn("spec.dbPurge.retentionDays is lowered from %d to %d: the next purge removes all rows between these ages", before, after)
 	}
 }
 

@@ -155,8 +155,8 @@ type InternalTenantSpec struct {
 // database.
 type DBPurgeSpec struct {
 	// retentionDays is the number of days for which soft-deleted rows are kept. A run
-	// removes all older rows. If there are very many, begin with a large value, and
-	// lower it step by step. Defaults to 30.
+	// removes all older rows in batches. If it reaches its deadline, the next run
+	// continues. Defaults to 30.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	RetentionDays *int32 `json:"retentionDays,omitempty"`

@@ -74,7 +74,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "backup-limit", Components: []Component{ComponentBackup},
-			Risk: "With 2025.1, the backup service runs out of memory if many backups begin at once.",
+			Risk: "The backup service runs out of memory if many backups or restores begin at once.",
 		},
 		{
 			Name: "backup-wait", Components: []Component{ComponentBackup},
@@ -161,6 +161,10 @@ func Corrections() []Correction {
 			Risk: "While the bus for notifications is down, each operation waits for it, and its notifications are lost.",
 		},
 		{
+			Name: "paged-start", Components: []Component{ComponentVolume, ComponentBackup},
+			Risk: "A service with many volumes or backups needs minutes to start, or runs out of memory.",
+		},
+		{
 			Name: "quota-usage", Components: []Component{ComponentAPI, ComponentVolume},
 			Risk: "If a project creates its first volumes of a type at once, some of its quota can stay reserved. " +
 				"A volume that the message bus has refused uses no quota.",
@@ -196,6 +200,10 @@ func Corrections() []Correction {
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},
 			Risk: "A deletion that a restart has interrupted leaves the objects of a backup in Swift.",
+		},
+		{
+			Name: "work-limits", Components: []Component{ComponentVolume},
+			Risk: "A burst of requests can use up the memory of a volume service, and a large image the disk of its node.",
 		},
 	}
 }

@@ -39,8 +39,8 @@ type PodMetadata struct {
 // ImageConversionSpec describes a generic ephemeral volume. Kubernetes creates it
 // with the pod, and deletes it with the pod.
 type ImageConversionSpec struct {
-	// size is the size of the volume, such as 200Gi. It must hold all images that
-	// one volume service converts at the same time.
+	// size is the size of the volume, such as 200Gi. It must hold the largest image
+	// and its raw data. With more room, several images are converted at once.
 	// +required
 	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self > 0 : self.matches(r'[eE].?0*[1-9][0-9]{3}') || isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))`,message="must be a size above zero with its unit, such as 200Gi"
 	Size resource.Quantity `json:"size"`

@@ -935,8 +935,9 @@ spec:
                       harakiri:
                         description: |-
                           harakiri is the number of seconds after which uWSGI ends a request and restarts
-                          its worker. It must be less than terminationGracePeriodSeconds minus
-                          preStopSleepSeconds. Defaults to no limit.
+                          its worker, which also ends the other requests of that worker. A request that
+                          only waits can take longer. It must be less than terminationGracePeriodSeconds
+                          minus preStopSleepSeconds. Defaults to no limit.
                         format: int32
                         minimum: 1
                         maximum: 2147483647
@@ -966,8 +967,10 @@ spec:
                         type: integer
                       threads:
                         default: 1
-                        description: threads is the number of threads of each process.
-                          Defaults to 1.
+                        description: |-
+                          threads sets how many requests each process runs at once: two for each thread,
+                          of which one can be a long list. Requests that wait for a backend or another
+                          service do not count. Defaults to 1.
                         format: int32
                         minimum: 1
                         maximum: 2147483647
@@ -2450,8 +2453,8 @@ spec:
                   retentionDays:
                     description: |-
                       retentionDays is the number of days for which soft-deleted rows are kept. A run
-                      removes all older rows. If there are very many, begin with a large value, and
-                      lower it step by step. Defaults to 30.
+                      removes all older rows in batches. If it reaches its deadline, the next run
+                      continues. Defaults to 30.
                     format: int32
                     minimum: 1
                     maximum: 2147483647
@@ -5819,8 +5822,8 @@ spec:
                         - type: integer
                         - type: string
                         description: |-
-                          size is the size of the volume, such as 200Gi. It must hold all images that
-                          one volume service converts at the same time.
+                          size is the size of the volume, such as 200Gi. It must hold the largest image
+                          and its raw data. With more room, several images are converted at once.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?0*[0-9]{1,3}))?$
                         maxLength: 100
                         x-kubernetes-int-or-string: true

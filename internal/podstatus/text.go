@@ -41,7 +41,7 @@ func admissionError(owner, message string) string {
 // purgeBlockedByVolumes explains a failure of the purge that repeats every day until the user acts.
 // The last line of the log does not say what to do.
 const purgeBlockedByVolumes = "volumes still belong to a volume service that was removed from Cinder (foreign key volumes.service_uuid), " +
-	"and nothing is purged while they do: attach a CinderBackend under the name of the removed one again, or delete these volumes in Cinder"
+	"and each purge fails while they do: attach a CinderBackend under the name of the removed one again, or delete these volumes in Cinder"
 
 // errorLine returns the line of a termination message that has the error. The message can be the
 // end of the container's log.

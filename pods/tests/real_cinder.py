@@ -117,6 +117,13 @@ def new_driver(cls=nfs.NfsDriver, backend="raw"):
     return driver
 
 
+def volume_manager(driver=nfs.NfsDriver):
+    """Return the manager of the volumes of row, with the corrections that were applied."""
+    with mock.patch("cinder.volume.manager.importutils") as imports:
+        imports.import_object.return_value = new_driver(driver)
+        return _patch.load_class(CONF.volume_manager)(host="host@nfs")
+
+
 def fresh(stored):
     return type(stored).get_by_id(CONTEXT, stored.id)
 

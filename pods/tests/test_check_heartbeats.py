@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""A mock stands for SQLAlchemy. TestSmallCinder and TestTakeover in test/e2e/real have a real database."""
+"""A mock stands for SQLAlchemy. TestOneNode and TestTakeover in test/e2e/real have a real database."""
 
 import subprocess
 import sys

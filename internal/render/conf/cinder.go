@@ -123,6 +123,8 @@ func setStart(set func(key, value string)) {
 	set("backup_driver_stats_polling_interval", "10")
 	set("periodic_fuzzy_delay", "0")
 	set("periodic_interval", "10")
+	// By default a volume service loads all its volumes and snapshots at once.
+	set("init_host_max_objects_retrieval", "500")
 	// A driver retries its start for about a minute. Each pause is twice as long as the previous
 	// one.
 	set("reinit_driver_count", "6")

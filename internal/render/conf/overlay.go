@@ -31,7 +31,7 @@ const notHonoured = " (not honoured)"
 
 // tunable are the options for which the operator only sets a default. Another value is no conflict.
 var tunable = []string{
-	"[DEFAULT] service_down_time",
+	"[DEFAULT] init_host_max_objects_retrieval", "[DEFAULT] service_down_time",
 	// The schema allows these three only with the value of their field.
 	"[DEFAULT] snapshot_name_template", "[DEFAULT] storage_availability_zone", "[DEFAULT] volume_name_template",
 	"[barbican] barbican_region_name", "[barbican] send_service_user_token", "[barbican_service_user] auth_section",

@@ -5,7 +5,11 @@ package scripts_test
 
 import (
 	"maps"
+	"os"
+	"os/exec"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -34,18 +38,30 @@ func TestConfigMap_KeysDependOnTheirOwnFileAlone(t *testing.T) {
 }
 
 // Pods may wait with the files of the version before, and even with those of the one before that.
-func TestConfigMap_HasRoomForTwoOtherVersions(t *testing.T) {
+func TestConfigMap_HasRoomForTheLastTwoReleases(t *testing.T) {
+	releases, err := os.ReadFile("../../../hack/releases.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines := strings.Split(strings.TrimSpace(string(releases)), "\n")
 	data, old := scripts.ConfigMap(rendertest.Cinder()).Data, map[string]string{}
-	for path, key := range scripts.Keys() {
-		// The reporter and the Jobs do not wait.
-		if strings.HasPrefix(path, "reporter/") || strings.HasPrefix(path, "cinder_setup/") || strings.HasPrefix(path, "cinder_jobs/") {
-			continue
+	// The reporter and the Jobs do not wait. Version 0.2.0 has its scripts beside the Go files.
+	notKept := regexp.MustCompile(`/(reporter|cinder_setup|cinder_jobs|testdata)/|\.go$`)
+	for _, line := range lines[len(lines)-2:] {
+		name, commit, _ := strings.Cut(line, " ")
+		list, err := exec.CommandContext(t.Context(), "git", "ls-tree", "-r", "--long", "--full-tree", commit, "pods/src", "internal/render/scripts").Output()
+		if err != nil {
+			t.Skipf("this clone lacks the release %s: %v", name, err)
 		}
-		content := data[key]
-		old[scripts.Key(key, "first")], old[scripts.Key(key, "second")] = content, content
+		for entry := range strings.Lines(string(list)) {
+			fields := strings.Fields(entry)
+			if size, _ := strconv.Atoi(fields[3]); !notKept.MatchString(fields[4]) {
+				old[scripts.Key(fields[4], name)] = strings.Repeat("#", size)
+			}
+		}
 	}
 	scripts.AddOld(data, old, scripts.OldKeys(old))
-	if got := scripts.OldKeys(data); !slices.Equal(got, slices.Sorted(maps.Keys(old))) {
+	if got := scripts.OldKeys(data); len(got) == 0 || !slices.Equal(got, slices.Sorted(maps.Keys(old))) {
 		t.Errorf("only %d of %d old files fit", len(got), len(old))
 	}
 }

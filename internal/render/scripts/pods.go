@@ -23,6 +23,7 @@ const (
 	BackendUsage    = "cinder_jobs/backend_usage.py"
 	CheckHeartbeats = "cinder_jobs/check_heartbeats.py"
 	CheckSchema     = "check_schema.py"
+	Purge           = "cinder_jobs/purge.py"
 	RemoveReplicas  = "cinder_jobs/remove_replicas.py"
 	ServerLimits    = "cinder_jobs/server_limits.py"
 	UsageAudit      = "cinder_jobs/usage_audit.py"
@@ -84,6 +85,8 @@ var runBy = []struct {
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
 	{"corrections/_request_queue.py", in(api)},
+	{"corrections/_budget.py", in(scheduler, volume, backup)},
+	{"corrections/_scratch.py", in(volume)},
 	{"corrections/_lost_work.py", in(scheduler)},
 	{"corrections/_lost_quota.py", in(scheduler, volume, backup)},
 	{"corrections/_refusals.py", in(api, volume, backup)},
@@ -91,10 +94,11 @@ var runBy = []struct {
 	{BackendUsage, running(BackendUsage)},
 	{CheckHeartbeats, running(CheckHeartbeats, CheckSchema)},
 	{CheckSchema, running(CheckSchema)},
+	{Purge, running(Purge)},
 	{RemoveReplicas, running(RemoveReplicas)},
 	{ServerLimits, running(ServerLimits, CheckHeartbeats, CheckSchema)},
 	{UsageAudit, running(UsageAudit)},
-	{"cinder_jobs/__init__.py", running(BackendUsage, CheckHeartbeats, CheckSchema, RemoveReplicas, ServerLimits, UsageAudit)},
+	{"cinder_jobs/__init__.py", running(BackendUsage, CheckHeartbeats, CheckSchema, Purge, RemoveReplicas, ServerLimits, UsageAudit)},
 	{"cinder_setup/*", running(Setup)},
 	{"reporter/type_digests.py", running(Setup, Reporter)},
 	{"reporter/schema.py", running(CheckSchema, Reporter)},

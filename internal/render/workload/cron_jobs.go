@@ -18,8 +18,10 @@ import (
 // DBPurge renders the CronJob that purges rows which Cinder marked as deleted long ago.
 func DBPurge(c *v1alpha1.Cinder, f render.Facts) *batchv1.CronJob {
 	settings := c.Spec.EffectiveDBPurge()
+	command := manage("db", "purge", strconv.Itoa(int(settings.RetentionDays)))
+	command[0] = render.ScriptsDir + "/" + scripts.Purge
 	purge := cronJob(c, f, settings.Schedule, jobIntent{
-		name: render.DBPurgeName(c.Name), command: manage("db", "purge", strconv.Itoa(int(settings.RetentionDays))), deadline: 3600,
+		name: render.DBPurgeName(c.Name), command: command, script: scripts.Purge, deadline: 3600,
 	})
 	// A volume that names the row of a removed service would make each purge fail.
 	pod := &purge.Spec.JobTemplate.Spec.Template.Spec

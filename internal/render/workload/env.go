@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -62,6 +63,24 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 			LocalObjectReference: corev1.LocalObjectReference{Name: secret},
 			Key:                  key,
 		},
+	}}
+}
+
+// memoryVariable tells a service how much memory it has, and so how much work it can do at once.
+// A service without a limit gets its request, but at least its usual memory.
+func memoryVariable(resources corev1.ResourceRequirements, usual int64) corev1.EnvVar {
+	const name = "CINDER_MEMORY_MIB"
+	if resources.Limits.Memory().IsZero() {
+		return corev1.EnvVar{Name: name, Value: strconv.FormatInt(max(resources.Requests.Memory().Value(), usual)>>20, 10)}
+	}
+	return fromResource(name, corev1.ResourceLimitsMemory)
+}
+
+// fromResource returns a variable with a limit in MiB. The kubelet fills it in, so it also has
+// the value of a LimitRange or an autoscaler.
+func fromResource(name string, source corev1.ResourceName) corev1.EnvVar {
+	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{
+		ResourceFieldRef: &corev1.ResourceFieldSelector{Resource: string(source), Divisor: resource.MustParse("1Mi")},
 	}}
 }
 

@@ -306,7 +306,7 @@ func TestDBPurge_FollowsTheSpecAndHasADeadline(t *testing.T) {
 		cron.Spec.Schedule != "1 0 * * *" || *cron.Spec.Suspend || job.Labels[render.LabelInstance] != "cinder" {
 		t.Errorf("got %+v", cron.Spec)
 	}
-	if got := strings.Join(job.Spec.Template.Spec.Containers[0].Command, " "); got != "cinder-manage "+alone+" db purge 30" {
+	if got := strings.Join(job.Spec.Template.Spec.Containers[0].Command, " "); got != "/etc/cinder/scripts/cinder_jobs/purge.py "+alone+" db purge 30" {
 		t.Errorf("runs %q", got)
 	}
 	c, f = full()

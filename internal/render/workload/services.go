@@ -24,8 +24,8 @@ const (
 // start is the script that starts every service.
 const start = render.ScriptsDir + "/start"
 
-// fewArenas is for services that copy volumes. By default malloc creates an arena for each thread. These
-// arenas would keep the memory of chunks that were written long ago.
+// fewArenas is for services with many threads. By default malloc creates an arena for each thread. These
+// arenas would keep the memory of requests that ended long ago.
 var fewArenas = corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}
 
 // busService renders the Deployment of a process that gets its work from the message bus. Its container
@@ -70,15 +70,14 @@ func Volume(c *v1alpha1.Cinder, f render.Facts, backend render.Backend) *appsv1.
 	m.add(volumeVolumeConfig, render.VolumeDir, true, secret(backend.SecretName, sameName(render.KeyVolumeConf)))
 	m.addImageConversion(c)
 	m.addVolumeStorage(backend)
-	if len(backend.Destinations) > 0 {
-		m.env = append(m.env, fewArenas)
-	}
+	resources := volumeResources(c, backend)
+	m.env = append(m.env, fewArenas, memoryVariable(resources, v1alpha1.DefaultMemory))
 	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentVolume, Storage: backend.Probe.Test})
 	r := render.Replica{Cinder: c.Name, Backend: backend.Name, Index: f.Replica}
 	s := storageService(c, f, v1alpha1.ComponentVolume, r, backend.Names.Host+"@"+backend.Names.Section)
 	dirs := m.addReplicaConf(s, volumeReplicaConf(c, backend, r), render.BackendsDir, render.VolumeDir)
 	d := busService(c, f, s, m, ContainerVolume, dirs...)
-	d.Spec.Template.Spec.Containers[0].Resources = volumeResources(c, backend)
+	d.Spec.Template.Spec.Containers[0].Resources = resources
 	return d
 }
 
@@ -119,7 +118,7 @@ func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict)
 			m.host = append(m.host, access)
 		}
 	}
-	m.env = append(m.env, fewArenas)
+	m.env = append(m.env, fewArenas, memoryVariable(c.Spec.EffectiveResources(v1alpha1.ComponentBackup), v1alpha1.DefaultBackupMemory))
 	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentBackup, Storage: f.Backup.Probe.Test})
 	r := render.Replica{Cinder: c.Name, Index: f.Replica}
 	s := storageService(c, f, v1alpha1.ComponentBackup, r, render.BackupHost(c.Name))

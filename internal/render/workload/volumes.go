@@ -117,9 +117,11 @@ func (m *mounts) addTLS(volume, dir string, ca *v1alpha1.SecretRefSpec, clientSe
 	}
 }
 
-// addImageConversion adds the volume on which a volume service downloads and converts images.
+// addImageConversion adds the volume on which a volume service downloads and converts images. Without that
+// volume, the service gets the limit for the disk of its node, above which the kubelet would evict it.
 func (m *mounts) addImageConversion(c *v1alpha1.Cinder) {
 	if c.Spec.Volume == nil || c.Spec.Volume.ImageConversion == nil {
+		m.env = append(m.env, fromResource("CINDER_SCRATCH_MIB", corev1.ResourceLimitsEphemeralStorage))
 		return
 	}
 	spec := c.Spec.Volume.ImageConversion

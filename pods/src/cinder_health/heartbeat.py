@@ -132,6 +132,12 @@ def process(notes: dict[str, Any]) -> tuple[str, float]:
     return fields[0].decode(), ticks / os.sysconf("SC_CLK_TCK") - notes["cpu"]
 
 
+def start_makes_progress(notes: dict[str, Any]) -> bool:
+    """Tell whether a volume service that starts has recently read another of its volumes."""
+    last = notes.get("progress")
+    return bool(last and time.monotonic() < last + notes["interval"] + GRACE)
+
+
 def overdue(notes: dict[str, Any]) -> bool:
     """Tell whether a heartbeat is missing, even if the pod is still ready."""
     return bool(notes and time.monotonic() > notes["at"] + notes["interval"] + INTERVAL)

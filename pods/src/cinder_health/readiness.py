@@ -160,6 +160,9 @@ def problem() -> str | None:
 
 def symptom(findings: dict[str, Any], notes: dict[str, Any]) -> str | None:
     """Return a problem that a killed process can cause too, or None."""
+    # A service connects to the broker only after this step.
+    if heartbeat.start_makes_progress(notes):
+        return "storage driver: it has not started yet, and is reading the volumes of the backend"
     if cause := missing_connection():
         return cause
     if findings and not findings["reported"]:

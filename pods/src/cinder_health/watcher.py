@@ -6,7 +6,7 @@ A driver that has started shows in Cinder's database: a service counts up servic
 only while its driver is initialised. Cinder never takes that state back, so the watcher looks only once.
 
 Until then the service is not ready. The watcher ends it, so that the kubelet starts the container
-again, if the storage goes away, or if the driver does not start for a quarter of an hour although
+again, if the storage goes away, or if the start makes no progress for a quarter of an hour although
 storage, broker and database answer. That ends no work: a driver that never started takes none, and the
 backup service first finishes what it restores meanwhile.
 """
@@ -151,7 +151,10 @@ class Watcher:
             has_cause = (
                 self._findings["problem"] or conflict or not readiness.has_broker()
             )
-            missed = missed + 1 if result == FAILS and not has_cause else 0
+            is_stuck = not (
+                has_cause or heartbeat.start_makes_progress(heartbeat.read())
+            )
+            missed = missed + 1 if result == FAILS and is_stuck else 0
             if result != FAILS:
                 time.sleep(INTERVAL)
         self._restart(self.storage.name + " works")

@@ -24,17 +24,13 @@ def heartbeat_limit() -> datetime:
     return datetime.now(timezone.utc) - timedelta(seconds=MISSED_HEARTBEATS * interval)
 
 
-def set_heartbeat(service: Any, time: datetime) -> None:
+def set_heartbeat(service_id: int | None, time: datetime) -> None:
     """A service that is down stays down."""
-    if (
-        load("cinder.objects")
-        .Service.get_by_id(admin(), service.origin_service_id)
-        .is_up
-    ):
+    if load("cinder.objects").Service.get_by_id(admin(), service_id).is_up:
         values = {"updated_at": time.replace(tzinfo=None, microsecond=0)}
-        load("cinder.db.api").service_update(admin(), service.origin_service_id, values)
+        load("cinder.db.api").service_update(admin(), service_id, values)
 
 
 def take_no_work(service: Any) -> None:
     """Make a backup service get work only if no other one runs. Cinder still shows it as up."""
-    set_heartbeat(service, heartbeat_limit())
+    set_heartbeat(service.origin_service_id, heartbeat_limit())

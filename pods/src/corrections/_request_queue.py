@@ -53,8 +53,8 @@ class Silence:
 class Queue:
     """Lets twice as many requests run as lists. A request that waits for a peer does not run."""
 
-    def __init__(self, capacity: int, lists: int) -> None:
-        self._capacity, self._lists = capacity, lists
+    def __init__(self, capacity: int, lists: int, timeout: float | None = None) -> None:
+        self._capacity, self._lists, self._timeout = capacity, lists, timeout
         # No thread waits while it holds this lock.
         self._lock = threading.RLock()
         self._requests: list[Request] = []
@@ -68,7 +68,7 @@ class Queue:
             self._requests.append(request)
             self._schedule()
         try:
-            request.may_run.wait()
+            self._await_start(request, "the API")
             yield
         finally:
             with self._lock:
@@ -84,7 +84,7 @@ class Queue:
             request.rank += LIST_DELAY * projects.count(project)
             request.may_run.clear()
             self._schedule()
-        request.may_run.wait()
+        self._await_start(request, "long lists")
 
     def check(self, request: Request, peer: str) -> None:
         """Refuse a request if the peer has no room for it."""
@@ -131,6 +131,11 @@ class Queue:
         with self._lock:
             runs = [monotonic() - r.since for r in self._requests if r.may_run.is_set()]
         return max(runs, default=0)
+
+    def _await_start(self, request: Request, cause: str) -> None:
+        """A request must not begin after its client has given up."""
+        if not request.may_run.wait(self._timeout):
+            self._refuse(request, cause)
 
     def _room(self) -> int:
         """A peer may take as many threads as stay free: the first one half of them, the next a quarter."""

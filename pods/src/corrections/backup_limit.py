@@ -1,26 +1,91 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
+"""Lets a backup service run only the backups and restores that fit its memory. The others wait.
 
-"""Applies backup_max_operations to the copy of a backup's data.
-
-Cinder 2025.1 limits only the short step before it. So any number of backups run at once, and each
-needs memory for its chunks.
+Cinder runs up to backup_max_operations, however large they are. If a site has set that option, it
+alone decides. Cinder 2025.1 applies it only to the short step before the copy of the data.
 """
 
 from __future__ import annotations
 
+from typing import Any
+
+from ._budget import GIB, MIB, Budget, add_threads, memory, one_for_each
 from ._correction import BACKUP, Correction
-from ._patch import Patch, extension, load, need
+from ._patch import Patch, Proceed, extension, load, need
+
+# The memory of a process with its light requests, and that of the connections of one operation.
+PROCESS, CONNECTIONS = 384 * MIB, 32 * MIB
+# An operation holds its last chunk while it reads the next one, and a compressed or converted copy.
+CHUNKS = 3
+# All drivers but that of Ceph keep a checksum of each block until the end, and then write them as JSON.
+# An incremental backup also keeps those of its parent.
+FULL_CHECKSUM, INCREMENTAL_CHECKSUM = 330, 450
+
+# By the module of a driver or of its base class: the options with the sizes of a chunk and of a block.
+OPTIONS = {
+    "ceph": ("backup_ceph_chunk_size", None),
+    "posix": ("backup_file_size", "backup_sha_block_size_bytes"),
+    "s3": ("backup_s3_object_size", "backup_s3_block_size"),
+    "swift": ("backup_swift_object_size", "backup_swift_block_size"),
+}
+
+
+def memory_for_operations() -> float:
+    workers: int = getattr(load("oslo_config.cfg").CONF, "backup_workers", 1)
+    return memory() / workers - PROCESS
+
+
+MEMORY = Budget(memory_for_operations)
+# Each deletion has its own connection to the storage.
+DELETIONS = one_for_each(128)
+
+
+def needed_memory(driver: Any, gibibytes: int = 0, checksum: int = 0) -> int:
+    conf = load("oslo_config.cfg").CONF
+    for base in getattr(driver, "__mro__", ()):
+        if options := OPTIONS.get(base.__module__.rpartition(".")[2]):
+            chunk, block = options
+            blocks = gibibytes * GIB // conf[block] if block else 0
+            return int(CONNECTIONS + CHUNKS * conf[chunk] + blocks * checksum)
+    return CONNECTIONS
+
+
+def continue_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> None:
+    checksum = INCREMENTAL_CHECKSUM if backup.parent_id else FULL_CHECKSUM
+    with MEMORY.share(needed_memory(self.service, backup.size or 0, checksum)):
+        proceed()
+
+
+def restore_backup(proceed: Proceed, self: Any) -> None:
+    with MEMORY.share(needed_memory(self.service)):
+        proceed()
+
+
+def delete_backup(proceed: Proceed, self: Any) -> None:
+    with DELETIONS.share():
+        proceed()
+
+
+def site_has_a_limit() -> bool:
+    conf, option = load("oslo_config.cfg").CONF, "backup_max_operations"
+    return option in conf and bool(
+        conf.get_location(option).location.is_user_controlled
+    )
 
 
 def apply(patch: Patch) -> None:
     own = need(load("cinder.backup.manager").BackupManager, "continue_backup")
-    # Later releases have the decorator. With a second one, the backups would wait for each other.
-    if hasattr(own, "__wrapped__"):
-        return
-    limit = need(load("cinder.utils"), "limit_operations")
     manager = extension("backup_manager")
-    patch.set(manager, "continue_backup", limit(manager.continue_backup))
+    # Later releases have the decorator. With a second one, the backups would wait for each other.
+    if not hasattr(own, "__wrapped__"):
+        limit = need(load("cinder.utils"), "limit_operations")
+        patch.set(manager, "continue_backup", limit(manager.continue_backup))
+    if not site_has_a_limit():
+        patch.wrap(manager, continue_backup)
+        patch.wrap(manager, restore_backup)
+    patch.wrap(manager, delete_backup)
+    add_threads()
 
 
 CORRECTION = Correction(apply, services=(BACKUP,))

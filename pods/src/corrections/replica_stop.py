@@ -16,6 +16,7 @@ import threading
 import time
 from typing import Any
 
+from ._budget import waiting_requests
 from ._correction import BACKUP, SCHEDULER, VOLUME, Correction
 from ._database import admin, utc_now
 from ._patch import Patch, Proceed, load, need, need_attribute
@@ -56,6 +57,11 @@ def migrations() -> set[int]:
 
 def leave_queues(service: Any) -> None:
     """A migration calls the queue of its own service, so the service goes on until its earlier ones end."""
+    earlier = set(UNFINISHED)
+    # A burst can take minutes, in which no other pod would answer the attachments.
+    while waiting_requests() and not service.cluster and earlier:
+        time.sleep(1)
+        earlier &= set(UNFINISHED)
     waiting = migrations()
     while waiting := waiting & migrations():
         time.sleep(1)
@@ -92,7 +98,7 @@ def stay_up(service: Any) -> None:
             if service.binary == BACKUP:
                 take_no_work(service)
             else:
-                set_heartbeat(service, utc_now())
+                set_heartbeat(service.origin_service_id, utc_now())
                 service.manager._publish_service_capabilities(admin())
         except Exception as error:  # noqa: BLE001 - a server may be down
             LOG.warning("cannot send a heartbeat: %s", type(error).__name__)

@@ -18,6 +18,8 @@ import os
 import re
 import sys
 import threading
+import time
+import types
 from contextvars import ContextVar
 from typing import Any
 
@@ -36,6 +38,7 @@ HTTP_TIMEOUT = 60
 
 # Other peers have the name of their service type, or of their topic on the bus.
 BUS, GLANCE, KEYSTONE = "the message bus", "image", "identity"
+NEW_VOLUME = "the new volume of a restore"
 
 LISTS = re.compile(r"/(volumes|snapshots|backups|attachments)(/detail)?(\.json)?/?$")
 # A list with one of these filters, or with at most this limit, is an ordinary request.
@@ -60,7 +63,8 @@ def loadapp(proceed: Proceed) -> Any:
     """Put the queue in front of the whole pipeline."""
     app = proceed()
     options = load("uwsgi").opt
-    queue = Queue(int(options["threads"]) - RESERVED_THREADS, int(os.environ[THREADS]))
+    capacity = int(options["threads"]) - RESERVED_THREADS
+    queue = Queue(capacity, int(os.environ[THREADS]), int(options["http-timeout"]))
     limit = int(options.get("harakiri") or options["http-timeout"])
     # After each system call, a request waits this long for a list that computes. The default is 5 ms.
     sys.setswitchinterval(0.001)
@@ -155,6 +159,18 @@ def announce_glance(proceed: Proceed) -> Any:
     return proceed()
 
 
+def restore(proceed: Proceed, *, volume_id: str | None) -> Any:
+    """Without a volume, Cinder creates one, and sleeps until it is ready."""
+    if volume_id is None:
+        announce(NEW_VOLUME)
+    return proceed()
+
+
+def sleep(seconds: float) -> None:
+    with waiting(NEW_VOLUME):
+        time.sleep(seconds)
+
+
 def _send(proceed: Proceed, self: Any, target: Any, *, wait_for_reply: Any) -> Any:
     with waiting(target.topic if wait_for_reply else BUS):
         note_write()
@@ -228,6 +244,11 @@ def apply(patch: Patch) -> None:
     patch.wrap(api, attach)
     for name in "reimage", "copy_volume_to_image":
         patch.wrap(extension("volume_api_class"), announce_glance, name=name)
+    backups = load("cinder.backup.api")
+    patch.wrap(backups.API, restore)
+    clock = "greenthread" if hasattr(backups, "greenthread") else "time"
+    functions = vars(getattr(backups, clock)) | {"sleep": sleep}
+    patch.set(backups, clock, types.SimpleNamespace(**functions))
     sqlalchemy = load("sqlalchemy")
     sqlalchemy.event.listen(sqlalchemy.engine.Engine, "commit", note_write)
 

@@ -23,7 +23,7 @@ from corrections import _database, _loader, _request_queue, request_queue
 from corrections._request_queue import Queue, Refused, Request
 from tests.faults import shows_fault
 from tests.pod_files import SRC
-from tests.real_cinder import CONTEXT, TOP, correct, fresh, row, service_row
+from tests.real_cinder import CONTEXT, TOP, backup_row, correct, fresh, row, service_row
 
 CONNECTOR = {"connector": {"host": "compute-1"}}
 
@@ -126,6 +126,16 @@ class TestAPI(unittest.TestCase):
         self.neighbours.recovered.set()
         self.assertEqual([r.result().status_code for r in logins], [200, 200])
 
+    def test_restores_that_wait_for_their_volumes_leave_room(self):
+        service_row("host@nfs", "cinder-volume", availability_zone="nova")
+        backups = [backup_row(row(), status="available") for _ in range(3)]
+        self.start()
+        created = "SELECT id FROM volumes WHERE status = 'creating'"
+        for count, backup in enumerate(backups, 1):
+            self.send("POST", f"/v3/backups/{backup.id}/restore", {"restore": {}})
+            until(lambda count=count: len(_database.sql(created)) == count, pause=0.5)
+        self.assertEqual(self.send("GET", "/v3/types").result(60).status_code, 200)
+
     def test_a_full_api_is_healthy_until_a_request_hangs(self):
         self.start(limit="15")
         # These two requests never send their body.
@@ -157,6 +167,17 @@ def until(condition, pause=0.01):
     while not condition():
         assert time.monotonic() < end
         time.sleep(pause)
+
+
+def test_a_request_does_not_begin_after_its_timeout():
+    queue = Queue(20, 1, timeout=0.01)
+    with (
+        queue.running(Request()),
+        queue.running(Request()),
+        pytest.raises(Refused),
+        queue.running(Request()),
+    ):
+        pass
 
 
 def test_lists_run_one_by_one_and_projects_take_turns():

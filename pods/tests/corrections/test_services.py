@@ -76,7 +76,6 @@ class Conveniences(unittest.TestCase):
             database.dispose_engine()
             dispose.assert_called_once()
 
-    @shows_fault("backup-limit", "Called 0 times", fixed_in=28)
     def test_backup_limit(self):
         """The backup fails at its first step, which is within the limit."""
         semaphore = mock.MagicMock()

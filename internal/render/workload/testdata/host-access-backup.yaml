@@ -68,6 +68,11 @@ spec:
           value: "5672"
         - name: MALLOC_ARENA_MAX
           value: "2"
+        - name: CINDER_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.memory
         - name: OS_CINDER_SYS_ADMIN__CAPABILITIES
           value: CAP_CHOWN,CAP_DAC_OVERRIDE,CAP_DAC_READ_SEARCH,CAP_FOWNER,CAP_NET_ADMIN,CAP_SYS_ADMIN
         - name: OS_PRIVSEP_OSBRICK__CAPABILITIES

@@ -68,8 +68,18 @@ spec:
               name: cinder-transport-url
         - name: CINDER_AMQP_PORT
           value: "5672"
+        - name: CINDER_SCRATCH_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.ephemeral-storage
         - name: MALLOC_ARENA_MAX
           value: "2"
+        - name: CINDER_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.memory
         - name: OS_CINDER_SYS_ADMIN__CAPABILITIES
           value: CAP_CHOWN,CAP_DAC_OVERRIDE,CAP_DAC_READ_SEARCH,CAP_FOWNER,CAP_NET_ADMIN,CAP_SYS_ADMIN
         - name: OS_PRIVSEP_OSBRICK__CAPABILITIES

@@ -65,7 +65,7 @@ spec:
         - --processes
         - "4"
         - --threads
-        - "2"
+        - "68"
         - --http-keepalive=75
         - --harakiri
         - "40"
@@ -99,6 +99,10 @@ spec:
             secretKeyRef:
               key: password
               name: cinder-service-user
+        - name: MALLOC_ARENA_MAX
+          value: "2"
+        - name: CINDER_API_THREADS
+          value: "2"
         image: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -106,19 +110,13 @@ spec:
             sleep:
               seconds: 10
         livenessProbe:
-          exec:
-            command:
-            - /etc/cinder/scripts/probe
-            - alive
-            - "15"
-            - "8776"
-            - --config-file
-            - /etc/cinder/cinder.conf.d/cinder.conf
-            - --config-dir
-            - /etc/cinder/secret.conf.d
-          failureThreshold: 4
+          failureThreshold: 8
+          httpGet:
+            path: /healthcheck
+            port: api
+            scheme: HTTP
           periodSeconds: 15
-          timeoutSeconds: 120
+          timeoutSeconds: 15
         name: cinder-api
         ports:
         - containerPort: 8776

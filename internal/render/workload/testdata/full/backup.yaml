@@ -82,6 +82,11 @@ spec:
           value: "5671"
         - name: MALLOC_ARENA_MAX
           value: "2"
+        - name: CINDER_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.memory
         image: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
         imagePullPolicy: IfNotPresent
         lifecycle:

@@ -44,7 +44,7 @@ spec:
           automountServiceAccountToken: false
           containers:
           - command:
-            - cinder-manage
+            - /etc/cinder/scripts/cinder_jobs/purge.py
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
             - --config-dir
@@ -111,6 +111,9 @@ spec:
               readOnly: true
             - mountPath: /etc/rabbitmq-ca
               name: rabbitmq-ca
+              readOnly: true
+            - mountPath: /etc/cinder/scripts
+              name: scripts
               readOnly: true
           enableServiceLinks: false
           initContainers:
@@ -182,6 +185,9 @@ spec:
             - mountPath: /etc/rabbitmq-ca
               name: rabbitmq-ca
               readOnly: true
+            - mountPath: /etc/cinder/scripts
+              name: scripts
+              readOnly: true
           nodeSelector:
             role: control
           priorityClassName: high
@@ -231,6 +237,10 @@ spec:
               - key: ca.crt
                 path: ca.crt
               secretName: bus-ca
+          - configMap:
+              defaultMode: 365
+              name: cinder-script-files
+            name: scripts
   schedule: '@weekly'
   suspend: true
 status: {}

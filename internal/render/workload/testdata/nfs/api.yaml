@@ -80,7 +80,7 @@ spec:
         - --processes
         - "2"
         - --threads
-        - "1"
+        - "130"
         - --add-header
         - 'Connection: close'
         - --module
@@ -113,6 +113,10 @@ spec:
             secretKeyRef:
               key: password
               name: cinder-service-user
+        - name: MALLOC_ARENA_MAX
+          value: "2"
+        - name: CINDER_API_THREADS
+          value: "1"
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         lifecycle:
@@ -120,19 +124,13 @@ spec:
             sleep:
               seconds: 20
         livenessProbe:
-          exec:
-            command:
-            - /etc/cinder/scripts/probe
-            - alive
-            - "15"
-            - "8776"
-            - --config-file
-            - /etc/cinder/cinder.conf.d/cinder.conf
-            - --config-dir
-            - /etc/cinder/secret.conf.d
-          failureThreshold: 4
+          failureThreshold: 8
+          httpGet:
+            path: /healthcheck
+            port: api
+            scheme: HTTP
           periodSeconds: 15
-          timeoutSeconds: 120
+          timeoutSeconds: 15
         name: cinder-api
         ports:
         - containerPort: 8776

@@ -82,6 +82,11 @@ spec:
           value: "5672"
         - name: MALLOC_ARENA_MAX
           value: "2"
+        - name: CINDER_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.memory
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         lifecycle:

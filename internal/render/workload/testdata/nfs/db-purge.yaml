@@ -37,7 +37,7 @@ spec:
           automountServiceAccountToken: false
           containers:
           - command:
-            - cinder-manage
+            - /etc/cinder/scripts/cinder_jobs/purge.py
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
             - --config-dir
@@ -99,6 +99,9 @@ spec:
               name: state
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/cinder/scripts
+              name: scripts
+              readOnly: true
           enableServiceLinks: false
           initContainers:
           - command:
@@ -163,6 +166,9 @@ spec:
               name: state
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/cinder/scripts
+              name: scripts
+              readOnly: true
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -183,6 +189,10 @@ spec:
             name: state
           - emptyDir: {}
             name: tmp
+          - configMap:
+              defaultMode: 365
+              name: cinder-script-files
+            name: scripts
   schedule: 1 0 * * *
   suspend: false
 status: {}

@@ -82,6 +82,18 @@ spec:
               name: cinder-service-user
         - name: CINDER_AMQP_PORT
           value: "5672"
+        - name: CINDER_SCRATCH_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.ephemeral-storage
+        - name: MALLOC_ARENA_MAX
+          value: "2"
+        - name: CINDER_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              divisor: 1Mi
+              resource: limits.memory
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         lifecycle:

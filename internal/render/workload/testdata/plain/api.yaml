@@ -79,7 +79,7 @@ spec:
         - --processes
         - "2"
         - --threads
-        - "1"
+        - "130"
         - --add-header
         - 'Connection: close'
         - --module
@@ -97,6 +97,10 @@ spec:
             secretKeyRef:
               key: transport_url
               name: cinder-transport-url
+        - name: MALLOC_ARENA_MAX
+          value: "2"
+        - name: CINDER_API_THREADS
+          value: "1"
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         lifecycle:
@@ -104,13 +108,13 @@ spec:
             sleep:
               seconds: 20
         livenessProbe:
-          failureThreshold: 4
+          failureThreshold: 8
           httpGet:
             path: /healthcheck
             port: api
             scheme: HTTP
           periodSeconds: 15
-          timeoutSeconds: 5
+          timeoutSeconds: 15
         name: cinder-api
         ports:
         - containerPort: 8776
@@ -123,7 +127,7 @@ spec:
             port: api
             scheme: HTTP
           periodSeconds: 10
-          timeoutSeconds: 5
+          timeoutSeconds: 10
         resources:
           limits:
             memory: 720Mi

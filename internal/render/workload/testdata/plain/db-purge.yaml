@@ -37,7 +37,7 @@ spec:
           automountServiceAccountToken: false
           containers:
           - command:
-            - cinder-manage
+            - /etc/cinder/scripts/cinder_jobs/purge.py
             - --config-file
             - /etc/cinder/cinder.conf.d/cinder.conf
             - --config-dir
@@ -84,6 +84,9 @@ spec:
               name: state
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/cinder/scripts
+              name: scripts
+              readOnly: true
           enableServiceLinks: false
           initContainers:
           - command:
@@ -133,6 +136,9 @@ spec:
               name: state
             - mountPath: /tmp
               name: tmp
+            - mountPath: /etc/cinder/scripts
+              name: scripts
+              readOnly: true
           restartPolicy: Never
           securityContext:
             fsGroup: 42424
@@ -153,6 +159,10 @@ spec:
             name: state
           - emptyDir: {}
             name: tmp
+          - configMap:
+              defaultMode: 365
+              name: cinder-script-files
+            name: scripts
   schedule: 1 0 * * *
   suspend: false
 status: {}

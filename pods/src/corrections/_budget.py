@@ -1,0 +1,89 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Makes requests wait for their share of something that a pod has little of."""
+
+from __future__ import annotations
+
+import collections
+import contextlib
+import os
+import threading
+from collections.abc import Callable, Iterator
+from contextvars import ContextVar
+
+from ._patch import load, setting
+
+MIB, GIB = 1 << 20, 1 << 30
+# A request that waits keeps its thread. Cinder's 64 threads would leave none for light requests.
+THREADS = 256
+
+BUDGETS: list[Budget] = []
+
+
+def memory() -> int:
+    """Return the memory of the container in bytes."""
+    return int(os.environ.get("CINDER_MEMORY_MIB", "0")) * MIB
+
+
+def add_threads() -> None:
+    """Change only the default, so that the value of a site stays."""
+    conf = load("oslo_config.cfg").CONF
+    conf.register_opts(load("oslo_messaging.server")._pool_opts)
+    conf.set_default("executor_thread_pool_size", THREADS)
+
+
+class Budget:
+    """Requests get their shares in the order of their arrival.
+
+    A request that needs more than the total runs alone. A request that has a share needs no second one.
+    """
+
+    def __init__(self, total: Callable[[], float]) -> None:
+        self._total, self._used = total, 0
+        self._waiting: collections.deque[object] = collections.deque()
+        self._changed = threading.Condition()
+        self._held = ContextVar("held", default=False)
+        BUDGETS.append(self)
+
+    def is_held(self) -> bool:
+        """Tell whether the current request has a share."""
+        return self._held.get()
+
+    @contextlib.contextmanager
+    def share(self, amount: int = 1) -> Iterator[None]:
+        if self.is_held() or amount == 0:
+            yield
+            return
+        self._take(amount)
+        try:
+            with setting(self._held, True):
+                yield
+        finally:
+            with self._changed:
+                self._used -= amount
+                self._changed.notify_all()
+
+    def _take(self, amount: int) -> None:
+        request, total = object(), self._total()
+
+        def has_its_turn() -> bool:
+            fits = self._used == 0 or self._used + amount <= total
+            return fits and self._waiting[0] is request
+
+        with self._changed:
+            self._waiting.append(request)
+            try:
+                self._changed.wait_for(has_its_turn)
+                self._used += amount
+            finally:
+                self._waiting.remove(request)
+                self._changed.notify_all()
+
+
+def one_for_each(mebibytes: int) -> Budget:
+    """Return a budget with one share for each such part of the container's memory."""
+    return Budget(lambda: memory() // (mebibytes * MIB))
+
+
+def waiting_requests() -> int:
+    return sum(len(budget._waiting) for budget in BUDGETS)
