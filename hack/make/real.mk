@@ -4,7 +4,7 @@
 ##@ With a real Cinder, real Flux or real kind (docs/contributing/real-cinder.md)
 
 # images.sh ends with 77 on a machine that cannot run real nodes, and says why.
-SMALL_IMAGES := test/e2e/real/images.sh node servers 2026.1
+SMALL_IMAGES := test/e2e/real/images.sh node servers 2026.1 glance
 REAL_ENV = $(E2E_ENV) NO_PROXY="198.18.0.0/15,$${NO_PROXY:-}"
 
 .PHONY: real-images
@@ -99,9 +99,8 @@ e2e-way-back: lab-assets real-operator ## A backup before an upgrade, the return
 	@UNMANAGED=1 $(FLEET_TEST) -run TestWayBack $(TESTFLAGS)
 
 .PHONY: e2e-region
-e2e-region: lab-assets real-operator ## A Cinder in a region with Keystone and Glance.
-	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance >/dev/null
-	@UNMANAGED=1 $(FLEET_TEST) -run TestRegion $(TESTFLAGS)
+e2e-region: lab-assets e2e-operator ## A backend with 50,000 volumes, bursts of 50 requests, a full scratch space and a kill for memory.
+	@$(ONE_NODE_TEST) -v -timeout 120m -run '^TestRegion$$' $(TESTFLAGS)
 
 .PHONY: e2e-tempest
 e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the Cinder of e2e-life, with Glance on Ceph.

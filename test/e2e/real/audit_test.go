@@ -37,12 +37,12 @@ func (f *fixture) audit(t *testing.T) audit.Result {
 	return result
 }
 
-// expectCleanAudit fails for a part that was not checked, and for each finding but the known ones.
+// expectCleanAudit fails for a part that was not checked, and for each finding but the known ones and those of grown rows.
 func (f *fixture) expectCleanAudit(t *testing.T, known ...audit.Finding) audit.Result {
 	t.Helper()
 	result := f.audit(t)
 	for _, finding := range result.Findings {
-		if !slices.Contains(known, finding) {
+		if !slices.Contains(known, finding) && !strings.HasPrefix(finding.ID, grownPrefix) {
 			t.Errorf("the audit finds: %s: %s", finding.Problem, finding.Message)
 		}
 	}

@@ -5,276 +5,148 @@ package real
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
-	"strings"
-	"sync"
 	"testing"
 	"text/tabwriter"
 	"time"
 
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
-	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumetypes"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	quantity "k8s.io/apimachinery/pkg/api/resource"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-const (
-	// restTime is how long the pods are measured at rest.
-	restTime = time.Minute
-	// A round creates and deletes roundSize volumes at once, and then reads one of them roundReads times.
-	rounds, roundSize, roundReads = 5, 20, 30
-)
+// A round creates, attaches and deletes roundSize volumes at once, and reads a page.
+const rounds, roundSize = 3, 10
 
-// figures has a value for each row of the benchmark's table.
-type figures map[string]float64
+// figures has the samples of each row of the benchmark's table.
+type figures map[string][]float64
 
-// The rows of the table.
-const (
-	firstVolume  = "from the apply to the first volume, s"
-	untilReady   = "from the apply to Ready, s"
-	podsAtRest   = "CPU of the pods at rest, millicores"
-	cinderAtRest = "of that, Cinder's own processes"
-	restRatio    = "CPU of the pods against Cinder's own"
-	restartGap   = "restart of a volume service: longest wait for a volume, s"
-	restartTime  = "restart of a volume service: until it is ready, s"
-	createRate   = "creates per second"
-	deleteRate   = "deletes per second"
-	operationCPU = "CPU of the pods for a create and a delete, ms"
-	readLatency  = "latency of a read of a volume, ms"
-)
+func (f figures) add(row string, value float64) { f[row] = append(f[row], value) }
 
-var benchRows = []string{
-	firstVolume, untilReady, podsAtRest, cinderAtRest, restRatio, restartGap, restartTime, createRate, deleteRate, operationCPU, readLatency,
+func (f figures) median(row string) float64 {
+	return slices.Sorted(slices.Values(f[row]))[len(f[row])/2]
 }
 
-// TestBenchmark compares the pods of this operator with those of another, and with and without corrections.
+// TestBenchmark compares a region on Ceph with the same image without the operator's settings for size and load.
 // It checks no figure. `make bench-pods` runs it.
 func TestBenchmark(t *testing.T) {
-	base := os.Getenv("CINDER_BENCH_BASE")
-	if base == "" {
+	if os.Getenv("CINDER_E2E_BENCH") == "" {
 		t.Skip("`make bench-pods` runs this benchmark")
 	}
-	f, operator := newSmallLab(t, harness.Options{}, withModelQuotas)
-	operator.Stop(t)
-	f.exportFolder, f.cinder.Spec.VolumeTypes = f.cinder.Namespace, nil
-	f.startCeph(t)
-	nfs, ceph := harness.Backend(f.cinder, modelNFS), harness.Backend(f.cinder, modelCeph)
-	ceph.Spec.Type, ceph.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
-	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
-	backups := f.modelBackups(t, true)
-	// Version 0.2.0 refuses the network of IPv6.
-	ceph.Spec.RBD.Networks, backups.Spec.RBD.Networks = ceph.Spec.RBD.Networks[:1], backups.Spec.RBD.Networks[:1]
-	manifest := []client.Object{f.cinder.DeepCopy(), nfs, ceph, backups}
+	r := newRegion(t)
+	specs := map[string]*v1alpha1.CinderSpec{"operator": r.cinder.Spec.DeepCopy(), "baseline": baseline(r.cinder.DeepCopy())}
+	order := []string{"operator", "baseline"}
+	for _, size := range []int{500, usualSize, largeSize} {
+		r.grow(t, r.smallSQL, modelCeph, size)
+		results := map[string]figures{order[0]: {}, order[1]: {}}
+		r.measureRegion(t, size, results[order[0]], func() { r.kubectl(t, "delete", "pod", r.cephPod(t).Name) })
+		r.measureRegion(t, size, results[order[1]], func() { r.changeTo(t, specs[order[1]]) })
+		slices.Reverse(order)
 
-	results := map[string]figures{"base": {}, "tree": {}, "uncorrected": {}}
-	if !t.Run("tree", func(t *testing.T) {
-		l := f.measurePods(t, manifest, results["tree"])
-		old := f.pods(t)
-		delete(old, f.podsOf(t, render.ComponentReporter)[0].Name)
-		harness.Change(t, f.lab.Hub, f.cinder, modelSetup{uncorrected: true}.apply)
-		harness.Eventually(t, timeout, "the pods have no corrections", harness.Seldom(func(ctx context.Context) error { return l.replaced(ctx, old) }))
-		l.waitServices(t)
-		l.client(t, projectOf(t)).measureLoad(t, results["uncorrected"])
-		f.uninstall(t, manifest)
-	}) {
-		return
-	}
-	f.lab.UseOperator(base)
-	t.Run("base", func(t *testing.T) { f.measurePods(t, manifest, results["base"]) })
-	printFigures(t, results)
-}
-
-// uninstall deletes the Cinder with its backends, and empties its database.
-func (f *fixture) uninstall(t *testing.T, manifest []client.Object) {
-	t.Helper()
-	for _, obj := range manifest {
-		must(t, f.lab.Hub.Client.Delete(t.Context(), obj))
-	}
-	harness.Eventually(t, timeout, "the Cinder and its pods are gone", harness.Seldom(func(ctx context.Context) error {
-		if pods, err := f.listPods(ctx); err != nil || len(pods) > 0 {
-			return errors.Join(err, fmt.Errorf("%d pods are left", len(pods)))
+		table := tabwriter.NewWriter(t.Output(), 0, 0, 2, ' ', 0)
+		fmt.Fprintf(table, "%d VOLUMES\tOPERATOR\tBASELINE\tRATIO\n", size)
+		for _, row := range slices.Sorted(maps.Keys(results["operator"])) {
+			own, base := results["operator"].median(row), results["baseline"].median(row)
+			fmt.Fprintf(table, "%s\t%.2f\t%.2f\t%.2f\n", row, own, base, own/base)
 		}
-		return f.lab.AreGone(ctx, manifest...)
-	}))
-	f.smallSQL(t, "DROP DATABASE cinder; CREATE DATABASE cinder")
+		must(t, table.Flush())
+	}
 }
 
-// measurePods starts the operator, applies a Cinder, and measures it.
-func (f *fixture) measurePods(t *testing.T, manifest []client.Object, into figures) *modelLab {
-	t.Helper()
-	f.lab.StartOperator(t, "--default-image-pull-policy=IfNotPresent")
-	began := time.Now()
-	for _, obj := range manifest {
-		must(t, f.lab.Hub.Client.Create(t.Context(), obj.DeepCopyObject().(client.Object)))
-	}
-	first := f.awaitFirstVolume(t)
-	into[firstVolume] = time.Since(began).Seconds()
-	f.waitReady(t)
-	into[untilReady] = time.Since(began).Seconds()
-	f.logStarts(t, began)
-	f.delete(t, first)
-
-	l := f.asModelLab(t, modelSetup{replicas: 1})
-	user := l.client(t, projectOf(t))
-	user.measureLoad(t, into)
-	before := f.cpuOfPods(t)
-	time.Sleep(restTime) // the measurement itself
-	var pods, own time.Duration
-	for name, now := range f.cpuOfPods(t) {
-		used := cpuTime{now.pod - before[name].pod, now.cinder - before[name].cinder}
-		t.Logf("at rest, %s uses %v, and Cinder's processes in it %v", name, used.pod.Round(time.Millisecond), used.cinder)
-		pods, own = pods+used.pod, own+used.cinder
-	}
-	into[podsAtRest], into[cinderAtRest] = 1000*pods.Seconds()/restTime.Seconds(), 1000*own.Seconds()/restTime.Seconds()
-	into[restRatio] = pods.Seconds() / own.Seconds()
-	user.measureRestart(t, into)
-	return l
-}
-
-// awaitFirstVolume asks for a volume as soon as the API answers, and again if that one fails.
-func (f *fixture) awaitFirstVolume(t *testing.T) (first resource) {
-	t.Helper()
-	harness.Eventually(t, timeout, "the API creates a type", harness.Seldom(func(ctx context.Context) error {
-		opts := volumetypes.CreateOpts{Name: modelNFS, ExtraSpecs: map[string]string{"volume_backend_name": modelNFS}}
-		return volumetypes.Create(ctx, f.api, opts).Err
-	}))
-	harness.Eventually(t, timeout, "the first volume", func(context.Context) error {
-		v := f.requestVolume(t, modelNFS, volumes.CreateOpts{})
-		harness.Eventually(t, timeout, "the volume leaves creating", harness.Seldom(func(context.Context) error {
-			if f.get(t, v.resource).Status == "creating" {
-				return fmt.Errorf("%v is not ready", v)
-			}
-			return nil
-		}))
-		if status := f.get(t, v.resource).Status; status != "available" {
-			t.Logf("an early volume is %s", status)
-			must(t, volumes.Delete(t.Context(), f.api, v.id, nil).Err)
-			return fmt.Errorf("%v is %s", v, status)
-		}
-		first = v.resource
-		return nil
+// baseline has no corrections and no memory limits, and Cinder's own defaults for the start, the periodic tasks and the pool.
+func baseline(c *v1alpha1.Cinder) *v1alpha1.CinderSpec {
+	modelSetup{uncorrected: true}.apply(c)
+	maps.Copy(c.Spec.ExtraConfig["DEFAULT"], map[string]string{
+		"init_host_max_objects_retrieval": "0", "periodic_interval": "60", "az_cache_duration": "3600", "backup_driver_stats_polling_interval": "60",
 	})
-	return first
+	c.Spec.ExtraConfig["database"] = map[string]string{"max_overflow": "50"}
+	unlimited := &v1alpha1.DeploymentSpec{Resources: &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: quantity.MustParse("1Gi")}}}
+	c.Spec.API.Deployment.Resources = unlimited.Resources
+	c.Spec.Scheduler, c.Spec.Volume = &v1alpha1.SchedulerSpec{Deployment: unlimited}, &v1alpha1.VolumeSpec{Deployment: unlimited}
+	return &c.Spec
 }
 
-// logStarts shows where the time of an installation or a restart goes.
-func (f *fixture) logStarts(t *testing.T, began time.Time) {
+// changeTo holds the new pod of the Ceph backend until all others have started, so that they do not slow it down.
+func (r *region) changeTo(t *testing.T, spec *v1alpha1.CinderSpec) {
 	t.Helper()
-	pods, err := f.listPods(t.Context())
-	must(t, err)
-	slices.SortFunc(pods, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	for _, pod := range pods {
-		i := slices.IndexFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady })
-		if created := pod.CreationTimestamp.Sub(began); i >= 0 && created > -time.Second {
-			t.Logf("%s: created after %.0f s, ready or ended after %.0f s", pod.Name, created.Seconds(), pod.Status.Conditions[i].LastTransitionTime.Sub(began).Seconds())
-		}
-	}
-}
-
-// measureRestart creates one volume after the other while their service restarts.
-func (f *fixture) measureRestart(t *testing.T, into figures) {
-	t.Helper()
-	component := render.VolumeComponent(modelNFS)
-	old, began := f.podsOf(t, component)[0].Name, time.Now()
-	f.kubectl(t, "rollout", "restart", "deployment/"+render.VolumeName(f.cinder.Name, modelNFS))
-	var made []resource
-	for ready := false; !ready; {
-		asked := time.Now()
-		made = append(made, f.createVolume(t, modelNFS).resource)
-		into[restartGap] = max(into[restartGap], time.Since(asked).Seconds())
-		for name, pod := range f.pods(t) {
-			ready = ready || name != old && pod.Labels[render.LabelComponent] == component && isReady(*pod)
-		}
-	}
-	into[restartTime] = time.Since(began).Seconds()
-	f.logStarts(t, began)
-	f.delete(t, made...)
-}
-
-// measureLoad gives the median of several rounds. The first one only warms the services up.
-func (f *fixture) measureLoad(t *testing.T, into figures) {
-	t.Helper()
-	values := map[string][]float64{}
-	for round := range rounds + 1 {
-		before := f.cpuOfPods(t)
-		ids, failures := make([]string, roundSize), make([]error, roundSize)
-		atOnce := func(unfinished string, request func(i int) error) float64 {
-			began := time.Now()
-			var all sync.WaitGroup
-			for i := range ids {
-				all.Go(func() { failures[i] = request(i) })
-			}
-			all.Wait()
-			must(t, errors.Join(failures...))
-			f.awaitCount(t, unfinished, 0)
-			return roundSize / time.Since(began).Seconds()
-		}
-		creates := atOnce("status=creating", func(i int) error {
-			v, err := volumes.Create(t.Context(), f.api, volumes.CreateOpts{Size: 1, VolumeType: modelNFS}, nil).Extract()
-			ids[i] = v.ID
-			return err
+	old := r.pods(t)
+	delete(old, r.podsOf(t, render.ComponentReporter)[0].Name)
+	place := func(labels map[string]string) {
+		harness.Change(t, r.lab.Hub, &v1alpha1.CinderBackend{ObjectMeta: named(modelCeph)}, func(b *v1alpha1.CinderBackend) {
+			b.Spec.Deployment = &v1alpha1.BackendDeploymentSpec{NodeSelector: labels}
 		})
-		f.awaitCount(t, "status=available", roundSize)
-		created := f.cpuOfPods(t)
-		began := time.Now()
-		for range roundReads {
-			must(t, volumes.Get(t.Context(), f.api, ids[0]).Err)
-		}
-		latency := time.Since(began).Seconds() * 1000 / roundReads
-		read := f.cpuOfPods(t)
-		deletes := atOnce("", func(i int) error { return volumes.Delete(t.Context(), f.api, ids[i], nil).Err })
-		var used time.Duration
-		for name, now := range f.cpuOfPods(t) {
-			used += created[name].pod - before[name].pod + now.pod - read[name].pod
-		}
-		for row, value := range (figures{createRate: creates, deleteRate: deletes, operationCPU: used.Seconds() * 1000 / roundSize, readLatency: latency}) {
-			if round > 0 {
-				values[row] = append(values[row], value)
+	}
+	place(map[string]string{"lab/absent": "true"})
+	harness.Change(t, r.lab.Hub, r.cinder, func(c *v1alpha1.Cinder) { c.Spec = *spec.DeepCopy() })
+	harness.Eventually(t, timeout, "the other pods are new and ready", harness.Seldom(func(context.Context) error {
+		for name, pod := range r.pods(t) {
+			if starts := pod.Spec.NodeName != "" && !isReady(*pod); starts || old[name] != nil {
+				return fmt.Errorf("%s is not", name)
 			}
 		}
-	}
-	for row, all := range values {
-		slices.Sort(all)
-		into[row] = all[len(all)/2]
-		t.Logf("%s: from %.1f to %.1f", row, all[0], all[len(all)-1])
-	}
-}
-
-// awaitCount waits until the project has this many volumes that match a query.
-func (f *fixture) awaitCount(t *testing.T, query string, want int) {
-	t.Helper()
-	harness.Eventually(t, timeout, fmt.Sprintf("%d volumes match %q", want, query), harness.Seldom(func(ctx context.Context) error {
-		var answer struct{ Volumes []state }
-		_, err := f.api.Get(ctx, f.api.ServiceURL("volumes")+"?"+query, &answer, nil) //nolint:bodyclose // Get closes it
-		if err == nil && len(answer.Volumes) != want {
-			err = fmt.Errorf("there are %d", len(answer.Volumes))
-		}
-		return err
+		return nil
 	}))
+	place(nil)
 }
 
-func printFigures(t *testing.T, results map[string]figures) {
+// measureRegion measures the pod that start gives the Ceph backend, and then some load.
+func (r *region) measureRegion(t *testing.T, size int, into figures, start func()) {
 	t.Helper()
-	table := tabwriter.NewWriter(t.Output(), 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "\tBASE\tTHIS TREE\tAGAINST THE BASE\tWITHOUT CORRECTIONS\tAGAINST THAT")
-	for _, row := range benchRows {
-		base, tree := results["base"][row], results["tree"][row]
-		cells := []string{row, fmt.Sprintf("%.2f\t%.2f\t%.2f times", base, tree, tree/base), "\t"}
-		if off, measured := results["uncorrected"][row]; measured {
-			cells[2] = fmt.Sprintf("%.2f\t%.2f times", off, tree/off)
+	start()
+	peaks, component := r.watchMemory(t), render.VolumeComponent(modelCeph)
+	harness.Eventually(t, time.Hour, "the backend is ready", harness.Seldom(func(context.Context) error {
+		for _, pod := range r.pods(t) {
+			if pod.Labels[render.LabelComponent] == component && isReady(*pod) {
+				into.add("start until ready, s", time.Since(pod.Status.ContainerStatuses[0].State.Running.StartedAt.Time).Seconds())
+				into.add("start, CPU s", cpuOf(t, pod).Seconds())
+				return nil
+			}
 		}
-		fmt.Fprintln(table, strings.Join(cells, "\t"))
+		return fmt.Errorf("%s has no ready pod", component)
+	}))
+	r.waitReady(t)
+	for range rounds {
+		r.measureRound(t, size, into)
 	}
-	must(t, table.Flush())
-	text, err := json.MarshalIndent(results, "", "  ")
-	must(t, err)
-	must(t, os.WriteFile(os.Getenv("CINDER_BENCH_RESULTS"), text, 0o600))
+	into.add("memory of the volume service, MiB", float64(peaks()[component]))
+	into.add("memory of the API, MiB", float64(peaks()[render.ComponentAPI]))
+}
+
+func (r *region) measureRound(t *testing.T, size int, into figures) {
+	t.Helper()
+	pods := r.pods(t)
+	cpu := func() (total time.Duration) {
+		for _, pod := range pods {
+			total += cpuOf(t, pod)
+		}
+		return total
+	}
+	seconds := func(name string, count float64, work func()) float64 {
+		before, began := cpu(), time.Now()
+		work()
+		into.add(name+", CPU s", (cpu()-before).Seconds()/count)
+		return time.Since(began).Seconds() / count
+	}
+	var made []resource
+	into.add("creates per second", 1/seconds("create", roundSize, func() {
+		made = r.createAtOnce(t, roundSize, func(int) volumes.CreateOpts { return volumes.CreateOpts{VolumeType: modelCeph} })
+	}))
+	into.add("attachments per second", 1/seconds("attachment", roundSize, func() {
+		atOnce(t, roundSize, func(i int) error { return r.attachAndDetach(t.Context(), made[i].id) })
+	}))
+	r.deleteAtOnce(t, made)
+	into.add("page, s", seconds("page", 1, func() {
+		var answer struct{ Volumes []state }
+		_, err := r.apiVersion("3.70").Get(t.Context(), r.api.ServiceURL("volumes", "detail")+"?all_tenants=1", &answer, nil) //nolint:bodyclose // Get closes it
+		if err != nil || len(answer.Volumes) != min(size, 1000) {
+			t.Fatalf("the page has %d volumes, and the error is %v", len(answer.Volumes), err)
+		}
+	}))
 }

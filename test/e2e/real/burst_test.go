@@ -32,7 +32,7 @@ func (f *fixture) survivesBursts(t *testing.T) {
 	}
 	for range burstRounds {
 		ids := make([]string, burstSize)
-		atOnce(t, func(i int) error {
+		atOnce(t, burstSize, func(i int) error {
 			opts := volumes.CreateOpts{Name: burstName, Size: 1, VolumeType: backends[i%len(backends)]}
 			v, err := volumes.Create(t.Context(), f.api, opts, nil).Extract()
 			if err == nil {
@@ -41,7 +41,7 @@ func (f *fixture) survivesBursts(t *testing.T) {
 			return err
 		})
 		f.waitBurst(t, burstSize)
-		atOnce(t, func(i int) error { return volumes.Delete(t.Context(), f.api, ids[i], nil).ExtractErr() })
+		atOnce(t, burstSize, func(i int) error { return volumes.Delete(t.Context(), f.api, ids[i], nil).ExtractErr() })
 		f.waitBurst(t, 0)
 	}
 	if skipped := f.expectCleanAudit(t).Skipped[audit.Quota]; skipped > 0 {
@@ -53,9 +53,9 @@ func (f *fixture) survivesBursts(t *testing.T) {
 }
 
 // atOnce sends the requests of a burst.
-func atOnce(t *testing.T, request func(i int) error) {
+func atOnce(t *testing.T, count int, request func(i int) error) {
 	t.Helper()
-	errs := make([]error, burstSize)
+	errs := make([]error, count)
 	var requests sync.WaitGroup
 	for i := range errs {
 		requests.Go(func() { errs[i] = request(i) })

@@ -26,6 +26,7 @@ func TestFaults(t *testing.T) {
 	f.fault = f.killAPIServer
 	f.deploy(t)
 	f.fault = nil
+	f.grow(t, f.sql, "nfs-a", usualSize)
 	with := func(fault, test func(*testing.T)) func(*testing.T) {
 		return func(t *testing.T) {
 			f.fault = fault

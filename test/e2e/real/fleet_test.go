@@ -24,6 +24,7 @@ func TestFleet(t *testing.T) {
 	f.measure(t)
 	front := f.startKeystoneFront(t)
 	f.deploy(t, restartFaster, behindTheFront, f.withASecretOption(t))
+	f.grow(t, f.sql, "nfs-a", usualSize)
 	f.run(t, "the image passes its check", f.checksTheImage)
 	f.run(t, "a request without a token gets 401", f.asksForAToken)
 	f.run(t, "an option from a Secret", f.readsTheSecretOption)

@@ -13,7 +13,6 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"testing"
 	"text/tabwriter"
@@ -120,39 +119,44 @@ func groupOf(pod *corev1.Pod) string {
 	return filepath.Join(labGroup(), pod.Spec.NodeName, "kubepods/burstable/pod"+string(pod.UID))
 }
 
-// cpuTime is what a pod has used since its start, and the part of Cinder's own processes with their children.
-type cpuTime struct{ pod, cinder time.Duration }
-
-var cinderProcess = regexp.MustCompile(`^\S+python3\x00/usr/bin/cinder-|^\S*uwsgi`)
-
-// cpuOfPods returns the CPU time of each running pod, by its name.
-func (f *fixture) cpuOfPods(t *testing.T) map[string]cpuTime {
-	t.Helper()
-	processes, err := filepath.Glob("/proc/[0-9]*")
-	must(t, err)
-	processes = filter(processes, func(folder string) bool { return cinderProcess.MatchString(textOf(folder, "cmdline")) })
-	times := map[string]cpuTime{}
-	for name, pod := range f.pods(t) {
-		var used cpuTime
-		var microseconds int64
-		// The two versions of control groups have different files.
-		if _, err := fmt.Sscan(textOf("/sys/fs/cgroup/cpuacct", groupOf(pod), "cpuacct.usage"), &used.pod); err != nil {
-			_, err = fmt.Sscanf(textOf("/sys/fs/cgroup", groupOf(pod), "cpu.stat"), "usage_usec %d", &microseconds)
-			must(t, err)
-			used.pod = time.Duration(microseconds) * time.Microsecond
-		}
-		for _, folder := range processes {
-			_, stat, _ := strings.Cut(textOf(folder, "stat"), ") ")
-			if fields := strings.Fields(stat); len(fields) > 14 && strings.Contains(textOf(folder, "cgroup"), string(pod.UID)) {
-				for _, field := range fields[11:15] {
-					ticks, _ := strconv.Atoi(field)
-					used.cinder += time.Duration(ticks) * 10 * time.Millisecond
+// watchMemory samples the pods until the first call of its result, which gives the most MiB of each component.
+func (f *fixture) watchMemory(t *testing.T) func() map[string]int64 {
+	ctx, stop := context.WithCancel(t.Context())
+	peaks := map[string]int64{}
+	var sampler sync.WaitGroup
+	sampler.Go(func() {
+		var pods []corev1.Pod
+		var listed time.Time
+		wait.UntilWithContext(ctx, func(ctx context.Context) {
+			if time.Since(listed) > 3*time.Second {
+				pods, _ = f.listPods(ctx) // a failed read only costs some samples
+				listed = time.Now()
+			}
+			for _, pod := range pods {
+				if name := pod.Labels[render.LabelComponent]; pod.DeletionTimestamp == nil {
+					peaks[name] = max(peaks[name], memoryOf(&pod)>>20)
 				}
 			}
-		}
-		times[name] = used
+		}, 200*time.Millisecond)
+	})
+	return func() map[string]int64 {
+		stop()
+		sampler.Wait()
+		return peaks
 	}
-	return times
+}
+
+// cpuOf returns the CPU time that a running pod has used since its start.
+func cpuOf(t *testing.T, pod *corev1.Pod) (used time.Duration) {
+	t.Helper()
+	// The two versions of control groups have different files.
+	if _, err := fmt.Sscan(textOf("/sys/fs/cgroup/cpuacct", groupOf(pod), "cpuacct.usage"), &used); err == nil {
+		return used
+	}
+	var microseconds int64
+	_, err := fmt.Sscanf(textOf("/sys/fs/cgroup", groupOf(pod), "cpu.stat"), "usage_usec %d", &microseconds)
+	must(t, err)
+	return time.Duration(microseconds) * time.Microsecond
 }
 
 // textOf returns the content of a file of the kernel. It is empty if the process or the group has gone.

@@ -263,12 +263,20 @@ func (f *fixture) startCeph(t *testing.T) {
 	}
 }
 
+// modelBackends returns a backend with snapshots on each storage. They do not exist yet.
+func (f *fixture) modelBackends(t *testing.T) (nfs, ceph *v1alpha1.CinderBackend) {
+	t.Helper()
+	nfs, ceph = harness.Backend(f.cinder, modelNFS), harness.Backend(f.cinder, modelCeph)
+	nfs.Spec.NFS.Snapshots = true
+	ceph.Spec.Type, ceph.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
+	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
+	return nfs, ceph
+}
+
 func (f *fixture) attachModelBackends(t *testing.T, cephReplicas int32) {
 	t.Helper()
-	nfs, ceph := harness.Backend(f.cinder, modelNFS), harness.Backend(f.cinder, modelCeph)
-	nfs.Spec.NFS.Snapshots, nfs.Spec.MigrateTo = true, []string{modelCeph}
-	ceph.Spec.Type, ceph.Spec.NFS, ceph.Spec.MigrateTo = v1alpha1.CinderBackendTypeRBD, nil, []string{modelNFS}
-	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
+	nfs, ceph := f.modelBackends(t)
+	nfs.Spec.MigrateTo, ceph.Spec.MigrateTo = []string{modelCeph}, []string{modelNFS}
 	if cephReplicas > 1 {
 		ceph.Spec.Replicas = &cephReplicas
 	}

@@ -26,8 +26,8 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// This is the case of `make test-real`.
-func TestSmallCinder_RestoresABackup(t *testing.T) {
+// This is the case of `make e2e-one-node`.
+func TestOneNode_KeepsItsData(t *testing.T) {
 	f, operator := newSmallCinder(t, withModelQuotas)
 	full := f.startBackup(t, smallBackend)
 	f.expectSince(t, time.Now(), namedWithin, healthy...)
@@ -141,6 +141,7 @@ const (
 	databaseIP = "198.19.0.50"
 	brokerIP   = "198.19.0.51"
 	locksIP    = "198.19.0.52"
+	glanceIP   = "198.19.0.53"
 )
 
 // inFamily returns the address of a Service, or its counterpart in a cluster with IPv6.
@@ -218,7 +219,7 @@ func runService(t *testing.T, on *harness.Cluster, name, ip string, port int32, 
 		}},
 		Volumes: []corev1.Volume{
 			{Name: "services", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "services"}}},
-			{Name: "data", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}},
+			{Name: "data", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}}},
 		},
 	}}
 	on.Create(t, pod)

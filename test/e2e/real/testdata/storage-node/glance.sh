@@ -18,7 +18,9 @@ default_backend = files
 filesystem_store_datadir = /var/lib/glance/images
 END
 # Without Keystone, a request has no role.
-printf '%s: "@"\n' {add,publicize,get,upload,download}_image get_image_location fetch_image_location >/etc/glance/policy.yaml
+printf '%s: "@"\n' {add,publicize,get,upload,download,modify,delete}_image get_image_location fetch_image_location >/etc/glance/policy.yaml
 glance-manage db_sync
+# With several threads, SQLite would refuse simultaneous writes.
 exec uwsgi-core --plugins python3 --http-socket :9292 --add-header 'Connection: close' --need-app --die-on-term \
-  --master --lazy-apps --threads 4 --socket-timeout 60 --module 'glance.common.wsgi_app:init_app()'
+  --master --lazy-apps --socket-timeout 60 --chunked-input-limit 16777216 \
+  --module 'glance.common.wsgi_app:init_app()'
