@@ -65,7 +65,8 @@ class Report:
         if action == "pass":
             self.passed += 1
         elif action == "fail":
-            show(lines)
+            # Like go test, this ends with the indented messages of the test itself.
+            show(sorted(lines, key=lambda line: line.startswith("    ")))
         elif is_top and package.startswith("test/e2e/"):
             self.left_out.append(test)
             show(lines)

@@ -5,6 +5,7 @@ package real
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"net"
 	"os"
@@ -178,8 +179,12 @@ func (f *fixture) exec(t *testing.T, pod string, command ...string) string {
 	return f.kubectl(t, append([]string{"exec", "--quiet", pod, "--"}, command...)...)
 }
 
+// serviceURL waits for the Service. A Cinder gets its own only after the migration of the database.
 func (f *fixture) serviceURL(t *testing.T, name string) string {
 	t.Helper()
+	harness.Eventually(t, timeout, "the Service "+name+" exists", harness.Seldom(func(ctx context.Context) error {
+		return f.target.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &corev1.Service{})
+	}))
 	return f.kubectl(t, "get", "service", name, "--output", "jsonpath=http://{.spec.clusterIP}:{.spec.ports[0].port}")
 }
 
@@ -285,6 +290,7 @@ func showLogs(t *testing.T, lab *harness.Lab) {
 		if err != nil {
 			t.Error(err)
 		}
-		t.Logf("%s ends with:\n%s", path, text[max(0, len(text)-2000):])
+		// With t.Log, these lines would follow the failure and hide it.
+		fmt.Printf("%s ends with:\n%s\n", path, text[max(0, len(text)-2000):])
 	}
 }
