@@ -15,7 +15,6 @@ import json
 import os
 import subprocess
 import sys
-import time
 from collections import defaultdict
 from pathlib import Path
 from typing import Any
@@ -33,7 +32,7 @@ class Report:
         self.verbose = verbose
         self.passed = 0
         self.left_out: list[str] = []
-        self.began: dict[tuple[str, str], float] = {}
+        self.parallel: set[tuple[str, str]] = set()
         # Both are by package and test. The package itself is the test "".
         self.output: dict[str, dict[str, list[str]]] = defaultdict(dict)
         self.seconds: dict[str, dict[str, float]] = defaultdict(dict)
@@ -42,8 +41,8 @@ class Report:
         action, text = event["Action"], event.get("Output", "")
         package = event.get("Package", "").removeprefix(MODULE)
         test = event.get("Test", "")
-        if action in ("run", "cont"):
-            self.began[package, test] = time.monotonic()
+        if action == "pause":
+            self.parallel.add((package, test))
         elif action in ("pass", "fail", "skip"):
             if test:
                 self.end_test(package, test, action, event.get("Elapsed", 0))
@@ -56,12 +55,11 @@ class Report:
 
     def end_test(self, package: str, test: str, action: str, seconds: float) -> None:
         lines = self.output[package].pop(test, [])
-        is_top = "/" not in test
-        if is_top:
-            # Go's own figure does not include parallel subtests.
-            now = time.monotonic()
-            waited = now - self.began.get((package, test), now)
-            self.seconds[package][test] = max(seconds, waited)
+        top = test.partition("/")[0]
+        is_top = top == test
+        # Go's figure for a test does not include its parallel subtests.
+        if is_top or (package, test) in self.parallel:
+            self.seconds[package][top] = self.seconds[package].get(top, 0) + seconds
         if action == "pass":
             self.passed += 1
         elif action == "fail":

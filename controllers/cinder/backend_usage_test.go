@@ -139,6 +139,11 @@ func TestDetach_HoldsWhileVolumesExist(t *testing.T) {
 	f.failJob(usageJob, batchv1.JobReasonPodFailurePolicy, "volumes=2 snapshots=1", time.Now())
 	f.awaitReady()
 	f.awaitSays(v1alpha1.ConditionVolumeServicesReady, metav1.ConditionTrue, v1alpha1.ReasonAllVolumeServicesReady, "2 volumes and 1 snapshot")
+	f.passes()
+	before := f.get()
+	if f.passes(); f.get().ResourceVersion != before.ResourceVersion {
+		t.Errorf("the status has changed while the backend waits:\n%+v\n%+v", before.Status, f.get().Status)
+	}
 	f.deleteBackend(other)
 	f.collect("cinder-volume-nfs-c")
 	f.endJob("cinder-nfs-c-service-remove", true)

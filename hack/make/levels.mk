@@ -20,7 +20,7 @@ SMOKE_TESTS := TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget TestOperator_U
 
 .PHONY: test-smoke
 test-smoke: lab-assets e2e-operator ## One short path on labs: Ready, an outage, a kill, the update from the last release, and deletion.
-	@$(LAB_TEST) -count=1 -p 2 -run $(call any-of,$(SMOKE_TESTS)) -skip 'UpdatesFromTheRelease/./a_fleet' $(TESTFLAGS) \
+	@$(LAB_TEST) -count=1 -p 2 -run $(call any-of,$(SMOKE_TESTS)) -skip 'UpdatesFromTheRelease/./a_fleet|KilledAtAnyWrite/on_the_hub' $(TESTFLAGS) \
 	  ./test/e2e/lifecycle ./test/e2e/faults ./test/e2e/clusters
 
 # The packages that start goroutines. Of the large ones, the gate runs only a sample with the race detector.

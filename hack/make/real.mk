@@ -27,7 +27,7 @@ ONE_NODE_TEST = images="$$($(SMALL_IMAGES))" || exec hack/left-out.sh $$?; \
 test-real: lab-assets e2e-operator ## A Cinder whose processes are real, on a real node (as root on Debian; elsewhere it says that it is left out).
 	@$(ONE_NODE_TEST) -run '^TestSmallCinder_' $(TESTFLAGS)
 e2e-one-node: lab-assets e2e-operator ## The longer tests in the environment of test-real.
-	@$(ONE_NODE_TEST) -run '^TestOneNode_' $(TESTFLAGS)
+	@$(ONE_NODE_TEST) -run '^TestOneNode' $(TESTFLAGS)
 
 # Debian's packages install on one core, so the Go programs are built beside them.
 .PHONY: real-assets real-packages real-programs real-operator
@@ -51,9 +51,9 @@ FLEET_TEST = $(REAL_ENV) CINDER_E2E_FLEET=1 $(GOTEST) ./test/e2e/real -v -count=
 
 ALL_RELEASES_TEST = images="$$(test/e2e/real/images.sh node servers 2025.1 2026.1 2026.2)"; CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST)
 
-.PHONY: e2e-real e2e-model e2e-life e2e-drivers e2e-takeover
-e2e-real: ## e2e-model, e2e-life, e2e-drivers and e2e-takeover (as root on Debian).
-	@$(MAKE) -j1 e2e-model e2e-life e2e-drivers e2e-takeover
+.PHONY: e2e-real e2e-model e2e-life e2e-shared-fleet e2e-variants
+e2e-real: ## e2e-model, e2e-life, e2e-shared-fleet and e2e-variants (as root on Debian).
+	@$(MAKE) -j1 e2e-model e2e-life e2e-shared-fleet e2e-variants
 e2e-model: lab-assets e2e-operator ## The corrections, and random operations compared with a model: one by one, concurrent and during faults, on all releases.
 	@pods/tests/run 2025.1 2026.1 2026.2
 	@images="$$(test/e2e/real/images.sh node servers locks 2025.1 2026.1 2026.2)"; \
@@ -77,11 +77,11 @@ e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster
 	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestIPv6Only $(TESTFLAGS)
 e2e-life: real-assets e2e-operator ## The life of a Cinder with Ceph, Keystone and managed servers: backups, rotations and an upgrade.
 	@$(ALL_RELEASES_TEST) -run TestFleet $(TESTFLAGS)
-e2e-drivers: real-assets e2e-operator ## Backends of type Driver, host access, and backups on S3 and Swift.
-	@test/e2e/real/images.sh radosgw >/dev/null
-	@$(ALL_RELEASES_TEST) -run 'TestDriver|TestObjectStorage|TestHostAccess' $(TESTFLAGS)
-e2e-takeover: real-assets e2e-operator ## The takeover of another Cinder, and the oldest release.
-	@$(ALL_RELEASES_TEST) -run 'TestTakeover|TestOldestRelease' $(TESTFLAGS)
+e2e-shared-fleet: real-assets ## A takeover, backends of type Driver, backups on S3 and Swift, and Tempest.
+	@test/e2e/real/images.sh 2025.1 radosgw glance tempest >/dev/null
+	@$(FLEET_TEST) -run 'TestSharedFleet|TestTempestVerdict' $(TESTFLAGS)
+e2e-variants: lab-assets e2e-operator ## Host access, the oldest release and the samples for drivers, without a fleet.
+	@$(ALL_RELEASES_TEST) -run 'TestHostAccess|TestOldestRelease|TestDriverSamples' $(TESTFLAGS)
 
 .PHONY: e2e-real-faults e2e-outages e2e-node-loss
 e2e-real-faults: ## e2e-outages, and then e2e-node-loss.
@@ -102,29 +102,18 @@ e2e-way-back: lab-assets real-operator ## A backup before an upgrade, the return
 e2e-region: lab-assets e2e-operator ## A backend with 50,000 volumes, bursts of 50 requests, a full scratch space and a kill for memory.
 	@$(ONE_NODE_TEST) -v -timeout 120m -run '^TestRegion$$' $(TESTFLAGS)
 
-.PHONY: e2e-tempest
-e2e-tempest: real-assets ## OpenStack's own tests of the volume API against the Cinder of e2e-life, with Glance on Ceph.
-	@test/e2e/real/images.sh glance tempest >/dev/null
-	@$(FLEET_TEST) -run TestTempest $(TESTFLAGS)
-
 .PHONY: e2e-storage-node
 e2e-storage-node: lab-assets e2e-operator ## A small Cinder on a node with a real NFS server that fails, and with LVM over iSCSI (as root on Debian).
 	@images="$$(test/e2e/real/images.sh node 2026.1 glance)"; node="$$(test/e2e/real/images.sh storage-node)"; \
 	  CINDER_E2E_IMAGES="$${images}" CINDER_E2E_STORAGE_NODE="$${node}" $(FLEET_TEST) -run TestStorageNode $(TESTFLAGS)
 
-NOVA_CHANGES := TestNova/^(encrypted_backups|rotation|restart|upgrade)
-.PHONY: e2e-servers e2e-nova e2e-nova-volumes e2e-nova-changes nova-assets
+.PHONY: e2e-servers e2e-nova
 e2e-servers: ## e2e-nova, and then e2e-storage-node.
 	@$(MAKE) e2e-nova
 	@$(MAKE) e2e-storage-node
-e2e-nova: ## e2e-nova-volumes, and then e2e-nova-changes.
-	@$(MAKE) -j1 e2e-nova-volumes e2e-nova-changes
-e2e-nova-volumes: nova-assets ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones.
-	@UNMANAGED=1 $(FLEET_TEST) -run TestNova -skip '$(NOVA_CHANGES)' $(TESTFLAGS)
-e2e-nova-changes: nova-assets ## A server keeps working during a new backup target, a rotation, a restart and an upgrade.
-	@UNMANAGED=1 $(FLEET_TEST) -run '$(NOVA_CHANGES)' $(TESTFLAGS)
-nova-assets: lab-assets real-operator
+e2e-nova: lab-assets real-operator ## Servers of Nova use volumes on Ceph and NFS, also encrypted ones, and during a rotation, a restart and an upgrade.
 	@test/e2e/real/images.sh node servers 2026.1 2026.2 coredns glance tempest compute >/dev/null
+	@UNMANAGED=1 $(FLEET_TEST) -run TestNova $(TESTFLAGS)
 
 .PHONY: e2e-setup
 e2e-setup: lab-assets real-operator ## Volume types, the catalog, notifications and the audit log from a manifest, with TLS everywhere behind Traefik.

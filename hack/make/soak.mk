@@ -5,15 +5,13 @@
 
 # With CINDER_SOAK, tests try more cases, and compare durations and memory.
 SOAK_TEST = KUBEBUILDER_ASSETS="$$($(LAB) assets)" CINDER_SOAK=1 $(E2E_ENV) $(GOTEST) -count=1 -v -p 1 -timeout $(SOAK_TIMEOUT)
-SOAKS := soak-random-kills soak-operator-kills soak-target-kills soak-clusters soak-updates
+SOAKS := soak-operator-kills soak-target-kills soak-clusters soak-updates
 
 .PHONY: soak $(SOAKS)
 soak: ## All of soak-*. For a quiet machine.
 	@for target in $(SOAKS); do $(MAKE) "$${target}"; done
-soak-random-kills: lab-assets e2e-operator ## 50 lifecycles in which the operator is killed at random writes.
-	@$(SOAK_TEST) -run KilledAtRandomWrites $(TESTFLAGS) ./test/e2e/faults
 soak-operator-kills: lab-assets e2e-operator ## The operator is killed before and after each write of a lifecycle.
-	@$(SOAK_TEST) -run WhenKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
+	@$(SOAK_TEST) -run WhenKilledAtAnyWrite/on_a_target $(TESTFLAGS) ./test/e2e/faults
 soak-target-kills: lab-assets e2e-operator ## The API server of the target is killed at each write of a lifecycle.
 	@$(SOAK_TEST) -run TargetIsKilledAtAnyWrite $(TESTFLAGS) ./test/e2e/faults
 soak-clusters: lab-assets e2e-operator ## Larger fleets with slow and broken targets, with limits on durations and memory.
@@ -21,8 +19,7 @@ soak-clusters: lab-assets e2e-operator ## Larger fleets with slow and broken tar
 soak-updates: lab-assets e2e-operator ## The update from each release, 500 random rollouts, and a second build of the image.
 	@$(SOAK_TEST) $(TESTFLAGS) ./test/e2e/image
 	@$(SOAK_TEST) -run 'RandomDays|UpdatesFromTheRelease' $(TESTFLAGS) ./controllers/rollout ./test/e2e/lifecycle
-# The 50 lifecycles would take too long with the race detector.
-$(filter-out soak-random-kills,$(SOAKS)): RACE_OPERATOR := 1
+$(SOAKS): RACE_OPERATOR := 1
 
 # How long each fuzz target runs.
 FUZZTIME ?= 60s

@@ -4,9 +4,11 @@
 package faults
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"testing"
 	"time"
 
@@ -26,36 +28,56 @@ import (
 // the operator has lost the response. Otherwise they choose one write of each phase. CINDER_SEED
 // selects another write.
 
-// matrixNamespace and matrixTarget are the same in both tests, because they share the reference.
-const (
-	matrixNamespace = "kill-each-write"
-	matrixTarget    = "edge-1"
-)
+const matrixTarget = "edge-1"
 
-var matrixPhases = []phase{installPhase, attachPhase, changePhase, deletePhase}
+var matrixPhases = []phase{installPhase, attachPhase, changePhase, upgradePhase, detachPhase, deletePhase}
 
 // killMatrix is an operator that reaches the hub and one registered target through proxies.
 type killMatrix struct {
 	hub, edge  *harness.Proxy
 	kubeconfig string
 	operator   *harness.Operator
+	namespace  string
+	// children is the cluster with the children of the Cinder.
+	children *harness.Cluster
 	// checkUnrelated fails the test if an object that is not a child has changed.
 	checkUnrelated func(*testing.T)
+	// before has the objects in the namespace before the first lifecycle.
+	before map[*harness.Cluster][]string
 }
 
-func newKillMatrix(t *testing.T) *killMatrix {
+func newKillMatrix(t *testing.T, children *harness.Cluster) *killMatrix {
 	t.Helper()
 	edge := lab.Targets[matrixTarget]
-	m := &killMatrix{hub: lab.Hub.Proxy(t), edge: edge.Proxy(t), kubeconfig: lab.Path("hub.proxy.kubeconfig")}
+	m := &killMatrix{
+		hub: lab.Hub.Proxy(t), edge: edge.Proxy(t), kubeconfig: lab.Path("hub.proxy.kubeconfig"),
+		namespace: "kills-on-" + children.Name, children: children,
+	}
 	if err := os.WriteFile(m.kubeconfig, m.hub.Kubeconfig(t), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	createNamespace(t, matrixNamespace, edge)
-	m.checkUnrelated = createUnrelated(t, edge)
+	createNamespace(t, m.namespace, children)
+	setJobEnd(t, children, m.namespace, "cinder-db-migrate", "--message", "cinder-status upgrade check exit 0")
+	m.checkUnrelated = createUnrelated(t, children, m.namespace)
 	lab.Register(t, matrixTarget, edge, harness.With(m.edge.Kubeconfig(t)))
 	m.startOperator(t)
 	lab.WaitReady(t, harness.ReadyTimeout, targetCluster(matrixTarget))
+	m.before = map[*harness.Cluster][]string{lab.Hub: m.firstObjects(t, lab.Hub), children: m.firstObjects(t, children)}
 	return m
+}
+
+func (m *killMatrix) firstObjects(t *testing.T, on *harness.Cluster) (objects []string) {
+	t.Helper()
+	harness.Eventually(t, phaseTimeout, "Kubernetes creates its ConfigMap in the new namespace", func(ctx context.Context) (err error) {
+		if objects, err = on.Objects(ctx, m.namespace); err != nil {
+			return err
+		}
+		if !slices.Contains(objects, "ConfigMap/kube-root-ca.crt") {
+			return fmt.Errorf("%s has %v", on.Name, objects)
+		}
+		return nil
+	})
+	return objects
 }
 
 func (m *killMatrix) startOperator(t *testing.T) {
@@ -63,41 +85,37 @@ func (m *killMatrix) startOperator(t *testing.T) {
 	m.operator = lab.StartOperator(t, append([]string{"--kubeconfig", m.kubeconfig}, harness.QuickProbes()...)...)
 }
 
-// createUnrelated creates objects on the target that the operator must not change. The returned
+// createUnrelated creates objects that the operator must not change. The returned
 // function checks this.
-func createUnrelated(t *testing.T, edge *harness.Cluster) func(*testing.T) {
+func createUnrelated(t *testing.T, on *harness.Cluster, namespace string) func(*testing.T) {
 	t.Helper()
 	ofOtherHub := map[string]string{
 		projection.LabelOwnerKind: "Cinder", projection.LabelOwnerName: "cinder",
-		projection.LabelOwnerNamespace: matrixNamespace, projection.LabelOwnerHub: "another-hub",
+		projection.LabelOwnerNamespace: namespace, projection.LabelOwnerHub: "another-hub",
 	}
 	objs := []client.Object{
-		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "cinder-config-unrelated", Namespace: matrixNamespace}},
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "unrelated", Namespace: matrixNamespace}},
+		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "cinder-config-unrelated", Namespace: namespace}},
+		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "unrelated", Namespace: namespace}},
 		&corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Name: "unrelated", Namespace: matrixNamespace},
+			ObjectMeta: metav1.ObjectMeta{Name: "unrelated", Namespace: namespace},
 			Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
 		},
 		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "of-another-hub", Namespace: "default", Labels: ofOtherHub}},
 	}
 	versions := map[types.UID]string{}
 	for _, obj := range objs {
-		createTemporary(t, edge, obj)
+		createTemporary(t, on, obj)
 		versions[obj.GetUID()] = obj.GetResourceVersion()
 	}
 	return func(t *testing.T) {
 		t.Helper()
 		for _, obj := range objs {
-			edge.Get(t, client.ObjectKeyFromObject(obj), obj)
+			on.Get(t, client.ObjectKeyFromObject(obj), obj)
 			if versions[obj.GetUID()] != obj.GetResourceVersion() {
 				t.Errorf("%T %s was changed: %+v", obj, obj.GetName(), obj)
 			}
 		}
 	}
-}
-
-func (m *killMatrix) newLifecycle() *lifecycle {
-	return newLifecycle(matrixNamespace, matrixTarget, lab.Targets[matrixTarget], 2*time.Minute)
 }
 
 // mark returns the current ends of the audit logs.
@@ -106,9 +124,29 @@ func (m *killMatrix) mark(t *testing.T) []harness.Mark {
 	return []harness.Mark{lab.Hub.Mark(t), lab.Targets[matrixTarget].Mark(t)}
 }
 
-// trace includes the writes in all namespaces, because no other operator runs.
-func (m *killMatrix) trace(t *testing.T, l *lifecycle, since []harness.Mark) harness.Trace {
+// finish checks what a lifecycle has left, and returns its trace. That includes the writes in all
+// namespaces, because no other operator runs.
+func (m *killMatrix) finish(t *testing.T, l *lifecycle, since []harness.Mark) harness.Trace {
 	t.Helper()
+	m.checkUnrelated(t)
+	for on, want := range m.before {
+		harness.Eventually(t, phaseTimeout, "no object of the lifecycle remains", harness.Seldom(func(ctx context.Context) error {
+			have, err := on.Objects(ctx, m.namespace)
+			if err != nil {
+				return err
+			}
+			if !slices.Equal(have, want) {
+				return fmt.Errorf("%s has %v, want %v", on.Name, have, want)
+			}
+			return nil
+		}))
+	}
+	for i, on := range []*harness.Cluster{lab.Hub, lab.Targets[matrixTarget]} {
+		// PodsListed also checks that each list has a limit.
+		if listed := since[i].PodsListed(t, m.namespace); on != m.children && len(listed) > 0 {
+			t.Errorf("the operator listed pods on %s for the Jobs %v", on.Name, listed)
+		}
+	}
 	return lab.TraceOf(t, "", since, append(l.satellites(), l.cinder)...)
 }
 
@@ -121,16 +159,16 @@ type reference struct {
 	trace                 harness.Trace
 }
 
-// matrixReference is the reference for both tests. The first test sets it.
-var matrixReference *reference
+// references are by the cluster with the children. The tests share them.
+var references = map[*harness.Cluster]*reference{}
 
 func (m *killMatrix) reference(t *testing.T) *reference {
 	t.Helper()
-	if matrixReference != nil {
-		return matrixReference
+	if known := references[m.children]; known != nil {
+		return known
 	}
 	ref := &reference{states: map[string]map[string]string{}, hubWrites: map[string]int{}, edgeWrites: map[string]int{}}
-	l, since := m.newLifecycle(), m.mark(t)
+	l, since := newLifecycle(m.namespace, m.children), m.mark(t)
 	for _, ph := range matrixPhases {
 		hub, edge := &harness.Trigger{}, &harness.Trigger{}
 		m.hub.Set(hub)
@@ -141,10 +179,9 @@ func (m *killMatrix) reference(t *testing.T) *reference {
 	}
 	m.hub.Set(nil)
 	m.edge.Set(nil)
-	m.checkUnrelated(t)
-	ref.trace = m.trace(t, l, since)
+	ref.trace = m.finish(t, l, since)
 	if !t.Failed() {
-		matrixReference = ref
+		references[m.children] = ref
 	}
 	return ref
 }
@@ -212,7 +249,7 @@ func (m *killMatrix) run(t *testing.T, v victim) {
 	kills := map[string]int{} // by phase
 	var missed []string
 	for i := range points[installPhase.name] {
-		l, since := m.newLifecycle(), m.mark(t)
+		l, since := newLifecycle(m.namespace, m.children), m.mark(t)
 		for _, ph := range matrixPhases {
 			at := points[ph.name][i]
 			killed := make(chan error, 1)
@@ -235,8 +272,7 @@ func (m *killMatrix) run(t *testing.T, v victim) {
 			t.Logf("lifecycle %d, phase %s: kill at write %d (before it: %t) %q; the phase took %s",
 				i+1, ph.name, at.write, at.before, trigger.Fired(), time.Since(began).Round(time.Millisecond))
 		}
-		m.checkUnrelated(t)
-		m.trace(t, l, since).Check(t, ref.trace)
+		m.finish(t, l, since).Check(t, ref.trace)
 		if t.Failed() {
 			return // the remains of this lifecycle would cause false errors in the next one
 		}
@@ -256,7 +292,12 @@ func (m *killMatrix) run(t *testing.T, v victim) {
 }
 
 func TestOperator_RecoversWhenKilledAtAnyWrite(t *testing.T) {
-	m := newKillMatrix(t)
+	t.Run("children on a target", func(t *testing.T) { newKillMatrix(t, lab.Targets[matrixTarget]).killTheOperator(t) })
+	t.Run("children on the hub", func(t *testing.T) { newKillMatrix(t, lab.Hub).killTheOperator(t) })
+}
+
+func (m *killMatrix) killTheOperator(t *testing.T) {
+	t.Helper()
 	m.run(t, victim{
 		kill: func() error {
 			m.operator.Kill()
@@ -272,7 +313,7 @@ func TestOperator_RecoversWhenKilledAtAnyWrite(t *testing.T) {
 }
 
 func TestOperator_RecoversWhenTheTargetIsKilledAtAnyWrite(t *testing.T) {
-	m := newKillMatrix(t)
+	m := newKillMatrix(t, lab.Targets[matrixTarget])
 	t.Cleanup(func() {
 		m.edge.Set(nil)
 		lab.Run(t, "start", matrixTarget)

@@ -16,8 +16,12 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// stablePeriod is how long nothing may change before a phase counts as complete.
-const stablePeriod = 2 * time.Second
+const (
+	// stablePeriod is how long nothing may change before a phase counts as complete.
+	stablePeriod = 2 * time.Second
+	// phaseTimeout is the limit for one phase with a restart in it.
+	phaseTimeout = 3 * time.Minute
+)
 
 // lifecycle is one Cinder with its backends, from the creation to the deletion. The names of the
 // objects are always the same, so that tests can compare the traces of two lifecycles.
@@ -27,12 +31,14 @@ type lifecycle struct {
 	backups       *v1alpha1.CinderBackupBackend
 	// children is the cluster with the children of the Cinder.
 	children *harness.Cluster
-	// phaseTimeout is the limit for one phase with a restart in it.
-	phaseTimeout time.Duration
 }
 
-func newLifecycle(namespace, target string, children *harness.Cluster, phaseTimeout time.Duration) *lifecycle {
-	l := &lifecycle{cinder: harness.Cinder(namespace, "cinder", target), children: children, phaseTimeout: phaseTimeout}
+func newLifecycle(namespace string, children *harness.Cluster) *lifecycle {
+	target := children.Name
+	if children == lab.Hub {
+		target = ""
+	}
+	l := &lifecycle{cinder: harness.Cinder(namespace, "cinder", target), children: children}
 	l.first, l.second = harness.Backend(l.cinder, "first"), harness.Backend(l.cinder, "second")
 	l.backups = harness.BackupBackend(l.cinder, "backups")
 	return l
@@ -120,7 +126,7 @@ func (l *lifecycle) waitTrigger(t *testing.T, ph phase, trigger *harness.Trigger
 	t.Helper()
 	var completed time.Time
 	done := harness.Seldom(func(ctx context.Context) error { return ph.done(ctx, l) })
-	harness.Eventually(t, l.phaseTimeout, "the kill in phase "+ph.name+", or the end of the phase", func(ctx context.Context) error {
+	harness.Eventually(t, phaseTimeout, "the kill in phase "+ph.name+", or the end of the phase", func(ctx context.Context) error {
 		if trigger.Fired() != "" {
 			return nil
 		}
@@ -144,7 +150,7 @@ func (l *lifecycle) waitState(t *testing.T, ph phase, want map[string]string) ma
 	t.Helper()
 	var last map[string]string
 	since := time.Now()
-	harness.Eventually(t, l.phaseTimeout, "the end of phase "+ph.name, harness.Seldom(func(ctx context.Context) error {
+	harness.Eventually(t, phaseTimeout, "the end of phase "+ph.name, harness.Seldom(func(ctx context.Context) error {
 		if err := ph.done(ctx, l); err != nil {
 			return err
 		}

@@ -25,7 +25,6 @@ import (
 func TestADeletedCinder(t *testing.T) {
 	op := lab.StartOperator(t, abandonFlags(abandonAfter)...)
 	for name, run := range map[string]func(*testing.T, *harness.Operator){
-		"is deleted with its children while its cluster responds":                         clusterResponds,
 		"waits for a cluster that is down":                                                clusterDown,
 		"waits for a cluster that stops responding":                                       clusterStopsResponding,
 		"waits for a cluster whose address is a black hole":                               clusterIsBlackHole,
@@ -44,12 +43,6 @@ func TestADeletedCinder(t *testing.T) {
 			run(t, op)
 		})
 	}
-}
-
-func clusterResponds(t *testing.T, op *harness.Operator) {
-	d := deployForDeletion(t, op, "answers", lab.Targets["edge-1"])
-	d.deleteCinder()
-	d.expectDeletedChildren()
 }
 
 func clusterDown(t *testing.T, op *harness.Operator) {

@@ -147,9 +147,7 @@ func (f *fixture) waitForJob(name string, check func(*batchv1.Job) error) *batch
 	return job
 }
 
-// exists, running and succeeded are checks for waitForJob.
-func exists(*batchv1.Job) error { return nil }
-
+// running and succeeded are checks for waitForJob.
 func running(job *batchv1.Job) error {
 	if job.Status.Ready == nil || *job.Status.Ready == 0 {
 		return errors.New("no pod runs")

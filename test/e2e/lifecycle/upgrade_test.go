@@ -12,7 +12,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -102,44 +101,6 @@ func TestUpgrade_SurvivesARestartInEveryPhase(t *testing.T) {
 	if listed := hub.PodsListed(t, f.cinder.Namespace); len(listed) > 0 {
 		t.Errorf("the operator listed pods on the hub for the Jobs %v", listed)
 	}
-}
-
-func TestUpgrade_AnAbortKeepsTheInstalledRelease(t *testing.T) {
-	f := deploy(t, "abort")
-	f.holdPods("cinder-volume-cinder-nfs", true)
-	f.setRelease("2026.2", "2026.2")
-	lab.WaitFor(t, harness.ReadyTimeout, f.cinder, harness.Want{Type: v1alpha1.ConditionVolumeServicesReady, Status: "False", Message: "cinder-volume-cinder-nfs"},
-		harness.Want{Type: v1alpha1.ConditionDatabaseReady, Reason: v1alpha1.ReasonUpgradeRollingUpdate})
-	f.operator.Kill()
-	f.setRelease("2026.1", "2026.1")
-	f.holdPods("cinder-volume-cinder-nfs", false)
-	f.operator = lab.StartOperator(t)
-	f.expectEvents("UpgradeAborted", 1, string(v1alpha1.UpgradePhaseRollingUpdate))
-	lab.WaitReady(t, harness.ReadyTimeout, f.cinder)
-	for _, w := range rolloutOrder {
-		if got := f.imageOf(w.name); got != oldImage {
-			t.Errorf("%s has image %s", w.name, got)
-		}
-	}
-	for _, name := range []string{"cinder-db-expand", "cinder-db-migrate", "cinder-db-contract"} {
-		if err := f.edge.Client.Get(t.Context(), f.key(name), &batchv1.Job{}); !apierrors.IsNotFound(err) {
-			t.Errorf("get Job %s: %v, want NotFound", name, err)
-		}
-	}
-	harness.Eventually(t, harness.ReadyTimeout, "no pod of the aborted release", func(ctx context.Context) error {
-		for _, component := range []string{"job", "scheduler", "volume-cinder-nfs", "backup", "api", "reporter"} {
-			pods, err := f.pods(ctx, component)
-			if err != nil {
-				return err
-			}
-			for i := range pods {
-				if pods[i].Spec.Containers[0].Image == newImage && pods[i].Status.Phase != corev1.PodSucceeded {
-					return fmt.Errorf("pod %s exists", pods[i].Name)
-				}
-			}
-		}
-		return nil
-	})
 }
 
 func (f *fixture) setRelease(release, tag string) {

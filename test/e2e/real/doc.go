@@ -7,11 +7,10 @@
 // To work on one case, keep the environment between the runs:
 //
 //	make real-up
-//	make e2e-real CINDER_E2E_RUNNING=$PWD/_output/lab TESTFLAGS='-run TestFleet/rollout'
+//	make e2e-life CINDER_E2E_RUNNING=$PWD/_output/lab TESTFLAGS='-run TestFleet/rollout'
 //	make lab-down
 //
-// For `make e2e-tempest`, start it with `make real-up EXTRA_IMAGES='glance tempest'`. TEMPEST_TESTS is a
-// regular expression that picks some of Tempest's tests. TestObjectStorage needs EXTRA_IMAGES=radosgw, and
-// TestTakeover EXTRA_IMAGES=2025.1 and a new environment. TestNova needs a new one with
+// For `make e2e-shared-fleet`, start it with `make real-up EXTRA_IMAGES='2025.1 radosgw glance tempest'`. TEMPEST_TESTS is a
+// regular expression that picks some of Tempest's tests. The takeover needs a new environment, and TestNova one with
 // UNMANAGED=1 EXTRA_IMAGES='glance tempest compute'.
 package real

@@ -20,9 +20,7 @@ import (
 // arrayPassword has the characters that oslo.config reads as syntax.
 const arrayPassword, arrayCluster = `"pa$$ \$host #1 '`, "an-unmarked-secret"
 
-// TestDrivers runs backends of type Driver.
-func TestDrivers(t *testing.T) {
-	f := newFleet(t)
+func (f *fixture) runsBackendsOfTypeDriver(t *testing.T) {
 	a := newArray(t, arrayPassword)
 	f.kubectl(t, "delete", "secret", "array", "ceph-driver", "--ignore-not-found") // an environment that is kept has them already
 	f.target.Create(t, &corev1.Secret{ObjectMeta: named("array"), StringData: map[string]string{

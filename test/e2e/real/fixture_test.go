@@ -56,7 +56,7 @@ type fixture struct {
 func newFleet(t *testing.T, extraImages ...string) *fixture {
 	t.Helper()
 	if os.Getenv("CINDER_E2E_FLEET") == "" {
-		t.Skip("this test needs root on Debian and takes long; `make e2e-real`, `make e2e-real-faults` or `make e2e-tempest` runs it")
+		t.Skip("this test needs root on Debian and takes long; `make help` lists its suite")
 	}
 	dir := os.Getenv("CINDER_E2E_RUNNING")
 	ownLab := dir == ""
@@ -94,10 +94,12 @@ func (f *fixture) deployFile(t *testing.T, file string, changes ...func(*v1alpha
 	t.Helper()
 	began := time.Now()
 	f.logIn(t)
-	if f.lab.AreGone(t.Context(), f.cinder) == nil { // an environment that is kept has it already
+	if !f.has(t, "secret/ceph-volumes") { // the users of an earlier Cinder stay
 		f.createServiceUser(t)
 		f.createCephUser(t, "volumes", "volumes")
 		f.createCephUser(t, "backups", "backups")
+	}
+	if f.lab.AreGone(t.Context(), f.cinder) == nil { // an environment that is kept has it already
 		f.apply(t, file)
 		for _, change := range changes {
 			harness.Change(t, f.lab.Hub, f.cinder, change)

@@ -41,8 +41,7 @@ type objectTarget struct {
 	key, refusal string
 }
 
-func TestObjectStorage(t *testing.T) {
-	f := newFleet(t, "radosgw")
+func (f *fixture) usesObjectStorage(t *testing.T) {
 	f.deploy(t, restartFaster)
 	f.startObjectGateway(t)
 	f.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named("nfs-backups")})

@@ -26,14 +26,18 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// This is the case of `make e2e-one-node`.
-func TestOneNode_KeepsItsData(t *testing.T) {
+// These are the cases of `make e2e-one-node`. They share a Cinder, and each one also runs alone.
+func TestOneNode(t *testing.T) {
 	f, operator := newSmallCinder(t, withModelQuotas)
-	full := f.startBackup(t, smallBackend)
-	f.expectSince(t, time.Now(), namedWithin, healthy...)
-	f.expectService(t, smallBackend, v1alpha1.ServiceUp)
-	f.restoreAndDelete(t, f.restartsAfterABackup(t, operator, full))
-	f.delete(t, full.resource)
+	t.Run("the hub shows the report", func(t *testing.T) {
+		f.expectSince(t, time.Now(), namedWithin, healthy...)
+		f.expectService(t, smallBackend, v1alpha1.ServiceUp)
+	})
+	t.Run("a restart waits for a backup, which can be restored", func(t *testing.T) {
+		full := f.startBackup(t, smallBackend)
+		f.restoreAndDelete(t, f.restartsAfterABackup(t, operator, full))
+		f.delete(t, full.resource)
+	})
 	t.Run("a second Cinder leaves the database alone", f.refusesASecondCinder)
 	f.addSnapshotBackend(t)
 	t.Run("snapshots on NFS, in a second zone", f.keepsDataWithSnapshots)

@@ -26,9 +26,8 @@ import (
 )
 
 // The test follows docs/storage/take-over-a-cinder.md.
-func TestTakeover(t *testing.T) {
+func (f *fixture) takesOverACinder(t *testing.T) {
 	const backend, oldRows = "rbd-a", "SELECT id, host, cluster_name, disabled FROM cinder.services WHERE NOT deleted AND host NOT LIKE 'cinder-%' ORDER BY id"
-	f := newFleet(t, oldestRelease)
 	f.cinder.Spec.NameTemplates = &v1alpha1.NameTemplates{Volume: "%s"}
 	f.logIn(t)
 	f.createServiceUser(t)

@@ -25,9 +25,8 @@ const (
 	minPassed = 200
 )
 
-func TestTempest(t *testing.T) {
+func (f *fixture) servesTempest(t *testing.T) {
 	mayFail := readMayFail(t)
-	f := newFleet(t, "glance", "tempest")
 	f.deploy(t)
 	// The volume types of the tests of groups name no backend, so the scheduler may choose NFS.
 	for _, name := range []string{"nfs-a", "nfs-b"} {
