@@ -14,7 +14,7 @@ import "embed"
 var Files embed.FS
 
 // Audit has the program of "kubectl cinder audit" in the folder plugin, and the modules of the reporter that it
-// imports. The plugin brings them to its Jobs, so they are in no ConfigMap of a Cinder.
+// imports. Each Job has them in its annotations, so they are in no ConfigMap of a Cinder.
 //
 //go:embed plugin/storage_audit/*.py
 //go:embed src/reporter/__init__.py src/reporter/database.py src/reporter/report.py src/reporter/server.py

@@ -388,7 +388,17 @@ type CinderStatus struct {
 	// +optional
 	LastDBBackupTime *metav1.Time `json:"lastDBBackupTime,omitempty"`
 
-	// dbBackups are the backups from before the last three migrations, the newest last.
+	// dbBackupExpectedSince stands for lastDBBackupTime until the first backup.
+	// +optional
+	DBBackupExpectedSince *metav1.Time `json:"dbBackupExpectedSince,omitempty"`
+
+	// dataLocations say where the volumes and backups are. Before a service gets another
+	// location, the operator checks that the data is there.
+	// +optional
+	// +listType=atomic
+	DataLocations []DataLocation `json:"dataLocations,omitempty"`
+
+	// dbBackups are up to three backups from before migrations, the newest last.
 	// +optional
 	// +listType=atomic
 	DBBackups []DBBackupStatus `json:"dbBackups,omitempty"`

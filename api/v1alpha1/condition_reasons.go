@@ -79,6 +79,7 @@ const (
 	ReasonContractFailed        = "ContractFailed"
 	ReasonDBBackupInProgress    = "DBBackupInProgress"
 	ReasonDBBackupFailed        = "DBBackupFailed"
+	ReasonDBRestoreInProgress   = "DBRestoreInProgress"
 	ReasonSchemaCheckInProgress = "SchemaCheckInProgress"
 	ReasonSchemaCheckFailed     = "SchemaCheckFailed"
 	ReasonSchemaEmpty           = "SchemaEmpty"
@@ -272,4 +273,10 @@ const (
 const (
 	ReasonPermitted          = "Permitted"
 	ReasonPermissionsMissing = "PermissionsMissing"
+)
+
+// Reasons of DatabaseReady, BackendsReady and BackupBackendReady, while the services keep their former database or storage.
+const (
+	ReasonDataCheckInProgress = "DataCheckInProgress"
+	ReasonDataCheckFailed     = "DataCheckFailed"
 )

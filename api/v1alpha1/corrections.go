@@ -29,6 +29,10 @@ func Corrections() []Correction {
 			Risk: "The second backup of a volume's snapshots on Ceph fails, and the deletion of a failed backup destroys the first one.",
 		},
 		{
+			Name: "keep-data", Guard: true, Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
+			Risk: "A volume can lose its end, its snapshots on Ceph, or its encryption key.",
+		},
+		{
 			Name: "luks-length", Guard: true, Components: []Component{ComponentVolume, ComponentBackup},
 			Risk: "An encrypted volume on Ceph loses its last 2 MiB in a migration, and in a restore from Ceph.",
 		},
@@ -191,7 +195,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "shared-locks", Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
-			Risk: "A replica that stops gives up the locks of its running work, and an outage of the lock server leaves volumes stuck.",
+			Risk: "A service that stops gives up the locks of its running work, and an outage of the lock server leaves volumes stuck.",
 		},
 		{
 			Name: "shared-sources", Components: []Component{ComponentAPI, ComponentBackup},

@@ -12,6 +12,9 @@ import (
 // LabelDBBackupFor is the label with which the owner of a CronJob lets one Cinder run it. The value is the name of the Cinder.
 const LabelDBBackupFor = "cinder.openstack.c5c3.io/db-backup-for"
 
+// LabelDBRestoreFor marks a Job that restores the database of the Cinder with this name. No service starts while it runs.
+const LabelDBRestoreFor = "cinder.openstack.c5c3.io/db-restore-for"
+
 // DefaultDBBackupMaxAge allows a daily backup to take two hours.
 const DefaultDBBackupMaxAge = 26 * time.Hour
 
@@ -39,7 +42,8 @@ type DBBackupStatus struct {
 	// +optional
 	Job string `json:"job,omitempty"`
 
-	// release is the OpenStack release of the data in the backup.
+	// release is the newest OpenStack release that has migrated the data in the backup,
+	// also in an upgrade that was aborted.
 	// +optional
 	Release string `json:"release,omitempty"`
 

@@ -43,6 +43,10 @@ const (
 	// also for an earlier one. StopStatus.Acceptance returns the value, which counts for one start.
 	AnnotationAcceptDatabase = "cinder.openstack.c5c3.io/accept-database"
 
+	// AnnotationAcceptDataLoss, on a Cinder, lets it change to a database or a storage that lacks its data. The value has the IDs
+	// that the conditions name, separated by commas. With "always", the operator checks no such change.
+	AnnotationAcceptDataLoss = "cinder.openstack.c5c3.io/accept-data-loss"
+
 	// AnnotationIgnoreStaleServices, with the value "true" on a Cinder, lets an upgrade start although Upgradeable is False.
 	AnnotationIgnoreStaleServices = "cinder.openstack.c5c3.io/ignore-stale-services"
 

@@ -25,13 +25,17 @@ data:
     cd /backups
     database=cinder
     login=(--host=mariadb.example.org --user="$DB_USER" --ssl-ca=/ca/ca.crt --ssl-verify-server-cert)
+    # The dump of an emptied or partly restored database must not count as a backup. A restore creates this table last.
+    last_table=$(mariadb "${login[@]}" --skip-column-names --execute="SELECT table_name FROM information_schema.tables WHERE table_schema = '$database' AND table_name = 'workers'")
+    dump() {
+      mariadb-dump "${login[@]}" --single-transaction --no-tablespaces --add-drop-database --databases "$database" | gzip >"$1.part"
+      sync "$1.part"
+      mv "$1.part" "$1.sql.gz"
+    }
   backup: |
     source /scripts/settings
-    # The dump of an emptied or partly restored database must not count as a backup.
-    mariadb "${login[@]}" --execute='SELECT 1 FROM workers LIMIT 1' "$database" >/dev/null
-    mariadb-dump "${login[@]}" --single-transaction --no-tablespaces --add-drop-database --databases "$database" | gzip >"$JOB.part"
-    sync "$JOB.part"
-    mv "$JOB.part" "$JOB.sql.gz"
+    [[ $last_table ]] || { echo "the database $database is empty or incomplete" >&2 && exit 1; }
+    dump "$JOB"
     find . -maxdepth 1 -type f -mtime +30 '(' -name '*.sql.gz' -o -name '*.part' ')' -delete
     ls -lt -- *.sql.gz
   # The Job restore-NAME restores the backup of the Job NAME, and restore-latest the newest one.
@@ -39,11 +43,15 @@ data:
     source /scripts/settings
     ls -lt -- *.sql.gz
     case $JOB in
-      restore-latest) file=$(ls -t -- *.sql.gz | sed -n 1p) ;;
+      restore-latest) file=$(ls -t -- *.sql.gz | grep -v ^replaced- | sed -n 1p) ;;
       restore-*) file=${JOB#restore-}.sql.gz ;;
       *) echo "name this Job restore-latest or restore-NAME" >&2 && exit 1 ;;
     esac
     gzip --test "$file"
+    if [[ $last_table ]]; then
+      echo "dumping the current database; if it is too damaged for that, drop it, and run this Job again"
+      dump "replaced-$(date -u +%Y%m%d-%H%M%S)"
+    fi
     gzip --decompress --stdout "$file" | mariadb "${login[@]}"
     echo "restored $file"
 ---
@@ -96,6 +104,9 @@ spec:
   schedule: "@yearly"
   concurrencyPolicy: Forbid
   jobTemplate:
+    metadata:
+      labels:
+        cinder.openstack.c5c3.io/db-restore-for: cinder # keeps that Cinder stopped while the Job runs
     spec:
       backoffLimit: 0
       ttlSecondsAfterFinished: 3600

@@ -4,6 +4,7 @@
 package cinder_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 // backupCronJob creates the user's CronJob, and names it in the Cinder.
@@ -23,7 +25,10 @@ func (f *fixture) backupCronJob(forCinder string) *batchv1.CronJob {
 		ObjectMeta: metav1.ObjectMeta{Name: "dump", Namespace: f.ns, Labels: map[string]string{v1alpha1.LabelDBBackupFor: forCinder}},
 		Spec: batchv1.CronJobSpec{Schedule: "@daily", JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{
 			Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
-				RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "dump", Image: "registry.example.org/mariadb"}},
+				RestartPolicy: corev1.RestartPolicyNever,
+				// Charts with extra values repeat entries, and Kubernetes accepts that.
+				ImagePullSecrets: []corev1.LocalObjectReference{{Name: "pull"}, {Name: "pull"}},
+				Containers:       []corev1.Container{{Name: "dump", Image: "registry.example.org/mariadb", Env: []corev1.EnvVar{{Name: "TZ"}, {Name: "TZ"}}}},
 			}},
 		}}},
 	}
@@ -55,8 +60,7 @@ func TestDBBackup_HoldsTheUpgradeUntilItHasSucceeded(t *testing.T) {
 		if err := f.children.Update(f.Context(), cron); err != nil {
 			f.Fatal(err)
 		}
-		// The CronJob has no watch, and these tests do not poll.
-		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.DBBackup.MaxAge = "2d" })
+		f.lookAgain()
 		name := f.awaitBackupJob()
 		failed := f.failJob(name, batchv1.JobReasonBackoffLimitExceeded, "the root password", time.Now())
 		if message := f.awaitCondition(typ, metav1.ConditionFalse, v1alpha1.ReasonDBBackupFailed); strings.Contains(message, "root password") {
@@ -112,4 +116,32 @@ func TestDBBackup_RunsForAnImageThatChangesTheSchema(t *testing.T) {
 		f.endJob(syncJob, true)
 		f.awaitReady()
 	}
+}
+
+// lookAgain starts a pass. The CronJob and the Jobs of the site have no watch, and these tests do not poll.
+func (f *fixture) lookAgain() {
+	f.Helper()
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.DBBackup.MaxAge = v1alpha1.Duration(fmt.Sprint(1000+cr.Generation, "m"))
+	})
+	testenv.Until(f, "a pass over the new spec", func() bool {
+		cr := f.get()
+		return cr.Status.ObservedGeneration == cr.Generation
+	})
+}
+
+func TestDBBackup_ANewCronJobHidesNoOverdueBackup(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.install()
+	cron := f.backupCronJob(cinderName)
+	cron.Status.LastSuccessfulTime = new(metav1.NewTime(time.Now().AddDate(0, 0, -9)))
+	if err := f.children.Status().Update(t.Context(), cron); err != nil {
+		t.Fatal(err)
+	}
+	f.lookAgain()
+	f.deleteChild(cron, cron.Name)
+	f.lookAgain()
+	f.backupCronJob(cinderName)
+	f.awaitCondition(v1alpha1.ConditionDBBackupReady, metav1.ConditionFalse, v1alpha1.ReasonDBBackupOverdue)
 }

@@ -314,6 +314,10 @@ func (f *fixture) endJobAt(name string, ok bool, now metav1.Time) *batchv1.Job {
 }
 
 func (f *fixture) writeJobEnd(job *batchv1.Job, ok bool, now metav1.Time) error {
+	return f.children.Status().Update(f.Context(), withEnd(job, ok, now))
+}
+
+func withEnd(job *batchv1.Job, ok bool, now metav1.Time) *batchv1.Job {
 	if job.Status.StartTime == nil {
 		job.Status.StartTime = &now
 	}
@@ -332,7 +336,7 @@ func (f *fixture) writeJobEnd(job *batchv1.Job, ok bool, now metav1.Time) error 
 		}
 	}
 	job.ResourceVersion = "" // the operator may write the spec meanwhile
-	return f.children.Status().Update(f.Context(), job)
+	return job
 }
 
 // install brings the sample Cinder with one backend and one backup target to

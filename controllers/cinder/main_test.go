@@ -100,6 +100,9 @@ func setUp(s *testenv.Suite) error {
 	if err := suite.hub.Create(context.Background(), namespace(clustersNamespace)); err != nil {
 		return err
 	}
+	for _, server := range []*testenv.Server{hub, full, edge} {
+		s.Run(func(ctx context.Context) error { return passDataChecks(ctx, server.Client) })
+	}
 	return startOperator(s, hub.Config)
 }
 

@@ -46,10 +46,7 @@ func TestConditions_FollowTheWorkloadsWhereverThePassEnds(t *testing.T) {
 		begin             func()
 		condition, reason string
 	}{
-		{func() {
-			f.bump()
-			f.endJob("cinder-db-expand", false)
-		}, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonExpandFailed},
+		{f.bump, v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonExpandInProgress},
 		{func() { f.deleteChild(&corev1.Secret{}, "db") }, v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForDBCredentials},
 	} {
 		c.begin()

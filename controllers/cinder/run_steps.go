@@ -31,8 +31,7 @@ func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass, s *steps) (ctrl
 	withdrawErr := backends.WithdrawHostAccess(ctx, p)
 	out := &outcome{}
 	if p.Cinder.Stopped() {
-		r.probes.Forget(client.ObjectKeyFromObject(p.Cinder))
-		r.failed(ctx, p, out, v1alpha1.ConditionSecretsReady, stop.Run(ctx, p, r.reports.Last(p.Cinder)))
+		r.runStop(ctx, p, s, out)
 	} else {
 		r.runPlan(ctx, p, s, out)
 	}
@@ -44,6 +43,20 @@ func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass, s *steps) (ctrl
 		out.res.RequeueAfter = after
 	}
 	return out.res, nil
+}
+
+// runStop counts a stop as ended only when the target cluster has its record, which survives the hub.
+func (r *Reconciler) runStop(ctx context.Context, p *pass.Pass, s *steps, out *outcome) {
+	r.probes.Forget(client.ObjectKeyFromObject(p.Cinder))
+	release, err := database.LoadRelease(ctx, p)
+	if r.failed(ctx, p, out, v1alpha1.ConditionSecretsReady, err) {
+		return
+	}
+	r.failed(ctx, p, out, v1alpha1.ConditionSecretsReady, stop.Run(ctx, p, r.reports.Last(p.Cinder)))
+	r.failed(ctx, p, out, v1alpha1.ConditionSecretsReady, release.Store(ctx, p))
+	if p.Cinder.DecodeErrors.Spec() == nil {
+		r.failed(ctx, p, out, v1alpha1.ConditionDatabaseReady, s.database.KeepAccount(ctx, p))
+	}
 }
 
 // runPlan reads, decides, stores, applies and reports.

@@ -13,6 +13,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/configuration"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/credentials"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/database"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/datacheck"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/exposure"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
@@ -108,7 +109,10 @@ func (s *steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	if err := jobs.CopyExpiring(ctx, p); err != nil {
 		return ctrl.Result{}, err
 	}
-	return s.database.Migrate(ctx, p)
+	if res, err := s.database.Migrate(ctx, p); err != nil || !res.IsZero() {
+		return res, err
+	}
+	return datacheck.RunStorageJobs(ctx, p)
 }
 
 func (s *steps) runAPI(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {

@@ -30,13 +30,15 @@ func (f *fixture) setStopped(stopped bool) {
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Stopped = &stopped })
 }
 
-// stop stops the Cinder without a wait for running work.
+// stoppedAtOnce stops a Cinder without a wait for running work.
+func stoppedAtOnce(cr *v1alpha1.Cinder) {
+	cr.Spec.Stopped, cr.Spec.Maintenance = new(true), cmp.Or(cr.Spec.Maintenance, &v1alpha1.MaintenanceSpec{})
+	cr.Spec.Maintenance.WaitForIdle = "0s"
+}
+
 func (f *fixture) stop() {
 	f.Helper()
-	f.update(func(cr *v1alpha1.Cinder) {
-		cr.Spec.Stopped, cr.Spec.Maintenance = new(true), cmp.Or(cr.Spec.Maintenance, &v1alpha1.MaintenanceSpec{})
-		cr.Spec.Maintenance.WaitForIdle = "0s"
-	})
+	f.update(stoppedAtOnce)
 	f.rollUntilReason(v1alpha1.ReasonStopped)
 }
 
@@ -272,4 +274,16 @@ func TestSchema_AnEmptiedDatabaseIsFilledOnlyOnRequest(t *testing.T) {
 	f.endJob(syncJob, true)
 	// The report of the former image still says Empty.
 	f.awaitReady()
+}
+
+func TestStop_KeepsTheAccountForARestore(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.installManaged()
+	f.stop()
+	for _, kind := range sqlKinds {
+		f.deleteChild(f.objectOf(kind, cinderName), cinderName)
+		f.awaitObject(kind, cinderName)
+	}
+	f.rollUntilReason(v1alpha1.ReasonStopped)
 }

@@ -18,7 +18,7 @@ soak-clusters: lab-assets e2e-operator ## Larger fleets with slow and broken tar
 	@$(SOAK_TEST) $(SKIP_OTHER_SUITES) $(TESTFLAGS) ./clusters/... ./test/e2e/clusters
 soak-updates: lab-assets e2e-operator ## The update from each release, 500 random rollouts, and a second build of the image.
 	@$(SOAK_TEST) $(TESTFLAGS) ./test/e2e/image
-	@$(SOAK_TEST) -run 'RandomDays|UpdatesFromTheRelease' $(TESTFLAGS) ./controllers/rollout ./test/e2e/lifecycle
+	@$(SOAK_TEST) -run 'RandomDays|UpdatesFromTheRelease' $(TESTFLAGS) ./controllers/rollout ./controllers/cinder ./test/e2e/lifecycle
 $(SOAKS): RACE_OPERATOR := 1
 
 # How long each fuzz target runs.

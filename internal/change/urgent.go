@@ -60,11 +60,13 @@ func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
 	return running.Fault || reverts(part, running)
 }
 
-// movesWhileDown reports whether the change moves a stopped Cinder to another database, or repairs or reverts a move
-// that the services wait for. If such a change waited, the services would start on the wrong database.
+// movesWhileDown reports whether the change moves a stopped Cinder to another database or storage, or repairs or reverts a move
+// that the services wait for. If such a change waited, the services would write to the former one.
 func (in *Input) movesWhileDown(applied Specs) bool {
-	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil && !address.SameDatabase(in.Cinder, &applied.Cinder) {
-		return true
+	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil {
+		if !address.SameDatabase(in.Cinder, &applied.Cinder) || leavesStorage(applied, in.Wanted) {
+			return true
+		}
 	}
 	running := in.Record.Running()
 	if running == nil || running.WasAvailable {
@@ -74,6 +76,41 @@ func (in *Input) movesWhileDown(applied Specs) bool {
 	served.Spec = applied.Cinder
 	from, to := upgrade.DatabaseChange(&served)
 	return from != to
+}
+
+// leavesStorage reports whether a backend or the backup target leaves its pool, its Ceph cluster or an export.
+func leavesStorage(from, to Specs) bool {
+	next := locations(to)
+	for name, former := range locations(from) {
+		if location, stays := next[name]; stays && !location.Includes(former) {
+			return true
+		}
+	}
+	return false
+}
+
+// locations has the backup target under the empty name.
+func locations(s Specs) map[string]v1alpha1.DataLocation {
+	all := map[string]v1alpha1.DataLocation{}
+	add := func(name string, pool v1alpha1.RBDPoolSpec, exports ...v1alpha1.NFSExportSpec) {
+		location := v1alpha1.DataLocation{Storage: pool.Pool}
+		for _, monitor := range pool.Monitors {
+			location.Monitors = append(location.Monitors, string(monitor))
+		}
+		for _, export := range exports {
+			location.Addresses = append(location.Addresses, export.Export())
+		}
+		all[name] = location
+	}
+	for name, spec := range s.Backends {
+		add(name, valueOf(spec.RBD).RBDPoolSpec, spec.Exports()...)
+	}
+	for _, spec := range s.BackupBackends {
+		if len(s.BackupBackends) == 1 {
+			add("", valueOf(spec.RBD).RBDPoolSpec, valueOf(spec.NFS).NFSExportSpec)
+		}
+	}
+	return all
 }
 
 // aborts reports whether the change takes an upgrade back. A user who does that in two steps leaves specs in the

@@ -78,6 +78,8 @@ type Facts struct {
 	Backends []Backend
 	// Backup is the backup target that has a rendered Secret, or nil.
 	Backup *Backend
+	// HeldStorage are rendered configurations that only the Job of a data check may use so far.
+	HeldStorage []Backend
 
 	// PullPolicy overrides the pull policy of images. The default is Always for a tag and
 	// IfNotPresent for a digest.
@@ -103,6 +105,8 @@ type Backend struct {
 	Name string
 	// SecretName is the name of the immutable Secret with the configuration.
 	SecretName string
+	// Location is where that configuration keeps the data. It is set only if this pass has rendered it.
+	Location v1alpha1.DataLocation
 	// Destinations are the backends to which volumes can move. The DataPath of each is what this
 	// backend needs of it.
 	Destinations []Backend

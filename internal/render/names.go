@@ -117,6 +117,11 @@ func DBContractName(cinder string) string { return FitName(MaxName, cinder, "db-
 // DBCheckName returns the name of the Job that reads the schema after a stop.
 func DBCheckName(cinder string) string { return FitName(MaxName, cinder, "db-check") }
 
+// DataCheckName returns the name of a Job that looks for data at a new location.
+func DataCheckName(cinder, subject string) string {
+	return FitName(MaxName, cinder, "data-check", subject)
+}
+
 // DBBackupName returns the name of a Job that backs up the database before a migration. It leaves room for a prefix, so
 // that the Job which restores the backup can be named after it.
 func DBBackupName(cinder string, at time.Time) string {

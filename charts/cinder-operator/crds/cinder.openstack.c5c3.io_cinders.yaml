@@ -6382,9 +6382,46 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              dataLocations:
+                description: |-
+                  dataLocations say where the volumes and backups are. Before a service gets another
+                  location, the operator checks that the data is there.
+                items:
+                  description: DataLocation is where a volume service or the backup
+                    service has kept its data last.
+                  properties:
+                    addresses:
+                      description: addresses are the exports, or the endpoint.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    backend:
+                      description: backend is the CinderBackend. It is empty for the
+                        backups.
+                      type: string
+                    monitors:
+                      description: monitors are those of the Ceph cluster.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    storage:
+                      description: storage is the kind of storage, with the name of
+                        a pool or a project.
+                      type: string
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              dbBackupExpectedSince:
+                description: dbBackupExpectedSince stands for lastDBBackupTime until
+                  the first backup.
+                format: date-time
+                pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                type: string
               dbBackups:
-                description: dbBackups are the backups from before the last three
-                  migrations, the newest last.
+                description: dbBackups are up to three backups from before migrations,
+                  the newest last.
                 items:
                   description: |-
                     DBBackupStatus is a backup of the database that the operator runs before a
@@ -6401,8 +6438,9 @@ spec:
                       description: job is the name of the Job.
                       type: string
                     release:
-                      description: release is the OpenStack release of the data in
-                        the backup.
+                      description: |-
+                        release is the newest OpenStack release that has migrated the data in the backup,
+                        also in an upgrade that was aborted.
                       type: string
                     targetImage:
                       description: |-

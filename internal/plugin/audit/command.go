@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/output"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 // cindersAtOnce limits the load on a storage or a Nova that several Cinders share.
@@ -38,7 +39,8 @@ also works while a Cinder is stopped. Temporary Jobs on the cluster of the Cinde
   - volumes, snapshots and backups whose data is missing or has another size
   - data that has no row, or only a deleted one
   - quotas that differ from the real usage
-  - attachments that contradict their volume, or whose server Nova does not know
+  - attachments that contradict their volume, or that only Cinder or only Nova has
+  - in a stopped Cinder: unfinished work, and failed volumes that have data
 
 The exit code is:
 
@@ -74,7 +76,7 @@ The exit code is:
 	selection.AddFlags(cmd.Flags())
 	format.AddFlag(cmd.Flags(), output.JSON)
 	cmd.Flags().DurationVar(&a.timeout, "timeout", 10*time.Minute, "How long each Job may run")
-	cmd.Flags().StringVar(&memory, "memory", "512Mi", "Memory limit of each Job")
+	cmd.Flags().StringVar(&memory, "memory", workload.AuditMemory, "Memory limit of each Job")
 	env.AddTargetFlag(cmd.Flags())
 	return cmd
 }

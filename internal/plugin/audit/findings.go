@@ -35,6 +35,8 @@ type fact struct {
 	Expected, Actual int64
 	// Stale is a usage that a deleted volume type has left in the project of a quota.
 	Stale string
+	// Attached and Encrypted describe the volume.
+	Attached, Encrypted bool
 }
 
 // clean makes the text safe to print. It reports whether the values may be used in a command: a hidden
@@ -69,11 +71,18 @@ func newResult(s *inspect.Subject, parts []*part, unchecked []string) Result {
 		notStarted: len(parts) == 0,
 	}
 	elsewhere, otherData, searched := map[string]place{}, map[string]bool{}, 0
+	hasUnknownVolumes, hasServer := false, map[string]bool{}
 	for _, p := range parts {
 		if p.backend != nil && p.report.Error == "" {
 			searched++
 		}
 		for _, f := range p.report.Findings {
+			if f.Problem == Unknown && f.Kind == Volume {
+				hasUnknownVolumes = true
+			}
+			if f.Problem == ForgottenServer {
+				hasServer[f.ID] = true
+			}
 			if f.Detail == otherName {
 				otherData[f.ID] = true
 			}
@@ -94,9 +103,13 @@ func newResult(s *inspect.Subject, parts []*part, unchecked []string) Result {
 		}
 		add(r.Compared, p.report.Compared)
 		add(r.Skipped, p.report.Skipped)
-		commands := repairs{cinder: s.Cinder, part: p, unsearched: searched < len(s.Backends), otherData: otherData}
+		commands := repairs{
+			cinder: s.Cinder, part: p, unsearched: searched < len(s.Backends), otherData: otherData,
+			hasUnknownVolumes: hasUnknownVolumes, suspect: suspectLocations(&p.report),
+		}
 		hasCleanLogin := !slices.ContainsFunc(p.report.RBDLogin, func(word string) bool { return tempjob.Line(hide, word) != word })
 		for _, f := range p.report.Findings {
+			f.Attached = f.Attached || hasServer[f.ID]
 			usable := f.clean(hide) && hasCleanLogin
 			finding := Finding{Problem: f.Problem, Kind: f.Kind, ID: f.ID, Name: f.Name, Backend: p.Backend}
 			// A migration after the backup of the database has moved such a volume. It must not be deleted.
@@ -122,6 +135,21 @@ func newResult(s *inspect.Subject, parts []*part, unchecked []string) Result {
 		r.Unchecked = append(r.Unchecked, tempjob.Line(hide, text))
 	}
 	return r
+}
+
+// suspectLocations returns the pools and exports that lack all their data, or at least three objects and a tenth of it.
+func suspectLocations(r *report) map[string]bool {
+	lacking := map[string]int{}
+	for _, f := range r.Findings {
+		if f.Kind != Snapshot && (f.Problem == Missing || f.Problem == Incomplete) {
+			lacking[f.Location]++
+		}
+	}
+	suspect := map[string]bool{}
+	for location, expected := range r.Expected {
+		suspect[location] = lacking[location] >= min(expected, max(3, expected/10))
+	}
+	return suspect
 }
 
 func add(sums, counts map[Kind]int) {

@@ -38,6 +38,10 @@ func TestResult_HasAMessageAndARepairForEachFact(t *testing.T) {
 			{Problem: WrongUsage, Kind: Quota, ID: "p1", Name: "gigabytes", Expected: 3, Actual: 5},
 			{Problem: WrongUsage, Kind: Quota, ID: "p2", Name: "volumes", Detail: "reserved", Actual: 1, Stale: "volumes_former"},
 			{Problem: Contradiction, Kind: Volume, ID: "v1", Detail: "no-attachment"},
+			{Problem: Contradiction, Kind: Volume, ID: "v7", Detail: "no-server"},
+			{Problem: Contradiction, Kind: Attachment, ID: "a5", Volume: "v8", Name: "s2", Detail: "detached"},
+			{Problem: ForgottenServer, Kind: Volume, ID: "v9", Name: "s3"},
+			{Problem: Unfinished, Kind: Backup, ID: "b4", Detail: "creating"},
 			{Problem: Contradiction, Kind: Volume, ID: "v2", Detail: "several-servers"},
 			{Problem: Contradiction, Kind: Attachment, ID: "a1", Volume: "v3", Detail: "attached"},
 			{Problem: Contradiction, Kind: Attachment, ID: "a2", Volume: "v4", Detail: "reserved"},
@@ -51,7 +55,7 @@ func TestResult_HasAMessageAndARepairForEachFact(t *testing.T) {
 				{Problem: Missing, Kind: Volume, ID: "c1", Name: "volume-c1", Location: pool},
 				{Problem: Unknown, Kind: Volume, ID: "c2", Name: "volume-c2", Location: pool, Actual: gib},
 				{Problem: Leaked, Kind: Volume, ID: "c3", Name: "volume-c3", Location: pool, Paths: []string{"volumes/volume-c3"}},
-				{Problem: WrongSize, Kind: Volume, ID: "c4", Location: pool, Paths: []string{"volumes/volume-c4"}, Expected: 1, Actual: 2*gib + 2<<20},
+				{Problem: WrongSize, Kind: Volume, ID: "c4", Location: pool, Paths: []string{"volumes/volume-c4"}, Expected: 1, Actual: 2*gib + 2<<20, Encrypted: true},
 				{Problem: WrongSize, Kind: Volume, ID: "c5", Location: pool, Paths: []string{"volumes/volume-c5"}, Expected: 2, Actual: gib},
 				{Problem: Missing, Kind: Volume, ID: "c6", Name: "volume-c6", Location: pool},
 				{Problem: Missing, Kind: Snapshot, ID: "s1", Name: "snapshot-s1", Location: pool},
@@ -88,6 +92,28 @@ func TestResult_DeletesNoVolumeThatMayBeElsewhere(t *testing.T) {
 				t.Errorf("with the report %+v, got %+v", other, f)
 			}
 		}
+	}
+}
+
+func TestResult_HasNoCommandThatCouldLoseData(t *testing.T) {
+	missing := fact{Problem: Missing, Kind: Volume, ID: "a", Location: "export"}
+	leaked := fact{Problem: Leaked, Kind: Volume, ID: "b", Location: "export", Paths: []string{"/mnt/b"}}
+	for name, r := range map[string]report{
+		"an empty export":               {Expected: map[string]int{"export": 1}, Findings: []fact{missing}},
+		"a tenth is missing":            {Expected: map[string]int{"export": 30}, Findings: []fact{missing, missing, missing, leaked}},
+		"an attached volume":            {Findings: []fact{{Problem: Missing, Kind: Volume, ID: "a", Attached: true}}},
+		"a key that moved data needs":   {Findings: []fact{{Problem: Missing, Kind: Volume, ID: "a", Encrypted: true}, {Problem: Unknown, Kind: Volume, ID: "b"}}},
+		"a file that a server has open": {Findings: []fact{{Problem: WrongSize, Kind: Volume, ID: "a", Paths: leaked.Paths, Expected: 1, Attached: true}}},
+	} {
+		for _, f := range resultOf(t, map[string]report{"backend nfs": r}).Findings {
+			if f.Next != "" {
+				t.Errorf("%s: got %+v", name, f)
+			}
+		}
+	}
+	few := report{Expected: map[string]int{"export": 30}, Findings: []fact{missing, missing}}
+	if f := resultOf(t, map[string]report{"backend nfs": few}).Findings[0]; f.Next == "" {
+		t.Errorf("two missing volumes have no repair: %+v", f)
 	}
 }
 

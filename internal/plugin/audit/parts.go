@@ -9,33 +9,18 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
-
-// The values of request.Part.
-const (
-	partVolumes  = "volumes"
-	partBackups  = "backups"
-	partDatabase = "database"
-)
-
-// request is the task of a Job. Request in main.py explains the fields.
-type request struct {
-	Part             string            `json:"part"`
-	Backend          string            `json:"backend"`
-	Backends         map[string]string `json:"backends"`
-	HasBackupService bool              `json:"has_backup_service"`
-	MessageFile      string            `json:"message_file"`
-	Port             int32             `json:"port"`
-	TokenSHA256      string            `json:"token_sha256"`
-}
 
 // part is what one Job checks.
 type part struct {
-	request
+	workload.AuditRequest
 
 	// title is the part in a message.
 	title string
@@ -62,9 +47,12 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 		return nil
 	}
 	backups := deployment(render.BackupName(c.Name))
-	shared := request{Backends: backendsByService(s.Backends), HasBackupService: backups != nil}
+	shared := workload.AuditRequest{
+		Backends: workload.BackendsByService(s.Backends), HasBackupService: backups != nil,
+		Stopped: c.Status.Stop != nil && c.Status.Stop.StoppedAt != nil,
+	}
 	add := func(name, title, service string, backend *v1alpha1.CinderBackend) {
-		p := &part{request: shared, title: title, service: deployment(service), backend: backend}
+		p := &part{AuditRequest: shared, title: title, service: deployment(service), backend: backend}
 		if p.Part = name; backend != nil {
 			p.Backend = backend.Name
 		}
@@ -74,11 +62,11 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 		}
 		parts = append(parts, p)
 	}
-	add(partDatabase, "quotas and attachments", render.SchedulerName(c.Name), nil)
+	add(workload.AuditDatabase, "quotas and attachments", render.SchedulerName(c.Name), nil)
 	for i := range s.Backends {
 		b := &s.Backends[i]
 		if title := "backend " + b.Name; b.Spec.Type == v1alpha1.CinderBackendTypeRBD || b.Spec.Type == v1alpha1.CinderBackendTypeNFS {
-			add(partVolumes, title, render.VolumeName(c.Name, b.Name), b)
+			add(workload.AuditVolumes, title, render.VolumeName(c.Name, b.Name), b)
 		} else {
 			unchecked = append(unchecked, fmt.Sprintf("%s: the audit reads only the types RBD and NFS, and not %s", title, b.Spec.Type))
 		}
@@ -88,7 +76,7 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 		if all := s.BackupBackends; len(all) == 1 && all[0].Spec.Type != v1alpha1.CinderBackupBackendTypeRBD && all[0].Spec.Type != v1alpha1.CinderBackupBackendTypeNFS {
 			unchecked = append(unchecked, fmt.Sprintf("backups: the audit reads only the types RBD and NFS, and not %s", all[0].Spec.Type))
 		} else {
-			add(partBackups, "backups", backups.Name, nil)
+			add(workload.AuditBackups, "backups", backups.Name, nil)
 		}
 	}
 	if len(s.Backends) == 0 && len(s.Unseen) > 0 {
@@ -97,15 +85,15 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 	return parts, unchecked
 }
 
-// backendsByService returns the names of the backends by the host of their first replica, and by their cluster.
-func backendsByService(backends []v1alpha1.CinderBackend) map[string]string {
-	byService := map[string]string{}
-	for i := range backends {
-		b := &backends[i]
-		byService[b.ServiceHost()] = b.Name
-		if names := b.EffectiveNames(); names.Cluster != "" {
-			byService[names.Cluster+"@"+names.Section] = b.Name
-		}
+// newPod returns the pod that checks a part.
+func newPod(c *v1alpha1.Cinder, p *part, tokenSHA256 string, memory resource.Quantity) (*corev1.PodTemplateSpec, error) {
+	task := p.AuditRequest
+	task.TokenSHA256 = tokenSHA256
+	template, err := workload.AuditPod(c, p.service, task, memory)
+	if err != nil {
+		return nil, err
 	}
-	return byService
+	// The operator must not count the pod as one of its own.
+	delete(template.Labels, render.LabelManagedBy)
+	return template, nil
 }

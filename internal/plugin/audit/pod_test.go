@@ -121,7 +121,7 @@ func TestNewPod_OnlyReadsItsOwnStorage(t *testing.T) {
 }
 
 func TestProgram_HasTheModulesOfTheReporterThatItImports(t *testing.T) {
-	files, err := program()
+	files, err := workload.AuditProgram()
 	if err != nil || files["storage_audit/__main__.py"] == "" {
 		t.Fatalf("the program has no start: %v", err)
 	}

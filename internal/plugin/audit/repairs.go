@@ -34,10 +34,18 @@ type repairs struct {
 	unsearched bool
 	// otherData has the volumes for which some backend has data under their ID, while their rows name other data.
 	otherData map[string]bool
+	// hasUnknownVolumes is true if some backend has data without a row. It may be that of a missing volume.
+	hasUnknownVolumes bool
+	// suspect has the locations that lack so much that the fault is probably theirs.
+	suspect map[string]bool
 }
 
 func (r repairs) of(f fact) (message, next string) {
 	object := f.Kind.noun() + " " + f.ID
+	if r.suspect[f.Location] && slices.Contains([]Problem{Missing, Incomplete, Leaked}, f.Problem) {
+		return fmt.Sprintf("%s does not match %s, which lacks much of its data; delete nothing, and check that this is the right storage, "+
+			"that its server has mounted its disk, and that the database is the right one", object, f.Location), ""
+	}
 	switch f.Problem {
 	case Missing:
 		return r.missing(f)
@@ -60,6 +68,11 @@ func (r repairs) of(f fact) (message, next string) {
 	case UnknownServer:
 		return fmt.Sprintf("%s of volume %s names server %s, which Nova does not know; unless another service uses the volume, delete the attachment", object, f.Volume, f.Name),
 			attachment("delete", f.ID)
+	case ForgottenServer:
+		return fmt.Sprintf("server %s has %s, but Cinder lacks that attachment, so users can delete the volume or attach it again; reserve it for the server, "+
+			"after the deletion of its former attachment, and after an extension that another finding asks for. Later, stop the server and run \"nova-manage volume_attachment refresh\"", f.Name, object), attachment("create", f.ID, f.Name)
+	case Unfinished:
+		return unfinished(f), ""
 	default:
 		return object, ""
 	}
@@ -77,10 +90,20 @@ func (r repairs) missing(f fact) (message, next string) {
 		return message + "do not delete it, because another finding has data with its ID", ""
 	case r.unsearched:
 		return message + "do not delete it before you have searched the backends that were not checked", ""
-	case f.Detail == "attached":
-		message += "detach it from its server, and "
+	case f.Encrypted && r.hasUnknownVolumes:
+		return message + "do not delete it: that deletes its key, and an Unknown volume may be its data after a move", ""
+	case f.Attached:
+		return message + "do not delete it while it is attached: its server may use data that has moved", ""
 	}
 	return message + "delete it, unless it has moved since the backup of the database and is an Unknown volume now", next
+}
+
+func unfinished(f fact) string {
+	message := fmt.Sprintf("%s %s is in the state %s", f.Kind.noun(), f.ID, f.Detail)
+	if f.Location != "" {
+		message += fmt.Sprintf(", and has %s in %s", size(f.Actual), f.Location)
+	}
+	return message + "; its work may have succeeded after the backup of the database, so ask its owner before anybody deletes or resets it"
 }
 
 func (r repairs) wrongSize(f fact) (message, next string) {
@@ -89,14 +112,29 @@ func (r repairs) wrongSize(f fact) (message, next string) {
 	switch {
 	case f.Kind != Volume || len(f.Paths) == 0:
 		return message + "; make a volume from it, and check the data", ""
+	case f.Attached && !r.onCeph():
+		return message + "; NFS cannot extend an attached volume, so detach it, and run the audit again", ""
 	case f.Actual > f.Expected*gib:
-		return message + "; extend the volume to the size of its data", openstack(f, "set", "--size", strconv.FormatInt((f.Actual+gib-1)/gib, 10), f.ID)
+		// Version 3.42 also extends an attached volume.
+		return message + "; extend the volume to the size of its data",
+			shell("openstack", "--os-volume-api-version", "3.42", "volume", "set", "--size", strconv.FormatInt(wholeGiB(f), 10), f.ID)
+	case f.Encrypted:
+		return message + "; its end may be lost, so extend the volume by 1 GiB and check the data", ""
 	case r.onCeph():
 		next = r.rbd("resize", "--size", wanted, f.Paths[0])
 	default:
 		next = r.inPod("qemu-img", "resize", "-f", f.Detail, f.Paths[0], wanted)
 	}
 	return message + "; its end may be lost, so extend the data and check it", next
+}
+
+// wholeGiB rounds the size of the data up, without the header of an encrypted volume.
+func wholeGiB(f fact) int64 {
+	const header = 16 << 20
+	if f.Encrypted {
+		f.Actual -= header
+	}
+	return (f.Actual + gib - 1) / gib
 }
 
 func (r repairs) unknown(f fact) (message, next string) {
@@ -143,14 +181,17 @@ func (r repairs) leaked(f fact) (message, next string) {
 	case f.Kind == Backup:
 		next = r.inPod("find", path.Dir(at), "-maxdepth", "1", "-name", path.Base(at)+"[-_]*", "-delete")
 	default:
-		next = r.inPod(append([]string{"rm"}, f.Paths...)...)
+		trash := path.Dir(at) + "/.trash"
+		move := shell(slices.Concat([]string{"mv", "-n"}, f.Paths, []string{trash})...)
+		return message + "move it to the folder .trash, and delete it there later", r.inPod("sh", "-c", shell("mkdir", "-p", trash)+" && "+move)
 	}
 	return message + "remove it", next
 }
 
 func (r repairs) misplaced(f fact, at place) (message, next string) {
 	message = fmt.Sprintf("volume %s is not in %s, but in %s of backend %s; do not delete it", f.ID, f.Location, at.location, at.part.Backend)
-	if at.part.backend.Spec.Type != v1alpha1.CinderBackendTypeRBD {
+	// Cinder unmanages no volume that is attached or encrypted.
+	if at.part.backend.Spec.Type != v1alpha1.CinderBackendTypeRBD || f.Attached || f.Encrypted {
 		return message + ": correct host and provider_location in its row", ""
 	}
 	return message + ": unmanage it, and take it back in there", openstack(f, "delete", "--remote", f.ID) + " && " + r.manage(at.part.backend, f.Name)
@@ -173,7 +214,11 @@ func (r repairs) wrongUsage(f fact) (message, next string) {
 func contradiction(f fact) (message, next string) {
 	switch f.Detail {
 	case "no-attachment":
-		return fmt.Sprintf("volume %s counts as attached, but has no attachment; unless a server uses it, reset its state", f.ID),
+		return fmt.Sprintf("volume %s counts as attached, but has no attachment; do not reset its state while a server may use it", f.ID), ""
+	case "detached":
+		return fmt.Sprintf("attachment %s names server %s, which does not have volume %s; delete the attachment", f.ID, f.Name, f.Volume), attachment("delete", f.ID)
+	case "no-server":
+		return fmt.Sprintf("volume %s counts as attached, but has no attachment, and no server of Nova has it; reset its state", f.ID),
 			shell("openstack", "volume", "set", "--state", "available", "--detached", f.ID)
 	case "several-servers":
 		return fmt.Sprintf("volume %s is attached to several servers without multiattach; detach it from all but one", f.ID),

@@ -92,6 +92,10 @@ const (
 	Contradiction Problem = "Contradiction"
 	// UnknownServer means that Nova does not know the server of an attachment.
 	UnknownServer Problem = "UnknownServer"
+	// ForgottenServer means that a server of Nova has a volume, but the database lacks its attachment.
+	ForgottenServer Problem = "ForgottenServer"
+	// Unfinished means that a row is in the middle of work, or that a failed volume has data. Only a stopped Cinder has this problem.
+	Unfinished Problem = "Unfinished"
 )
 
 func exitCode(results []Result) int {

@@ -47,6 +47,8 @@ type report struct {
 	}
 	// Elsewhere has, by location, the volumes whose data is there although their rows name another one.
 	Elsewhere map[string][]string
+	// Expected has, by location, the number of volumes or backups that should be there.
+	Expected map[string]int
 	// RBDLogin has the arguments for the program rbd. It is empty unless the storage is Ceph.
 	RBDLogin []string
 }

@@ -50,7 +50,7 @@ func (s Storage) Render(values storage.Values) (render.Backend, map[string][]byt
 	for key, text := range files {
 		data[key] = []byte(text)
 	}
-	return render.Backend{Name: s.name, Plan: s.Driver.Plan(values)}, data, nil
+	return render.Backend{Name: s.name, Plan: s.Driver.Plan(values), Location: conf.Location(data)}, data, nil
 }
 
 // WithOverrides returns a backend with the settings in which its volume service differs from the Cinder's.

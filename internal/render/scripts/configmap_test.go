@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -49,14 +48,18 @@ func TestConfigMap_HasRoomForTheLastTwoReleases(t *testing.T) {
 	notKept := regexp.MustCompile(`/(reporter|cinder_setup|cinder_jobs|testdata)/|\.go$`)
 	for _, line := range lines[len(lines)-2:] {
 		name, commit, _ := strings.Cut(line, " ")
-		list, err := exec.CommandContext(t.Context(), "git", "ls-tree", "-r", "--long", "--full-tree", commit, "pods/src", "internal/render/scripts").Output()
+		list, err := exec.CommandContext(t.Context(), "git", "ls-tree", "-r", "--name-only", "--full-tree", commit, "pods/src", "internal/render/scripts").Output()
 		if err != nil {
 			t.Skipf("this clone lacks the release %s: %v", name, err)
 		}
-		for entry := range strings.Lines(string(list)) {
-			fields := strings.Fields(entry)
-			if size, _ := strconv.Atoi(fields[3]); !notKept.MatchString(fields[4]) {
-				old[scripts.Key(fields[4], name)] = strings.Repeat("#", size)
+		for _, path := range slices.DeleteFunc(strings.Fields(string(list)), notKept.MatchString) {
+			content, err := exec.CommandContext(t.Context(), "git", "show", commit+":"+path).Output()
+			if err != nil {
+				t.Fatal(err)
+			}
+			// An unchanged file has the same key, and needs no room.
+			if key := scripts.Key(strings.TrimPrefix(path, "pods/src/"), string(content)); data[key] == "" {
+				old[key] = string(content)
 			}
 		}
 	}

@@ -81,7 +81,7 @@ var runBy = []struct {
 	{"corrections/keystone_url.py corrections/access_rules.py corrections/memcached_ipv6.py", func(p Pod) bool { return p.Keystone }},
 	{"cinder_audit/*", func(p Pod) bool { return p.AuditLog }},
 	{"corrections/notification_queue.py", func(p Pod) bool { return p.Notifications }},
-	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination }},
+	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination || p.Component != api }},
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
 	{"corrections/_request_queue.py", in(api)},

@@ -63,6 +63,7 @@ func DBBackup(c *v1alpha1.Cinder, name string, cron *batchv1.CronJob) *batchv1.J
 		Spec:       template.Spec,
 	}
 	run.Annotations = labels.Merge(template.Annotations, own)
+	removeDuplicates(&run.Spec.Template.Spec)
 	// The status names the Job, and its log says where the backup is.
 	run.Spec.TTLSecondsAfterFinished = nil
 	run.Annotations[render.AnnotationJobHash] = jobHash(run)

@@ -101,7 +101,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/_scratch.py":           volume,
 		"corrections/_request_queue.py":     api,
 		"corrections/_lost_work.py":         scheduler,
-		"corrections/shared_locks.py":       "api-company backup-company",
+		"corrections/shared_locks.py":       "api-company " + volume + backup,
 		scripts.Purge:                       "db-purge",
 		scripts.RemoveReplicas:              "replica-cleanup",
 		scripts.UsageAudit:                  "audit",

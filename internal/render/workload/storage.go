@@ -163,7 +163,7 @@ func KeptBackend(b render.Backend, template corev1.PodTemplateSpec, data map[str
 		if i := slices.IndexFunc(planned, sameKey); i >= 0 {
 			file.Identity = planned[i].Identity
 		}
-		if file.Key != render.KeyBackendConf && file.Key != render.KeyVolumeConf {
+		if !slices.Contains([]string{render.KeyBackendConf, render.KeyVolumeConf, render.KeyBackupConf}, file.Key) {
 			b.Pod.Files = append(b.Pod.Files, file)
 		}
 		if slices.ContainsFunc(dataPath, sameKey) {
@@ -182,5 +182,13 @@ func KeptBackend(b render.Backend, template corev1.PodTemplateSpec, data map[str
 		}
 	}
 	b.DataPath.Exports = b.Pod.Exports
+	return b
+}
+
+// KeptBackup is KeptBackend for a backup target. Its pod also mounts the exports of the backends.
+func KeptBackup(b render.Backend, template corev1.PodTemplateSpec, data map[string][]byte) render.Backend {
+	b = KeptBackend(b, template, data)
+	b.DataPath.Exports = nil
+	b.Pod.Exports = slices.DeleteFunc(b.Pod.Exports, func(e storage.Export) bool { return !strings.HasPrefix(e.Volume, ownExports[AuditBackups]) })
 	return b
 }

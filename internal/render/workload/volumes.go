@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -94,6 +95,14 @@ func (m *mounts) addDatabaseTLS(c *v1alpha1.Cinder) {
 		return
 	}
 	m.addTLS(volumeDatabaseTLS, render.DatabaseTLSDir, tls.CABundleSecretRef, ptr.Deref(tls.ClientCertSecretRef, v1alpha1.SecretRefSpec{}).Name)
+}
+
+// MountsDatabaseTLS reports whether a pod has exactly the files of spec.database.tls.
+func MountsDatabaseTLS(c *v1alpha1.Cinder, template corev1.PodTemplateSpec) bool {
+	wanted := &mounts{}
+	wanted.addDatabaseTLS(c)
+	mounted := slices.DeleteFunc(slices.Clone(template.Spec.Volumes), func(v corev1.Volume) bool { return v.Name != volumeDatabaseTLS })
+	return equality.Semantic.DeepEqual(mounted, wanted.volumes)
 }
 
 func (m *mounts) addLockServerTLS(spec *v1alpha1.CoordinationSpec) {

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""The program of `kubectl cinder audit`. It only reads.
+"""The program of `kubectl cinder audit`, and of the operator's data check. It only reads.
 
 One process checks one part of a Cinder: a volume backend, the backup target, or the database alone.
 It reports facts. The plugin words them, and adds the commands.
@@ -15,6 +15,7 @@ It reports facts. The plugin words them, and adds the commands.
     quotas       compares the usage of quotas with the rows that they count
     attachments  compares attachments with their volumes and servers
     nova         asks for servers
+    moves        tells the operator whether a new storage or database has the data
 
 It does not import Cinder, which would take seconds and most of the memory.
 """

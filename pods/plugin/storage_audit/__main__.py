@@ -15,6 +15,6 @@ import warnings
 signal.signal(signal.SIGTERM, lambda *_: os._exit(1))
 warnings.simplefilter("ignore")
 
-importlib.import_module("storage_audit.main").main(sys.argv[1:])
+code = importlib.import_module("storage_audit.main").main(sys.argv[1:])
 # An orderly exit would wait for a call to the storage that hangs.
-os._exit(0)
+os._exit(code)

@@ -10,16 +10,17 @@ from datetime import datetime, timedelta, timezone
 
 from . import rows
 from .findings import AuditError, Finding, Only, Outcome, wanted
+from .nova import NoKeystone, Servers
 from .rows import Attachment, Query, Volume
 
-# Returns those of the servers that do not exist, or raises AuditError.
-UnknownServers = Callable[[Collection[str]], set[str]]
+# Nova.volumes
+AskNova = Callable[[Collection[str]], Servers]
 
 # Nova reserves the volumes of a new server before it stores the server.
 NEW_SERVER = timedelta(minutes=5)
 
 
-def check(query: Query, unknown_servers: UnknownServers, only: Only) -> Outcome:
+def check(query: Query, ask_nova: AskNova, only: Only) -> Outcome:
     outcome = Outcome()
     volumes = {volume.id: volume for volume in rows.volumes(query)}
     by_volume: dict[str, list[Attachment]] = defaultdict(list)
@@ -41,18 +42,50 @@ def check(query: Query, unknown_servers: UnknownServers, only: Only) -> Outcome:
             of_servers += [a for a in attachments if a.server and not is_new(a)]
         outcome.compared["Attachment"] += len(attachments)
 
-    if of_servers:
-        try:
-            unknown = unknown_servers({a.server for a in of_servers if a.server})
-        except AuditError as error:
-            outcome.unchecked["Server", str(error)] = len(of_servers)
-        else:
-            outcome.findings += (
-                about(a, "")._replace(problem="UnknownServer")
-                for a in of_servers
-                if a.server in unknown
-            )
+    if not volumes:
+        return outcome
+    try:
+        servers = ask_nova({a.server for a in of_servers if a.server})
+    except AuditError as error:
+        if of_servers or not isinstance(error, NoKeystone):
+            why = f"their attachments were not compared with Nova: {error}"
+            outcome.unchecked["Volume", why] = len(volumes)
+        return outcome
+
+    outcome.findings += unused(of_servers, servers)
+    asked = {uuid: volume for uuid, volume in volumes.items() if wanted(only, uuid)}
+    outcome.findings += forgotten(asked, by_volume, servers)
+    in_use = {uuid for its_volumes in servers.values() for uuid in its_volumes or ()}
+    for index, finding in enumerate(outcome.findings):
+        if finding.detail == "no-attachment" and finding.id not in in_use:
+            outcome.findings[index] = finding._replace(detail="no-server")
     return outcome
+
+
+def unused(attachments: list[Attachment], servers: Servers) -> Iterator[Finding]:
+    """Yield the attachments that Nova does not have."""
+    for attachment in attachments:
+        its_volumes = servers.get(attachment.server or "")
+        if attachment.server not in servers:
+            yield about(attachment, "")._replace(problem="UnknownServer")
+        elif its_volumes is None or attachment.status != "attached":
+            continue
+        elif attachment.volume_id not in its_volumes:
+            yield about(attachment, "detached")
+
+
+def forgotten(
+    volumes: dict[str, Volume], by_volume: dict[str, list[Attachment]], servers: Servers
+) -> Iterator[Finding]:
+    """Yield the attachments that only Nova has. Its other volumes may belong to another Cinder."""
+    for server, its_volumes in servers.items():
+        for uuid in its_volumes or ():
+            known = any(a.server == server for a in by_volume.get(uuid, ()))
+            if uuid in volumes and not known:
+                version = hash(volumes[uuid])
+                yield Finding(
+                    "ForgottenServer", "Volume", uuid, server, version=version
+                )
 
 
 def is_new(attachment: Attachment) -> bool:

@@ -79,6 +79,10 @@ def images_of(backup: Backup) -> list[str]:
     return [f"volume-{backup.volume_id}.backup.{end}" for end in (backup.id, "base")]
 
 
+def other_pool(name: str | None) -> str:
+    return f"they are in Ceph pool {name}"
+
+
 def check_ceph(query: Query, pool: Pool, only: Only) -> Outcome:
     outcome, backups = Outcome(), rows.backups(query)
     listed = set(pool.names())
@@ -88,8 +92,7 @@ def check_ceph(query: Query, pool: Pool, only: Only) -> Outcome:
             names = images_of(backup)
             by_image[next((n for n in names if n in listed), names[0])].append(backup)
         else:
-            why = f"they are in Ceph pool {backup.container}"
-            outcome.unchecked["Backup", why] += 1
+            outcome.unchecked["Backup", other_pool(backup.container)] += 1
 
     live, strays = {backup.id for backup in backups}, []
     stray = Finding("", "Backup", "", location=pool.location)
@@ -117,6 +120,7 @@ def check_ceph(query: Query, pool: Pool, only: Only) -> Outcome:
                 )
         for backup in by_image[name]:
             outcome.compared["Backup"] += 1
+            outcome.expected[pool.location] += 1
             outcome.findings += of_image(pool, backup, name, data, sizes.get(backup.id))
 
     for name in sorted(listed - {n for backup in backups for n in images_of(backup)}):
@@ -206,6 +210,7 @@ def check_nfs(query: Query, export: Export, only: Only) -> Outcome:
             outcome.findings.append(finding._replace(problem=UNREADABLE, detail=why))
             continue
         outcome.compared["Backup"] += 1
+        outcome.expected[export.location] += 1
         chunks, expected = tree.chunks.get(prefix), backup.objects or 0
         if chunks is None:
             outcome.findings.append(finding)

@@ -24,6 +24,11 @@ class AuditError(Exception):
     """A check cannot go on. The text is for the user, and has no credential."""
 
 
+class UnknownDriver(AuditError):
+    def __init__(self, driver: str) -> None:
+        super().__init__(f"the audit does not know the driver {driver}")
+
+
 class Finding(NamedTuple):
     """The type fact of the plugin explains the fields."""
 
@@ -38,6 +43,8 @@ class Finding(NamedTuple):
     expected: int = 0
     actual: int = 0
     stale: str = ""
+    attached: bool = False
+    encrypted: bool = False
     # The state of the rows that the finding rests on. It stays in this process.
     version: object = None
 
@@ -55,6 +62,8 @@ class Outcome:
     unchecked: Counter[tuple[str, str]] = field(default_factory=Counter)
     # By location, the volumes whose data is there although their rows name another one.
     elsewhere: dict[str, list[str]] = field(default_factory=dict)
+    # By location, the number of volumes or backups that should be there.
+    expected: Counter[str] = field(default_factory=Counter)
 
 
 # A check gets None, or the suspects of the first comparison. It may leave out everything else.

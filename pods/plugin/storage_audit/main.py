@@ -11,7 +11,7 @@ import os
 import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -21,9 +21,9 @@ from reporter import server
 from reporter.database import Database
 from reporter.report import ReadError, describe, encode
 
-from . import attachments, backups, quotas, rows, volumes
+from . import attachments, backups, moves, quotas, rows, volumes
 from .ceph import Pool
-from .findings import AuditError, Outcome, confirm
+from .findings import AuditError, Finding, Outcome, UnknownDriver, confirm
 from .nfs import Export
 from .nova import Nova
 from .rows import Query
@@ -36,6 +36,8 @@ MAX_MESSAGE = 2048
 DOWNLOAD = 120
 # The attempts for a statement, and the seconds between them.
 ATTEMPTS, RETRY_AFTER = 3, 2
+# The exit code for a move that must not go on.
+REFUSED = 10
 
 
 @dataclass(frozen=True)
@@ -50,6 +52,10 @@ class Request:
     message_file: str
     port: int
     token_sha256: str
+    # No service of the Cinder runs.
+    stopped: bool = False
+    # The operator sets storage, database or both, and then gets only a verdict.
+    moves: str = ""
 
 
 def option(conf: Any, name: str, group: str | None = None, default: str = "") -> str:
@@ -57,10 +63,10 @@ def option(conf: Any, name: str, group: str | None = None, default: str = "") ->
     return str((conf[group] if group else conf)[name])
 
 
-def connect(conf: Any) -> Query:
+def connect(conf: Any, url_option: str = "connection") -> Query:
     """Each statement has a connection of its own, so none is open while the storage is read."""
     database = Database(
-        option(conf, "connection", "database"),
+        option(conf, url_option, "database"),
         option(conf, "connection_parameters", "database"),
     )
 
@@ -80,42 +86,72 @@ def connect(conf: Any) -> Query:
     return query
 
 
-def check_volumes(conf: Any, query: Query, request: Request) -> dict[str, Any]:
-    own = partial(option, conf, group=option(conf, "enabled_backends"))
-    backend = partial(
-        volumes.Backend,
-        request.backend,
-        request.backends,
-        volume_template=option(conf, "volume_name_template", default="volume-%s"),
+def backend_of(conf: Any, request: Request) -> volumes.Backend:
+    """Return the backend without its stores."""
+    template = option(conf, "volume_name_template", default="volume-%s")
+    return volumes.Backend(
+        request.backend, request.backends, [], template, "%s", request.stopped
     )
-    driver, login = own("volume_driver"), []
+
+
+def connect_backend(conf: Any, request: Request) -> volumes.Backend:
+    own = partial(option, conf, group=option(conf, "enabled_backends"))
+    backend, driver = backend_of(conf, request), own("volume_driver")
     if driver == RBD:
         cluster = own("rbd_cluster_name", default="ceph")
-        pool = Pool(own("rbd_ceph_conf"), own("rbd_user"), own("rbd_pool"), cluster)
+        name = own("rbd_pool", default="rbd")
+        pool = Pool(own("rbd_ceph_conf"), own("rbd_user"), name, cluster)
         template = option(conf, "snapshot_name_template", default="snapshot-%s")
-        subject, login = backend([pool], snapshot_template=template), pool.login
-    elif driver == NFS:
+        return replace(backend, stores=[pool], snapshot_template=template)
+    if driver == NFS:
         with open(own("nfs_shares_config"), encoding="utf-8") as file:
             shares = dict.fromkeys(file.read().split())
         exports = [Export(own("nfs_mount_point_base"), share) for share in shares]
-        subject = backend(exports, snapshot_template="%s")
-    else:
-        raise AuditError(f"the audit does not know the driver {driver}")
-    return summary(confirm(partial(volumes.check, query, subject)), login)
+        return replace(backend, stores=exports)
+    raise UnknownDriver(driver)
 
 
-def check_backups(conf: Any, query: Query, request: Request) -> dict[str, Any]:
+def check_volumes(conf: Any, query: Query, request: Request) -> dict[str, Any]:
+    backend = connect_backend(conf, request)
+    login = next((s.login for s in backend.stores if isinstance(s, Pool)), [])
+    return summary(confirm(partial(volumes.check, query, backend)), login)
+
+
+def compare_backups(
+    conf: Any, query: Query, pool_name: str | None = None
+) -> tuple[Outcome, list[str]]:
+    """Return the outcome, and the login of a Ceph pool."""
     own = partial(option, conf)
     driver = own("backup_driver")
     if driver == backups.CEPH:
-        pool = Pool(
-            own("backup_ceph_conf"), own("backup_ceph_user"), own("backup_ceph_pool")
-        )
-        return summary(confirm(partial(backups.check_ceph, query, pool)), pool.login)
+        name = pool_name or own("backup_ceph_pool")
+        pool = Pool(own("backup_ceph_conf"), own("backup_ceph_user"), name)
+        return confirm(partial(backups.check_ceph, query, pool)), pool.login
     if driver == backups.NFS:
         export = Export(own("backup_mount_point_base"), own("backup_share"))
-        return summary(confirm(partial(backups.check_nfs, query, export)))
-    raise AuditError(f"the audit does not know the driver {driver}")
+        return confirm(partial(backups.check_nfs, query, export)), []
+    raise UnknownDriver(driver)
+
+
+def check_backups(conf: Any, query: Query, request: Request) -> dict[str, Any]:
+    return summary(*compare_backups(conf, query))
+
+
+def check_move(conf: Any, query: Query, request: Request) -> dict[str, Any]:
+    storage = partial(connect_backend, conf, request)
+    if request.part == "database":
+        verdict = moves.of_rows(query, connect(conf, "former_connection"))
+    elif request.moves != "storage":
+        verdict = moves.of_database(query, storage, request.moves == "both")
+    elif request.part == "volumes":
+        verdict = moves.of_volumes(query, backend_of(conf, request), storage)
+    else:
+        verdict = moves.of_backups(
+            query,
+            option(conf, "backup_driver"),
+            lambda pool: compare_backups(conf, query, pool)[0],
+        )
+    return {"refusal": verdict.message()} if any(verdict) else {}
 
 
 def check_database(conf: Any, query: Query, request: Request) -> dict[str, Any]:
@@ -123,7 +159,7 @@ def check_database(conf: Any, query: Query, request: Request) -> dict[str, Any]:
     nova = Nova(conf)
 
     def check(only: frozenset[str] | None) -> Outcome:
-        outcome = attachments.check(query, nova.unknown, only)
+        outcome = attachments.check(query, nova.volumes, only)
         usages = quotas.check(query, not conf.no_snapshot_gb_quota)
         outcome.findings += usages.findings
         outcome.compared += usages.compared
@@ -132,7 +168,19 @@ def check_database(conf: Any, query: Query, request: Request) -> dict[str, Any]:
 
     outcome = confirm(check)
     outcome.unchecked += without_service(query, request)
+    if request.stopped:
+        outcome.findings += unfinished(query)
     return summary(outcome)
+
+
+def unfinished(query: Query) -> list[Finding]:
+    """Return the snapshots and backups in the middle of work. The parts of the backends name the volumes."""
+    return [
+        Finding("Unfinished", kind, uuid, detail=status)
+        for kind in ("Snapshot", "Backup")
+        for uuid, status in rows.read(query, moves.KINDS[kind], "COALESCE(status, '')")
+        if status != "available" and not status.startswith("error")
+    ]
 
 
 def without_service(query: Query, request: Request) -> Counter[tuple[str, str]]:
@@ -159,6 +207,7 @@ def summary(outcome: Outcome, login: Sequence[str] = ()) -> dict[str, Any]:
             for (kind, reason), count in sorted(outcome.unchecked.items())
         ],
         "elsewhere": outcome.elsewhere,
+        "expected": outcome.expected,
         "rbdLogin": login,
     }
 
@@ -170,7 +219,8 @@ def audit(arguments: list[str], request: Request) -> dict[str, Any]:
     conf = cfg.ConfigOpts()
     try:
         conf(arguments, project="cinder")
-        return PARTS[request.part](conf, connect(conf), request)
+        check = check_move if request.moves else PARTS[request.part]
+        return check(conf, connect(conf), request)
     except cfg.Error as error:
         # The text of the error may quote a line of secret.conf.
         return {"error": f"cannot read Cinder's configuration ({describe(error)})"}
@@ -178,17 +228,30 @@ def audit(arguments: list[str], request: Request) -> dict[str, Any]:
         return {"error": str(error)}
 
 
-def main(arguments: list[str]) -> None:
+def answer_operator(result: dict[str, Any], request: Request) -> int:
+    message = result.get("error") or result.get("refusal", "")
+    print(message or "the new location has the data", flush=True)
+    with open(request.message_file, "w", encoding="utf-8") as file:
+        file.write(message)
+    if "error" in result:
+        return 1
+    return REFUSED if message else 0
+
+
+def main(arguments: list[str]) -> int:
     """Write a short result as the termination message. Serve a long one until the Job is deleted."""
     # Libraries may log URLs.
     logging.getLogger().addHandler(logging.NullHandler())
     request = Request(**json.loads(os.environ["AUDIT_REQUEST"]))
+    if request.moves:
+        return answer_operator(audit(arguments, request), request)
     result = encode(audit(arguments, request))
     if len(result) <= MAX_MESSAGE:
         with open(request.message_file, "wb") as file:
             file.write(result)
-        return
+        return 0
     # The open port makes the pod ready, which tells the plugin to ask.
     listener = server.listen(request.port)
     http = server.Server(lambda: result, request.token_sha256, DOWNLOAD)
     asyncio.run(http.serve(listener))
+    return 0

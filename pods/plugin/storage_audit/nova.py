@@ -5,41 +5,57 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
+from typing import Any, TypeAlias
 
 from oslo_config import cfg
 
 from .findings import AuditError
-from .storage import read_all
+from .storage import Unreadable, read_all
 
 SECTION = "nova"
 # Seconds that Keystone and Nova get for an answer.
 TIMEOUT = 30
+
+# The volumes of each server, or None while they are unknown.
+Servers: TypeAlias = "dict[str, list[str] | None]"
+
+
+class NoKeystone(AuditError):
+    """No Nova can use this Cinder."""
+
+
+def volumes_of(server: dict[str, Any]) -> list[str] | None:
+    """A server whose build has failed still lists the volumes that it has released."""
+    if not server.get("OS-SRV-USG:launched_at"):
+        return None
+    return [volume["id"] for volume in server["os-extended-volumes:volumes_attached"]]
 
 
 class Nova:
     def __init__(self, conf: Any) -> None:
         self._conf = conf
         self._client: Any = None
-        self._listed: set[str] | None = None
         self._failure: AuditError | None = None
 
-    def unknown(self, servers: Collection[str]) -> set[str]:
-        """Return the servers that do not exist, or raise AuditError."""
+    def volumes(self, servers: Collection[str]) -> Servers:
+        """Return the volumes of all servers, or raise AuditError. Each of these servers is there if it exists."""
         # Keystone counts each refused login against the user.
         if self._failure:
             raise self._failure
         try:
-            if self._listed is None:
-                self._client = self._connect()
-                self._listed = self._list()
+            self._client = self._client or self._connect()
+            found = self._list()
             # The list lacks new servers, and those of a cell that is down.
-            others = sorted(set(servers) - self._listed)
-            answers = read_all(self._is_unknown, others)
-            return {server for server, gone in zip(others, answers) if gone is True}
+            others = sorted(set(servers) - found.keys())
+            for answer in read_all(lambda s: self._get("/servers/" + s, {}), others):
+                if isinstance(answer, Unreadable):
+                    raise AuditError(f"cannot ask Nova ({answer.reason})")
+                if answer:
+                    found[answer["server"]["id"]] = volumes_of(answer["server"])
         except AuditError as error:
             self._failure = error
             raise
+        return found
 
     def _connect(self) -> Any:
         from keystoneauth1 import adapter, loading
@@ -58,7 +74,7 @@ class Nova:
             cause = type(error).__name__
             raise AuditError(f"the login for Nova is invalid ({cause})") from error
         if auth is None:
-            raise AuditError("the Cinder has no Keystone, and so no Nova")
+            raise NoKeystone("the Cinder has no Keystone, and so no Nova")
         return adapter.Adapter(
             session,
             service_type="compute",
@@ -66,22 +82,18 @@ class Nova:
             region_name=conf[SECTION].region_name,
         )
 
-    def _list(self) -> set[str]:
+    def _list(self) -> Servers:
         """This proves that the user sees all projects. Other users get 404 for a foreign server."""
-        listed: set[str] = set()
-        page = {"all_tenants": "1"}
+        listed: Servers = {}
+        page = {"all_tenants": "1", "limit": "500"}
         while True:
-            servers = self._get("/servers", page).get("servers")
+            servers = self._get("/servers/detail", page).get("servers")
             if servers is None:
                 raise AuditError("the endpoint of Nova has no list of servers")
-            ids = [server["id"] for server in servers]
-            if listed.issuperset(ids):
+            if all(server["id"] in listed for server in servers):
                 return listed
-            listed.update(ids)
-            page["marker"] = ids[-1]
-
-    def _is_unknown(self, server: str) -> bool:
-        return not self._get("/servers/" + server, {})
+            listed.update((server["id"], volumes_of(server)) for server in servers)
+            page["marker"] = servers[-1]["id"]
 
     def _get(self, path: str, parameters: dict[str, str]) -> dict[str, Any]:
         """Return nothing for an object that does not exist."""

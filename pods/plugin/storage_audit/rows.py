@@ -39,12 +39,16 @@ class Volume(NamedTuple):
     cluster: str | None
     location: str | None
     updated_at: object
+    encrypted: bool
+
+    @property
+    def moves(self) -> bool:
+        return self.migration_status not in (None, "success", "error")
 
     @property
     def settled(self) -> bool:
         """A volume without quota is the temporary copy for a backup or a migration."""
-        moves = self.migration_status not in (None, "success", "error")
-        return self.status in SETTLED and bool(self.use_quota) and not moves
+        return self.status in SETTLED and bool(self.use_quota) and not self.moves
 
     def backend(self, backends: Mapping[str, str]) -> str | None:
         """Look the volume up in the backends, by the host or the cluster of their services."""
@@ -100,7 +104,8 @@ def read(query: Query, table: str, columns: str, deleted: int = 0) -> Iterator[A
 
 def volumes(query: Query) -> list[Volume]:
     columns = """COALESCE(NULLIF(_name_id, ''), id), status, attach_status, migration_status,
-    use_quota, multiattach, size, host, cluster_name, provider_location, updated_at"""
+    use_quota, multiattach, size, host, cluster_name, provider_location, updated_at,
+    encryption_key_id IS NOT NULL"""
     return [Volume(*row) for row in read(query, "volumes", columns)]
 
 

@@ -26,6 +26,8 @@ class Backend:
     stores: Sequence[Store]
     volume_template: str
     snapshot_template: str
+    # No work runs, so a row that is not settled will not change by itself.
+    stopped: bool = False
 
 
 def check(query: Query, backend: Backend, only: Only) -> Outcome:
@@ -66,15 +68,18 @@ class Comparison:
             strays = self.list_strays(store, names)
             self.compare(store, names, [v for v in ready if store.holds(v)])
             self.explain(store, names, strays, with_parents=not deletes)
+            if backend.stopped:
+                outcome.findings += self.unfinished(store, names)
         self.mark_leaked_snapshots()
         return outcome
 
     def is_ready(self, volume: Volume) -> bool:
         """Work on a snapshot changes the files of its volume."""
         snapshots = self.snapshots.get(volume.id, ())
-        if volume.settled and all(
+        idle = self.backend.stopped or all(
             s.status == "available" or s.status.startswith("error") for s in snapshots
-        ):
+        )
+        if volume.settled and idle:
             return wanted(self.only, volume.id)
         self.outcome.skipped.update(Volume=1, Snapshot=len(snapshots))
         return False
@@ -99,6 +104,25 @@ class Comparison:
             self.outcome.elsewhere[store.location] = sorted(elsewhere)
         return strays
 
+    def unfinished(self, store: Store, names: Template) -> Iterator[Finding]:
+        """The work may have succeeded after the dump, so such a volume can be in use. It may have no host yet."""
+        volumes = [
+            v
+            for v in self.volumes
+            if not v.settled and wanted(self.only, v.id)
+            if v.backend(self.backend.all) in (None, self.backend.name)
+        ]
+        found = read_all(lambda v: store.read(names.name(v.name_id)), volumes)
+        for volume, data in zip(volumes, found):
+            name = names.name(volume.name_id)
+            about = Finding("Unfinished", "Volume", volume.id, name, store.location)
+            if isinstance(data, Unreadable):
+                why = f"a read in {store.location} fails: {data.reason}"
+                yield about._replace(problem=UNREADABLE, detail=why)
+            elif data:
+                state = "migrating" if volume.moves else volume.status
+                yield about._replace(detail=state, actual=data.size)
+
     def compare(self, store: Store, names: Template, volumes: list[Volume]) -> None:
         found = read_all(lambda v: store.read(names.name(v.name_id)), volumes)
         for volume, data in zip(volumes, found):
@@ -109,6 +133,8 @@ class Comparison:
                 volume.id,
                 names.name(volume.name_id),
                 store.location,
+                attached=volume.status not in ("available", "awaiting-transfer"),
+                encrypted=bool(volume.encrypted),
                 version=hash((volume, *snapshots)),
             )
             if isinstance(data, Unreadable):
@@ -128,12 +154,12 @@ class Comparison:
             self.outcome.skipped["Volume"] += 1
             return
         self.outcome.compared["Volume"] += 1
+        self.outcome.expected[store.location] += 1
         if data is None and volume.id in self.listed:
             # Only that file says which overlay is active.
             yield about._replace(problem="Incomplete", detail=about.name + ".info")
         elif data is None:
-            attached = "attached" if volume.attach_status == "attached" else ""
-            yield about._replace(problem="Missing", detail=attached)
+            yield about._replace(problem="Missing")
         elif data.lacks:
             yield about._replace(problem="Incomplete", detail=data.lacks)
         elif not fits(data.size, volume.size, store.rounding):

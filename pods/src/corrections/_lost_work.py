@@ -12,7 +12,7 @@ import functools
 import random
 import re
 import time
-from datetime import timedelta
+from datetime import datetime, timedelta, timezone
 from typing import Any, NamedTuple
 
 from ._correction import BACKUP, SCHEDULER, VOLUME
@@ -26,6 +26,8 @@ from ._states import LOG
 ROUNDS, INTERVAL = 3, 30
 # Seconds for an answer, and the number of questions to a queue that several processes read in turn.
 TIMEOUT, QUESTIONS = 10, 12
+# How late the heartbeat of a backup service outside the operator may be.
+LATE = timedelta(hours=1)
 
 # The final state of lost work. Any other work is only reported: it can have the only copy of some data.
 RELEASED = "available or in-use"
@@ -106,6 +108,10 @@ def first_replica(host: str) -> str:
     return re.sub(r"_replica[2-9](?=@|$)", "", host.partition("#")[0])
 
 
+def last_seen(service: Any) -> Any:
+    return service.updated_at or service.created_at
+
+
 def ask(binary: str, host: str | None) -> set[str] | None:
     """Return the IDs that a service works on, or None if that is unknown. Schedulers have no host.
 
@@ -141,19 +147,23 @@ class Services:
     def __init__(self) -> None:
         self.rows = load("cinder.objects").ServiceList.get_all(admin())
         self.ask = functools.cache(ask)
-        # The database of a takeover can have the rows of backup services that never come back.
+
+    def backups(self, row: Row) -> list[Any]:
+        """Return the backup services, without those of a former Cinder that stopped long before the work."""
         own = load("oslo_config.cfg").CONF.host.removesuffix("-scheduler") + "-backup"
-        self.backups = [
-            row
-            for row in self.rows
-            if row.binary == BACKUP and (row.is_up or first_replica(row.host) == own)
+        changed = datetime.fromisoformat(str(row.changed)).replace(tzinfo=timezone.utc)
+        return [
+            service
+            for service in self.rows
+            if service.binary == BACKUP
+            if first_replica(service.host) == own or last_seen(service) + LATE > changed
         ]
 
     def backup_hosts(self, row: Row) -> list[str]:
         """Return the backup services that could have the work."""
         theirs = row.status in ("backing-up", "restoring-backup")
         if theirs or row.table == "backups" or row.role == "temporary":
-            return [service.host for service in self.backups]
+            return [service.host for service in self.backups(row)]
         if (row.table, row.status) != ("volumes", "creating") or not row.host:
             return []
         # A backup service may fill this volume, unless that service has been down since before the request.
@@ -161,9 +171,8 @@ class Services:
         down_time = timedelta(seconds=load("oslo_config.cfg").CONF.service_down_time)
         return [
             service.host
-            for service in self.backups
-            if (service.updated_at or service.created_at) + down_time
-            > volume.created_at
+            for service in self.backups(row)
+            if last_seen(service) + down_time > volume.created_at
         ]
 
     def lack(self, row: Row) -> bool:

@@ -51,8 +51,9 @@ def ask(
 
 
 def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: int) -> None:
-    """Only the corrections for NFS have checks."""
-    if on_nfs(volume) and volume.host:
+    """Other storage than NFS is asked only before its data is overwritten."""
+    overwrites = operation in (Operation.REIMAGE, Operation.RESTORE)
+    if volume.host and (on_nfs(volume) or overwrites):
         topic = "cinder-volume." + volume.service_topic_queue.partition("#")[0]
         # A service of release 0.2.0 requires the size.
         facts = {"volume_id": volume.id, "size": 0} | sizes
@@ -74,6 +75,13 @@ def before(patch: Patch, api: Any, method: str, operation: Operation) -> None:
 def delete_snapshot(proceed: Proceed, self: Any, context: Any, snapshot: Any) -> Any:
     if snapshot.status == "available":
         ask_driver(context, Operation.DELETE_SNAPSHOT, snapshot.volume)
+    return proceed()
+
+
+def reimage(proceed: Proceed, self: Any, context: Any, volume: Any, **more: Any) -> Any:
+    """An image that stands for a snapshot is copied into the volume, which is safe on Ceph."""
+    if on_nfs(volume) or not more.get("image_snap"):
+        ask_driver(context, Operation.REIMAGE, volume)
     return proceed()
 
 
@@ -114,13 +122,13 @@ def correct_volume_api(patch: Patch) -> None:
         ("extend", Operation.EXTEND),
         ("extend_attached_volume", Operation.EXTEND),
         ("copy_volume_to_image", Operation.UPLOAD),
-        ("reimage", Operation.REIMAGE),
         ("migrate_volume", Operation.MIGRATE),
     ):
         before(patch, api, method, operation)
     need(load("cinder.volume.volume_types"), "get_by_name_or_id")
     need(load("cinder.volume.volume_types"), "volume_types_diff")
     patch.wrap(api, delete_snapshot)
+    patch.wrap(api, reimage)
     patch.wrap(api, retype)
     patch.wrap(api, create_volume, name="create")
 

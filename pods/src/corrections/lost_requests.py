@@ -4,7 +4,7 @@
 
 Each process knows the messages that it has received and not finished. A scheduler asks for them, and
 ends the rows in a passing state that none of them mentions (_lost_work.py). A message that arrives
-after that is dropped.
+after that is dropped, and so is one that a restored database does not know.
 """
 
 from __future__ import annotations
@@ -34,6 +34,16 @@ BEGINS_IN = {
     "restore_backup": ("volume_id", "Volume", ("creating", "restoring-backup")),
     "delete_backup": ("backup", "Backup", ("deleting",)),
 }
+# For a message that destroys data: its argument with the object, to which the API has given one of these states.
+DESTROYS = {
+    "delete_volume": ("volume", "Volume"),
+    "delete_snapshot": ("snapshot", "Snapshot"),
+    "delete_group": ("group", "Group"),
+    "delete_group_snapshot": ("group_snapshot", "GroupSnapshot"),
+    "reimage": ("volume", "Volume"),
+    "revert_to_snapshot": ("volume", "Volume"),
+}
+REQUESTED = ("deleting", "unmanaging", "downloading", "reverting")
 BACKUP_STEPS = ("create_backup", "get_backup_device", "continue_backup")
 
 
@@ -79,6 +89,18 @@ def stored(kind: str, argument: Any) -> Any:
     return getattr(load("cinder.objects"), kind).get_by_id(admin("yes"), argument)
 
 
+def was_taken_back(sent: dict[str, Any], kind: str) -> bool:
+    """Cinder deletes its own temporary copies in any state."""
+    if sent.get("status") not in REQUESTED:
+        return False
+    row = stored(kind, sent["id"])
+    # An attachment can change the status of a volume that waits for its image.
+    changed = row.updated_at.strftime("%Y-%m-%dT%H:%M:%SZ") if row.updated_at else ""
+    if sent["status"] == "downloading" and changed > (sent.get("updated_at") or ""):
+        return False
+    return bool(row.status != sent["status"])
+
+
 def has_ended(method: str, args: dict[str, Any]) -> bool:
     if method in BACKUP_STEPS:
         # A backup that somebody has reset or deleted goes on, and then releases its source.
@@ -87,6 +109,9 @@ def has_ended(method: str, args: dict[str, Any]) -> bool:
     if method in BEGINS_IN:
         name, kind, states = BEGINS_IN[method]
         return stored(kind, args[name]).status not in states
+    if method in DESTROYS:
+        name, kind = DESTROYS[method]
+        return was_taken_back(args[name]["versioned_object.data"], kind)
     return False
 
 

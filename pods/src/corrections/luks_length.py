@@ -4,7 +4,7 @@
 
 On Ceph, such a volume is longer than its size, by the 2 MiB of its LUKS header, and it stays so on NFS.
 A migration and the driver for backups on Ceph copy only as many bytes as the size says, and report
-success. The RBD driver also cuts off the end of an image that fills the volume.
+success.
 """
 
 from __future__ import annotations
@@ -12,15 +12,11 @@ from __future__ import annotations
 import contextlib
 import math
 import os
-from contextvars import ContextVar
 from typing import Any
 
 from ._correction import BACKUP, VOLUME, Correction
-from ._patch import Patch, Proceed, extension, load, need, setting
+from ._patch import Patch, Proceed, extension, load
 from ._refusals import GIB, LUKS_MAGIC, missing_guard, refusal
-
-# Says that the RBD driver writes an image into an encrypted volume.
-IMPORTING: ContextVar[bool] = ContextVar("importing", default=False)
 
 
 def ceph_image(file: Any) -> Any:
@@ -67,24 +63,6 @@ def _check_restore_vol_size(
     return proceed(restore_length=max(restore_length, luks_length(restore_vol)))
 
 
-def _resize(proceed: Proceed, self: Any, volume: Any) -> Any:
-    """The driver calls this after the import of an image."""
-    if IMPORTING.get():
-        with rbd().RBDVolumeProxy(self, volume.name, read_only=True) as image:
-            if image.size() > volume.size * GIB:
-                return None
-    return proceed()
-
-
-def _copy_image_to_volume(proceed: Proceed, *, volume: Any) -> Any:
-    with setting(IMPORTING, bool(volume.encryption_key_id)):
-        return proceed()
-
-
-def rbd() -> Any:
-    return load("cinder.volume.drivers.rbd")
-
-
 def ceph_backups() -> Any:
     return load("cinder.backup.drivers.ceph").CephBackupDriver
 
@@ -92,9 +70,6 @@ def ceph_backups() -> Any:
 def apply(patch: Patch) -> None:
     if patch.service == VOLUME:
         patch.wrap(load("cinder.volume.volume_utils"), copy_volume)
-        need(rbd(), "RBDVolumeProxy", "read_only")
-        patch.wrap(rbd().RBDDriver, _resize)
-        patch.wrap(rbd().RBDDriver, _copy_image_to_volume)
     else:
         patch.wrap(ceph_backups(), _transfer_data)
         patch.wrap(ceph_backups(), _check_restore_vol_size)

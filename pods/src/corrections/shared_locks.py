@@ -3,8 +3,9 @@
 
 """Keeps the locks of running work, and lets new work wait for the lock server.
 
-Cinder gives up all locks as soon as it begins to stop. Without an answer of the server, a volume stays
-in creating or deleting for ever, and tooz renews a lock that it has failed to release.
+Cinder gives up all locks as soon as it begins to stop, and can take no new one, also with locks in
+files. Without an answer of the server, a volume stays in creating or deleting for ever, and tooz renews
+a lock that it has failed to release.
 """
 
 from __future__ import annotations
@@ -50,7 +51,10 @@ def apply(patch: Patch) -> None:
     coordination = load("cinder.coordination")
     patch.wrap(coordination.Coordinator, stop)
     # An image needs only the library for its server.
-    if coordination.CONF.coordination.backend_url.startswith("redis:"):
+    url = coordination.CONF.coordination.backend_url
+    if not url.startswith(("redis:", "etcd3+")):
+        return
+    if url.startswith("redis:"):
         module = load("tooz.drivers.redis")
         driver, lock = module.RedisDriver, module.RedisLock
     else:

@@ -88,8 +88,21 @@ class TestAttachments(unittest.TestCase):
     def setUp(self):
         self.first, self.second, self.gone = (str(uuid.uuid4()) for _ in range(3))
 
-    def audit(self, **arguments):
-        return run(attachments.check, lambda ids: {self.gone} & set(ids), **arguments)
+    def audit(self, first_has=None, **arguments):
+        servers = {self.first: first_has, self.second: None}
+        return run(attachments.check, lambda _: servers, **arguments)
+
+    def test_a_restored_database_differs_from_nova_in_both_directions(self):
+        kept, attached_later, bare = in_use(), row(), in_use()
+        attach(kept, server=self.first)
+        detached_later = attach(in_use(), server=self.first)
+        outcome = self.audit([kept.id, attached_later.id, bare.id, "of-another-cinder"])
+        assert {(f.id, f.detail or f.problem) for f in outcome.findings} == {
+            (attached_later.id, "ForgottenServer"),
+            (detached_later.id, "detached"),
+            (bare.id, "ForgottenServer"),
+            (bare.id, "no-attachment"),
+        }
 
     def test_usual_states_have_no_findings(self):
         migrating, shared = in_use(), in_use(multiattach=True)
@@ -110,7 +123,7 @@ class TestAttachments(unittest.TestCase):
         attached, reserved = attach(row()), attach(row(), "reserved")
         orphan = attach(in_use(), server=self.gone)
         assert {f.id: f.detail or f.problem for f in self.audit().findings} == {
-            bare.id: "no-attachment",
+            bare.id: "no-server",
             twice.id: "several-servers",
             attached.id: "attached",
             reserved.id: "reserved",
@@ -126,6 +139,6 @@ class TestAttachments(unittest.TestCase):
         def fail(_):
             raise AuditError("no Nova")
 
-        attach(in_use(), server=self.gone)
-        outcome = run(attachments.check, fail)
-        assert (found(outcome), outcome.unchecked) == ([], {("Server", "no Nova"): 1})
+        row()
+        [(_, reason)] = run(attachments.check, fail).unchecked
+        assert reason.endswith("not compared with Nova: no Nova")

@@ -7,13 +7,14 @@ import socket
 import threading
 import urllib.request
 import uuid
+from functools import partial
 
 import pytest
 
-from storage_audit import findings, main, nfs
+from storage_audit import backups, findings, main, nfs
 from tests.audit.support import BACKENDS, query
 from tests.pod_files import until
-from tests.real_cinder import GIB, SHARE, backup_row, row
+from tests.real_cinder import GIB, SHARE, backup_row, change, row
 
 
 class Pod:
@@ -33,8 +34,11 @@ class Pod:
         with open(self.export.path(f"disk.{volume_id}.img"), "w") as file:
             file.truncate(GIB)
 
-    def run(self, part, port=0):
-        request = {
+    def run(self, part, port=0, **more):
+        return json.loads(self.start(part, port, **more)[1])
+
+    def start(self, part, port=0, **more):
+        request = more | {
             "part": part,
             "backend": "a",
             "backends": BACKENDS,
@@ -44,8 +48,8 @@ class Pod:
             "token_sha256": hashlib.sha256(b"token").hexdigest(),
         }
         os.environ["AUDIT_REQUEST"] = json.dumps(request)
-        main.main(["--config-file", str(self.folder / "cinder.conf")])
-        return json.loads((self.folder / "message").read_text())
+        code = main.main(["--config-file", str(self.folder / "cinder.conf")])
+        return code, (self.folder / "message").read_text()
 
 
 @pytest.fixture
@@ -73,6 +77,74 @@ def test_a_short_result_is_the_termination_message(pod, database):
             "location": "NFS export " + SHARE,
         }
     ]
+
+
+def test_a_stopped_cinder_has_findings_for_unfinished_work(pod, database):
+    with_data = row(status="error"), row(status="creating", host=None)
+    for volume in with_data:
+        pod.add(volume.id)
+    backup = backup_row(row(status="error"))
+    for part, want in ("volumes", with_data), ("database", [backup]):
+        assert not pod.run(part)["findings"]
+        got = {(f["problem"], f["id"]) for f in pod.run(part, stopped=True)["findings"]}
+        assert got == {("Unfinished", stored.id) for stored in want}
+
+
+GOES_ON, CANNOT_CHECK = (0, ""), (10, "missing=0 unchecked=1 example=none")
+
+
+def lacks(stored):
+    return 10, f"missing=1 unchecked=0 example={stored.id}"
+
+
+def test_a_new_storage_needs_all_volumes(pod, database):
+    check = partial(pod.start, "volumes", moves="storage")
+    row(status="error")
+    assert check() == GOES_ON
+    busy = row(status="backing-up", provider_location=SHARE)
+    assert check() == lacks(busy)
+    pod.add(busy.id)
+    assert check() == GOES_ON
+    assert lacks(change(busy, status="available", size=2)) == check()
+    assert lacks(change(busy, size=1, provider_location="former:/export")) == check()
+
+
+def test_a_new_backup_target_needs_all_backups(pod, database):
+    check = partial(pod.start, "backups", moves="storage")
+    assert check() == GOES_ON
+    backup = backup_row(row(), status="available", service="vendor.Driver")
+    assert check() == CANNOT_CHECK
+    assert lacks(change(backup, service=backups.NFS)) == check()
+    os.environ["OS_DEFAULT__BACKUP_DRIVER"] = backups.NFS
+    os.environ["OS_DEFAULT__BACKUP_SHARE"] = SHARE
+    os.environ["OS_DEFAULT__BACKUP_MOUNT_POINT_BASE"] = str(pod.folder)
+    assert lacks(change(backup, service_metadata="first")) == check()
+    open(pod.export.path("first_metadata"), "w").close()
+    assert check() == GOES_ON
+
+
+def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):
+    def filled(sql, parameters):
+        return [["workers"]] if sql.startswith("SHOW") else query(sql, parameters)
+
+    def empty(*_):
+        return []
+
+    def dead(*_):
+        raise findings.AuditError("no answer")
+
+    def check(former, new, part="database", moves="database"):
+        main.connect = lambda _, option=None: former if option else new
+        return pod.start(part, moves=moves)
+
+    assert check(filled, empty) == check(dead, empty, "volumes") == GOES_ON
+    assert check(dead, empty, "volumes", "both") == CANNOT_CHECK
+    volume = row(provider_location=SHARE)
+    pod.add(volume.id)
+    assert check(filled, empty) == check(dead, empty, "volumes") == lacks(volume)
+    assert check(filled, filled) == check(dead, filled, "volumes") == GOES_ON
+    assert check(dead, filled) == check(empty, filled) == CANNOT_CHECK
+    assert check(filled, dead) == (1, "no answer")
 
 
 def test_a_long_result_is_served(pod, database):

@@ -13,12 +13,16 @@ from storage_audit.findings import AuditError
 from storage_audit.nova import Nova
 
 NOT_FOUND = 404, {"itemNotFound": {"code": 404}}
-LIST = "/servers?all_tenants=1"
+LIST = "/servers/detail?all_tenants=1&limit=500"
+BUILT = {
+    "OS-SRV-USG:launched_at": "2026",
+    "os-extended-volumes:volumes_attached": [{"id": "disk"}],
+}
 PAGES = {
-    LIST: (200, {"servers": [{"id": "first"}]}),
+    LIST: (200, {"servers": [{"id": "first"} | BUILT]}),
     LIST + "&marker=first": (200, {"servers": [{"id": "second"}]}),
     LIST + "&marker=second": (200, {"servers": []}),
-    "/servers/new": (200, {"server": {"id": "new"}}),
+    "/servers/new": (200, {"server": {"id": "new"} | BUILT}),
 }
 
 
@@ -54,7 +58,11 @@ def nova(tmp_path, answers):
 
 def test_a_server_is_unknown_only_if_nova_says_so(tmp_path):
     servers = "first", "second", "new", "gone"
-    assert nova(tmp_path, PAGES).unknown(servers) == {"gone"}
+    assert nova(tmp_path, PAGES).volumes(servers) == {
+        "first": ["disk"],
+        "second": None,
+        "new": ["disk"],
+    }
 
 
 @pytest.mark.parametrize(
@@ -67,11 +75,11 @@ def test_a_server_is_unknown_only_if_nova_says_so(tmp_path):
 )
 def test_a_failure_is_no_unknown_server(tmp_path, answers, reason):
     with pytest.raises(AuditError, match=reason):
-        nova(tmp_path, PAGES | answers).unknown(["gone"])
+        nova(tmp_path, PAGES | answers).volumes(["gone"])
 
 
 def test_without_keystone():
     conf = cfg.ConfigOpts()
     conf([], default_config_files=[])
     with pytest.raises(AuditError, match="has no Keystone"):
-        Nova(conf).unknown(["gone"])
+        Nova(conf).volumes(["gone"])

@@ -6,6 +6,7 @@ import queue
 import threading
 import unittest
 import uuid
+from unittest import mock
 
 import oslo_messaging
 from cinder import manager, objects, quota, rpc
@@ -18,6 +19,7 @@ from corrections import _lost_work, _states, lost_requests
 from corrections._correction import BACKUP, SCHEDULER, VOLUME
 from corrections._database import sql
 from tests.faults import shows_fault
+from tests.pod_files import until
 from tests.real_cinder import (
     CONF,
     CONTEXT,
@@ -53,7 +55,7 @@ class Manager:
         self.hold(context, temporary=volume("creating", **TEMPORARY))
 
     create_volume = delete_volume = delete_snapshot = hold
-    restore_backup = delete_backup = hold
+    restore_backup = delete_backup = reimage = revert_to_snapshot = hold
 
 
 def volume(status, **fields):
@@ -195,6 +197,28 @@ class LostRequests(unittest.TestCase):
             self.sweep(1)
         self.assertRegex(log.output[0], "dropping the message create_volume")
         self.assertTrue(self.requests.empty())
+
+    def test_a_restored_database_drops_the_messages_that_destroy_data(self):
+        send = volume_rpcapi.VolumeAPI()
+        deleted, reimaged = volume("deleting"), volume("downloading")
+        reverted, its_snapshot = volume("reverting"), snapshot("deleting")
+        for stored in deleted, reimaged, reverted, its_snapshot:
+            change(stored, status="available")
+        sql("UPDATE volumes SET updated_at = NULL")
+        with mock.patch.object(lost_requests, "LOG") as log:
+            send.delete_volume(CONTEXT, deleted)
+            send.delete_snapshot(CONTEXT, its_snapshot)
+            send.reimage(CONTEXT, reimaged, {})
+            send.revert_to_snapshot(CONTEXT, reverted, its_snapshot)
+            until(lambda: log.warning.call_count + self.requests.qsize() == 4)
+        self.assertTrue(self.requests.empty())
+
+    def test_a_foreign_backup_service_with_a_late_heartbeat_keeps_its_work(self):
+        service_row("foreign", BACKUP)
+        sql("UPDATE services SET updated_at = datetime('now', '-10 minutes')")
+        backup = backup_row(volume("available"))
+        self.sweep()
+        self.assertEqual(statuses(backup), ["creating"])
 
     def test_deletions_are_repeated_and_temporary_objects_deleted(self):
         sent = change(volume("available"), status="deleting")

@@ -124,6 +124,7 @@ class Replicas(unittest.TestCase):
             self.assertEqual(_states.STATES["replica-calls"], "disabled")
 
     def test_a_renamed_private_attribute_is_noticed(self):
+        coordination.CONF.set_override("backend_url", "etcd3+http://a", "coordination")
         for module, cls in (
             (replica_stop, impl_rabbit.Connection),
             (shared_locks, etcd3gw.Etcd3Driver),
@@ -217,12 +218,15 @@ class Replicas(unittest.TestCase):
         self.assertEqual(timeouts, [60, 120, 240, 480, 960, 1800])
 
     @shows_fault("shared-locks", "False is not true")
-    def test_locks_outlast_a_stop_and_an_outage(self):
-        """A mock stands for etcd, which the image lacks."""
+    def test_locks_in_files_outlast_a_stop(self):
         correct(shared_locks, VOLUME)
         coordination.COORDINATOR.stop()
         self.assertTrue(coordination.COORDINATOR.started)
 
+    def test_locks_outlast_an_outage(self):
+        """A mock stands for etcd, which the image lacks."""
+        coordination.CONF.set_override("backend_url", "etcd3+http://a", "coordination")
+        correct(shared_locks, VOLUME)
         server = mock.Mock(_acquired_locks=set())
         down = tooz.ToozError("down")
         server.client.transaction.side_effect = [down, {"succeeded": True}, down]

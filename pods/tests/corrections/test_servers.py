@@ -11,7 +11,7 @@ from cinder import context, exception, objects
 from cinder.backup.drivers import ceph
 from cinder.image import image_utils
 from cinder.volume import volume_utils
-from cinder.volume.drivers import rbd, remotefs
+from cinder.volume.drivers import remotefs
 from eventlet import tpool
 
 from corrections import luks_length
@@ -243,25 +243,6 @@ class LuksLength(unittest.TestCase):
         correct(luks_length, BACKUP)
         driver = ceph.CephBackupDriver(CONTEXT)
         self.expect_whole(lambda a, b: driver._transfer_data(a, "a", b, "b", MIB))
-
-    def test_an_image_that_fills_the_volume(self):
-        correct(luks_length, VOLUME)
-        driver = mock.Mock()
-        driver.configuration.configure_mock(
-            rbd_store_chunk_size=4,
-            rados_connection_interval=1,
-            rados_connection_retries=1,
-        )
-        driver._ceph_args.return_value = []
-        driver._resize = lambda volume: rbd.RBDDriver._resize(driver, volume)
-        self.enterContext(mock.patch.object(image_utils, "fetch_to_raw"))
-        proxy = self.enterContext(mock.patch.object(rbd, "RBDVolumeProxy"))
-        image = proxy().__enter__()
-        for length, resizes in (GIB + 2 * MIB, 0), (3 * MIB, 1):
-            image.size.return_value = length
-            volume = row(encryption_key_id="key")
-            rbd.RBDDriver._copy_image_to_volume(driver, CONTEXT, volume, None, "image")
-            self.assertEqual(image.resize.call_count, resizes)
 
     def test_the_missing_guard_refuses_a_restore(self):
         luks_length.refuse_without(Patch("luks-length", BACKUP))

@@ -19,6 +19,7 @@ import (
 
 var restoreCases = []reasonCase{
 	{"database-backup", onPlain, (*caseFixture).databaseBackup},
+	{"data-check", onPlain, (*caseFixture).dataCheck},
 	{"stop", onPlain, (*caseFixture).stop},
 }
 
@@ -77,7 +78,12 @@ func (f *caseFixture) stop() {
 	})
 
 	f.holdJob(check)
+	f.holdJob("restore-latest")
+	f.lab.Run(f, "kubectl", f.target, "--", "--namespace", f.ns, "create", "job", "restore-latest", "--image=registry.example.org/mariadb")
 	f.changeCinder(func(c *v1alpha1.Cinder) { c.Spec.Stopped = nil })
+	f.waitCinder(isFalse(typ, v1alpha1.ReasonDBRestoreInProgress))
+	f.deleteInBackground(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "restore-latest"}})
+	f.reconcileAgain()
 	f.waitJobRuns(check)
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonSchemaCheckInProgress))
 	f.failJob(check)
@@ -87,4 +93,19 @@ func (f *caseFixture) stop() {
 		f.retryJob(check)
 		f.waitCinder(isFalse(typ, "Schema"+state))
 	}
+}
+
+// dataCheck checks a new export that lacks the volumes.
+func (f *caseFixture) dataCheck() {
+	const typ, check = v1alpha1.ConditionBackendsReady, "cinder-data-check-volume-nfs"
+	f.createCinder()
+	b := harness.Backend(f.cinder, "nfs")
+	f.lab.Hub.Create(f, b)
+	f.waitCinder(isTrue(v1alpha1.ConditionVolumeServicesReady, v1alpha1.ReasonAllVolumeServicesReady))
+	f.holdJob(check)
+	harness.Change(f, f.lab.Hub, b, func(b *v1alpha1.CinderBackend) { b.Spec.NFS.Path += "-other" })
+	f.waitJobRuns(check)
+	f.waitCinder(isFalse(typ, v1alpha1.ReasonDataCheckInProgress))
+	f.lab.Run(f, "job-end", f.cluster.Name, "--namespace", f.ns, "--job", check, "--exit-code", "10")
+	f.waitCinder(isFalse(typ, v1alpha1.ReasonDataCheckFailed))
 }

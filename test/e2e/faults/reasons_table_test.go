@@ -131,6 +131,9 @@ var reasonTable = slices.Concat(
 	isFalse(v1alpha1.ConditionDBBackupReady, v1alpha1.ReasonDBBackupOverdue, v1alpha1.ReasonCronJobUnusable),
 	isFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBBackupInProgress, v1alpha1.ReasonDBBackupFailed, v1alpha1.ReasonSchemaCheckInProgress,
 		v1alpha1.ReasonSchemaCheckFailed, v1alpha1.ReasonSchemaEmpty, v1alpha1.ReasonSchemaOlder, v1alpha1.ReasonSchemaNewer),
+	isFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDBRestoreInProgress),
+	// DatabaseReady and BackupBackendReady have these two reasons too.
+	isFalse(v1alpha1.ConditionBackendsReady, v1alpha1.ReasonDataCheckInProgress, v1alpha1.ReasonDataCheckFailed),
 	// Other conditions repeat these two reasons.
 	isUnknown(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonStopping, v1alpha1.ReasonStopped),
 

@@ -63,6 +63,7 @@ func (c *cloud) bootsFromAnEncryptedVolume(t *testing.T, backend string) {
 // The driver for backups on Ceph has its own idea of the length of a volume.
 func (g *guest) restoresEncryptedVolumesFromCeph(t *testing.T) {
 	c := g.cloud
+	c.giveUpOldBackups(t)
 	c.switchToCephBackups(t)
 	c.waitCephBackups(t)
 	for backend := range otherBackend {

@@ -155,3 +155,11 @@ func (f *fixture) dropsItsDatabase(t *testing.T) {
 		t.Errorf("MariaDB still has the database or its user:\n%s", left)
 	}
 }
+
+// giveUpOldBackups lets a backup target of another type start, although earlier cases have left backups.
+func (f *fixture) giveUpOldBackups(t *testing.T) {
+	t.Helper()
+	harness.Change(t, f.lab.Hub, f.cinder, func(c *v1alpha1.Cinder) {
+		metav1.SetMetaDataAnnotation(&c.ObjectMeta, v1alpha1.AnnotationAcceptDataLoss, "always")
+	})
+}

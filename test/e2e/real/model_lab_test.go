@@ -167,6 +167,7 @@ func (l *modelLab) use(t *testing.T, next modelSetup) {
 		return component == render.ComponentReporter || !all && (next == last || component != render.ComponentBackup)
 	})
 	if next.cephBackups != last.cephBackups {
+		l.giveUpOldBackups(t)
 		l.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named(smallBackups)})
 		l.lab.Hub.Create(t, l.modelBackups(t, true))
 	}

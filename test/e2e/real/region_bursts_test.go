@@ -117,6 +117,23 @@ func (r *region) createsFromAnImage(t *testing.T, backend string, count int) {
 	r.deleteAtOnce(t, append(made, empty.resource))
 }
 
+// The image is larger than the memory of the service, and there are more volumes than may download it at once.
+func (r *region) createsFromALargeImage(t *testing.T) {
+	image := r.qcow2Image(t, 800)
+	r.deleteAtOnce(t, r.createAtOnce(t, 3, func(int) volumes.CreateOpts { return volumes.CreateOpts{VolumeType: modelCeph, ImageID: image} }))
+}
+
+func (r *region) reimagesOnlyWithoutSnapshots(t *testing.T) {
+	v, opts := r.createVolume(t, modelCeph), volumes.ReImageOpts{ImageID: r.qcow2Image(t, 4)}
+	snapshot := r.createSnapshot(t, v)
+	if err := volumes.ReImage(t.Context(), r.apiVersion("3.68"), v.id, opts).Err; !gophercloud.ResponseCodeIs(err, http.StatusBadRequest) {
+		t.Fatalf("the reimage of a volume with a snapshot has the result %v", err)
+	}
+	r.delete(t, snapshot)
+	must(t, volumes.ReImage(t.Context(), r.apiVersion("3.68"), v.id, opts).Err)
+	r.waitStatus(t, "available", v.resource)
+}
+
 func (r *region) servesEachKindAtOnce(t *testing.T, backend string, count int) {
 	sources := r.createAtOnce(t, count, func(int) volumes.CreateOpts { return volumes.CreateOpts{VolumeType: backend} })
 	atOnce(t, count, func(i int) error { return r.attachAndDetach(t.Context(), sources[i].id) })

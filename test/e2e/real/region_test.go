@@ -41,6 +41,8 @@ func TestRegion(t *testing.T) {
 	}
 	r.check(t, "backups and restores", func(t *testing.T) { r.backsUpAtOnce(t, burst) })
 	r.check(t, "uploads", func(t *testing.T) { r.uploadsAtOnce(t, burst) })
+	r.check(t, "large images", r.createsFromALargeImage)
+	r.check(t, "a reimage", r.reimagesOnlyWithoutSnapshots)
 	r.check(t, "an image that does not fit", r.refusesALargeImage)
 	t.Run("a kill for memory", r.namesAKillForMemory)
 }

@@ -5,6 +5,7 @@ package real
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -45,14 +46,18 @@ func TestWayBack(t *testing.T) {
 	onNFS := w.createVolume(t, "nfs-a")
 	w.fill(t, onNFS)
 	w.kept[saved.source], w.kept[onNFS] = saved.checksum, w.checksum(t, onNFS)
+	w.grow(t, w.sql, "nfs-a", usualSize)
 	w.expectCleanAudit(t)
 
+	t.Run("a wrong pool", func(t *testing.T) { w.holdsAWrongPool(t, saved.source) })
+	t.Run("a wrong database", func(t *testing.T) { w.holdsAWrongDatabase(t, saved.source) })
 	if t.Run("go back after an upgrade", w.goesBack) {
 		t.Run("a lost database", w.survivesALostDatabase)
 	}
 	restored := w.requestVolume(t, "rbd-a", volumes.CreateOpts{BackupID: saved.id})
 	w.waitStatus(t, "available", restored.resource)
 	w.expectChecksum(t, restored, saved.checksum)
+	t.Run("copies of the database and of the pool", w.movesToCopies)
 }
 
 // prepareSample copies the sample with the addresses of the lab, whose database has no TLS, and gives it a disk.
@@ -76,26 +81,32 @@ func (w *wayBack) prepareSample(t *testing.T) {
 	w.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/dumps.yaml")
 }
 
-// follow runs the commands of one section of the page.
-func (w *wayBack) follow(t *testing.T, heading string) {
+// follow runs the commands of some sections of the page.
+func (w *wayBack) follow(t *testing.T, headings ...string) {
 	t.Helper()
 	page, err := os.ReadFile(w.lab.Root("docs", "recover", "restore-the-database.md"))
-	_, section, found := strings.Cut(string(page), "\n## "+heading+"\n")
-	if !found {
-		t.Fatalf("the page has no section %q: %v", heading, err)
-	}
-	section, _, _ = strings.Cut(section, "\n## ")
+	must(t, err)
 	var script []string
-	for _, c := range commandsOf(section) {
-		script = append(script, c.text)
+	for _, heading := range headings {
+		_, section, found := strings.Cut(string(page), "\n## "+heading+"\n")
+		if !found {
+			t.Fatalf("the page has no section %q", heading)
+		}
+		section, _, _ = strings.Cut(section, "\n## ")
+		for _, c := range commandsOf(section) {
+			if strings.Contains(c.text, "cinder audit") {
+				c.text += fmt.Sprint(" >audit.txt || test $? = ", audit.ExitFindings)
+			}
+			script = append(script, c.text)
+		}
 	}
 	began := time.Now()
 	w.shell.run(t, pageCommand{text: strings.Join(script, "\n")})
-	t.Logf("%q took %s", heading, time.Since(began).Round(time.Second))
+	t.Logf("%q took %s", headings, time.Since(began).Round(time.Second))
 }
 
 func (w *wayBack) goesBack(t *testing.T) {
-	deleted := w.createVolume(t, "nfs-a")
+	deleted, extended := w.createVolume(t, "nfs-a"), w.createVolume(t, "rbd-a")
 	w.setRelease(t, nextRelease)
 	w.waitPhase(t, v1alpha1.UpgradePhaseExpanding)
 	w.expectRelease(t, nextRelease)
@@ -106,9 +117,15 @@ func (w *wayBack) goesBack(t *testing.T) {
 	w.fill(t, created)
 	w.kept[created] = w.checksum(t, created)
 	w.delete(t, deleted.resource)
+	w.extendTo(t, extended, 3)
 
-	w.follow(t, "Go back after an upgrade")
+	w.follow(t, "Go back after an upgrade", "Restore")
 	w.expectRelease(t, release)
+	w.shell.run(t, pageCommand{text: "grep 'WrongSize: volume " + extended.id + "' audit.txt"})
+	if dumps := w.lab.Run(t, "exec", serverNode, "--", "ls", "/run/volumes/dumps"); !strings.Contains(dumps, "replaced-") {
+		t.Errorf("the replaced database has no dump: %s", dumps)
+	}
+	w.keepsTheEndOf(t, extended)
 	w.expectFindings(t, created, deleted)
 	for v, want := range w.kept {
 		w.expectChecksum(t, v, want)
@@ -142,6 +159,6 @@ func (w *wayBack) survivesALostDatabase(t *testing.T) {
 	if tables := w.sql(t, "SHOW TABLES FROM cinder"); err == nil || !strings.Contains(string(out), "is empty") || tables != "" {
 		t.Fatalf("a start without a restore has left the tables %q, with the error %v:\n%s", tables, err, out)
 	}
-	w.follow(t, "After a lost database")
+	w.follow(t, "After a lost database", "Restore")
 	w.expectRelease(t, release)
 }

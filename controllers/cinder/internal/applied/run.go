@@ -117,9 +117,10 @@ func (r *Run) outcome() change.Outcome {
 			detaching = append(detaching, b.Name)
 		}
 	}
+	partWaits := p.Facts.SettingUp != "" || len(p.Facts.HeldStorage) > 0
 	return change.Outcome{
 		Detaching: detaching,
-		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady) && p.Facts.SettingUp == "",
+		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady) && !partWaits,
 		Works:     change.Available(*p.Conditions()) && !p.Facts.KeepsOldConfig,
 		Fault:     p.Facts.Fault,
 		Updated:   p.Facts.Updated,

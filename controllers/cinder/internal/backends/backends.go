@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/datacheck"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
@@ -62,6 +63,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 		return ctrl.Result{}, err
 	}
 	var waiting []string
+	var hold datacheck.Hold
 	var errs []error
 	keepSecrets, keepWarnings := map[string]bool{}, map[string]bool{}
 	for i := range list {
@@ -84,7 +86,11 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 			p.Facts.Backends = append(p.Facts.Backends, assembly.WithOverrides(b.config, p.Cinder, b.CinderBackend))
 		}
 		errs = append(errs, b.err)
-		keepSecrets[base] = action != pass.Stop || b.state.deleted || b.state.config == configUnknown
+		mayStartAgain := b.state.deleted || b.state.config == configUnknown || b.hold.Holds()
+		keepSecrets[base] = action != pass.Stop || mayStartAgain
+		if !hold.Failed() {
+			hold = cmp.Or(b.hold, hold)
+		}
 		keepWarnings[b.Name] = b.skipped || b.state.config == configUnknown && action != pass.Detach
 		if message := b.waitingMessage(action); message != "" {
 			waiting = append(waiting, message)
@@ -99,6 +105,8 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 	}
 
 	switch {
+	case hold.Holds():
+		p.SetFalse(typ, hold.Reason, "%s", hold.Message)
 	case len(waiting) > 0:
 		p.SetFalse(typ, v1alpha1.ReasonWaitingForBackends, "waiting for CinderBackends: %s", strings.Join(waiting, ", "))
 	case len(p.Facts.Backends) == 0:
@@ -122,6 +130,8 @@ type backend struct {
 	skipped bool
 	// refusal says why the current spec must not run, although it can be rendered.
 	refusal string
+	// hold says why the service keeps its former storage.
+	hold datacheck.Hold
 	// err is a failure to render that concerns only this backend.
 	err error
 }
@@ -157,12 +167,24 @@ func (b *backend) inspect(ctx context.Context, p *pass.Pass) error {
 		case err != nil:
 			b.err = fmt.Errorf("CinderBackend %s: %w", b.Name, err)
 		case b.problem == "":
-			b.state.config = configRendered
-			return nil
+			return b.checkData(ctx, p)
 		default:
 			b.skip(p, b.problem)
 		}
 	}
+	return b.readMounted(ctx, p)
+}
+
+// checkData chooses between the rendered configuration and the mounted one.
+func (b *backend) checkData(ctx context.Context, p *pass.Pass) (err error) {
+	if b.hold, err = datacheck.Storage(ctx, p, b.Name, assembly.WithOverrides(b.config, p.Cinder, b.CinderBackend)); err != nil {
+		return err
+	}
+	if !b.hold.Holds() {
+		b.state.config = configRendered
+		return nil
+	}
+	b.state.config = configInvalid
 	return b.readMounted(ctx, p)
 }
 

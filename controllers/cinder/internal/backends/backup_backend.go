@@ -14,11 +14,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/datacheck"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
+	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
 )
@@ -38,6 +41,7 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 	}
 	choice, fault := selectBackupTarget(targets, p.Facts.EarlierBackupBackends), ""
 	var projectErr, holdErr error
+	var hold datacheck.Hold
 	if choice.target != nil {
 		fault, projectErr = applyBackupSecret(ctx, p, choice.target)
 	}
@@ -50,6 +54,11 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 		holdErr = freezeBackup(ctx, p, []*v1alpha1.CinderBackupBackend{choice.target})
 	case len(choice.ready) == 0:
 		holdErr = freezeBackup(ctx, p, choice.unknown)
+	case p.Facts.Backup != nil:
+		if hold, holdErr = datacheck.Storage(ctx, p, "", *p.Facts.Backup); hold.Holds() {
+			choice.unknown = append(choice.unknown, choice.target)
+			holdErr = keepFormerBackup(ctx, p)
+		}
 	}
 	if holdErr != nil {
 		return ctrl.Result{}, holdErr
@@ -61,7 +70,11 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 	if err := errors.Join(projectErr, sweepBackupSecrets(ctx, p, choice.unknown)); err != nil {
 		return ctrl.Result{}, err
 	}
-	setBackupBackendReady(p, choice, fault)
+	if hold.Holds() {
+		p.SetFalse(v1alpha1.ConditionBackupBackendReady, hold.Reason, "%s", hold.Message)
+	} else {
+		setBackupBackendReady(p, choice, fault)
+	}
 	return ctrl.Result{}, nil
 }
 
@@ -141,6 +154,25 @@ func freezeBackup(ctx context.Context, p *pass.Pass, unknown []*v1alpha1.CinderB
 			return nil
 		}
 	}
+	return nil
+}
+
+// keepFormerBackup replaces the rendered target by the one that the backup service mounts, if there is such a service.
+func keepFormerBackup(ctx context.Context, p *pass.Pass) error {
+	former := *p.Facts.Backup
+	p.Facts.Backup = nil
+	var live appsv1.Deployment
+	if err := p.Scope.Get(ctx, render.BackupName(p.Cinder.Name), &live); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	former.SecretName = workload.MountedBackup(live.Spec.Template)
+	var secret corev1.Secret
+	if err := p.Scope.Get(ctx, former.SecretName, &secret); client.IgnoreNotFound(err) != nil {
+		return err
+	}
+	p.Facts.Backup = new(workload.KeptBackup(former, live.Spec.Template, secret.Data))
+	// The pod of another driver cannot be rendered from this target.
+	p.Facts.FrozenBackup = conf.DefaultOption(string(secret.Data[render.KeyBackupConf]), "backup_driver") != former.Class
 	return nil
 }
 

@@ -34,7 +34,7 @@ type configState int
 const (
 	// configUnknown: the spec or the credentials could not be read, or the Secret could not be written.
 	configUnknown configState = iota
-	// configInvalid: the credentials are missing, or the spec cannot be rendered.
+	// configInvalid: the credentials are missing, the spec cannot be rendered, or its storage may lack the volumes.
 	configInvalid
 	configRendered
 )

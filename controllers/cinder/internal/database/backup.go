@@ -6,6 +6,7 @@ package database
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -48,9 +49,14 @@ func expireBackup(cr *v1alpha1.Cinder) {
 func requestBackup(p *pass.Pass) {
 	cr := p.Cinder
 	cr.Status.DBBackups = append(cr.Status.DBBackups, v1alpha1.DBBackupStatus{
-		Job: render.DBBackupName(cr.Name, p.Now()), Release: cr.Status.InstalledRelease,
+		Job: render.DBBackupName(cr.Name, p.Now()), Release: releaseOfData(cr),
 		TargetRelease: cr.Spec.OpenStackRelease, TargetImage: cr.Spec.Image.Reference(),
 	})
+}
+
+// releaseOfData is a later release than the installed one after an aborted upgrade.
+func releaseOfData(cr *v1alpha1.Cinder) string {
+	return releaseState{Installed: cr.Status.InstalledRelease, Schema: cr.Status.Schema}.newestRelease()
 }
 
 // cancelBackup forgets the pending backup.
@@ -76,8 +82,19 @@ func awaitBackup(ctx context.Context, p *pass.Pass) (waits bool, _ error) {
 		p.PollAfter(p.Intervals.NextPass)
 		return true, cancelBackup(ctx, p)
 	}
-	job, problem, err := runBackup(ctx, p, backup.Job)
 	const ways = "To go on without a backup, remove spec.dbBackup. To abort, set the release and the image back"
+	// Two dumps may not fit on one disk, and a migration breaks a running dump.
+	switch other, err := runningJob(ctx, p, func(job *batchv1.Job) bool { return isRunOf(job, cr.Spec.DBBackup.CronJobName) }); {
+	case err != nil:
+		return true, err
+	case other != nil:
+		setWaiting(p, v1alpha1.ReasonDBBackupInProgress, jobs.Description{
+			Message: "the migration waits for the end of Job " + other.Name + ", which is another run of the same CronJob. " + ways,
+			Fault:   jobs.Progress(ctx, p, other, "").Fault,
+		})
+		return true, nil
+	}
+	job, problem, err := runBackup(ctx, p, backup.Job)
 	switch {
 	case err != nil:
 		return true, err
@@ -121,16 +138,27 @@ func failBackup(p *pass.Pass, why jobs.Description) {
 // completeBackup notes the end of the pending backup, and deletes the Jobs of those that leave the status.
 func completeBackup(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
 	status := &p.Cinder.Status
-	for ; len(status.DBBackups) > maxBackups; status.DBBackups = status.DBBackups[1:] {
-		if err := jobs.Delete(ctx, p, status.DBBackups[0].Job); err != nil {
+	for len(status.DBBackups) > maxBackups {
+		i := leastNeededBackup(status)
+		if err := jobs.Delete(ctx, p, status.DBBackups[i].Job); err != nil {
 			return err
 		}
+		status.DBBackups = slices.Delete(status.DBBackups, i, i+1)
 	}
 	backup := pendingBackup(p.Cinder)
 	backup.CompletionTime = new(metav1.NewTime(jobstatus.EndTime(job)))
 	p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDBBackupComplete, fmt.Sprintf(
 		"Job %s has backed up the database of release %s, before its migration to %s", job.Name, backup.Release, backup.TargetRelease))
 	return nil
+}
+
+// leastNeededBackup returns the index of the oldest backup, unless that is the only way back to the installed release.
+func leastNeededBackup(status *v1alpha1.CinderStatus) int {
+	isWayBack := func(b v1alpha1.DBBackupStatus) bool { return b.Release == status.InstalledRelease }
+	if isWayBack(status.DBBackups[0]) && !slices.ContainsFunc(status.DBBackups[1:], isWayBack) {
+		return 1
+	}
+	return 0
 }
 
 // backupCronJob reads the CronJob of spec.dbBackup, or says why this Cinder cannot use it. It is no child, so no cache has it.

@@ -5,18 +5,23 @@ package database
 
 import (
 	"context"
+	"errors"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/address"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
+	"c5c3.io/cinder-operator/internal/render/urls"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 // Connect renders the connection URL of the database into a Secret. While the
@@ -67,6 +72,25 @@ func (s *Steps) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	}
 	p.Facts.MigrationHash, err = p.Digest(ctx, dsn)
 	return ctrl.Result{}, err
+}
+
+// canServeFormerDatabase reports whether the services run, and would still reach their database with the mounts and the
+// NetworkPolicy for the new one.
+func canServeFormerDatabase(ctx context.Context, p *pass.Pass) bool {
+	var live corev1.Secret
+	stopped, err := deployments.AreStopped(ctx, p)
+	if err := errors.Join(err, p.Scope.Get(ctx, render.DBConnectionName(p.Cinder.Name), &live)); err != nil || stopped {
+		return false
+	}
+	former, _ := urls.ParseDatabase(string(live.Data[render.KeyConnection]))
+	return former.Port == p.Facts.DatabasePort && hasSameTLS(ctx, p)
+}
+
+// hasSameTLS reports whether the services are known to mount the files of spec.database.tls, and no others.
+func hasSameTLS(ctx context.Context, p *pass.Pass) bool {
+	var scheduler appsv1.Deployment
+	err := p.Scope.GetShared(ctx, render.SchedulerName(p.Cinder.Name), &scheduler)
+	return err == nil && workload.MountsDatabaseTLS(p.Cinder, scheduler.Spec.Template)
 }
 
 func databaseDigest(p *pass.Pass) string {

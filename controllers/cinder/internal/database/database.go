@@ -13,6 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/datacheck"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/jobstatus"
@@ -56,6 +57,14 @@ const suffixDBSync = "db-sync"
 // Migrate migrates the schema, runs the phases of an upgrade, and sets the installed
 // release. A result that is not zero ends the pass, so that the workloads stay on their release.
 func (s *Steps) Migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	res, err := s.migrate(ctx, p)
+	if err != nil || res.IsZero() {
+		return res, err
+	}
+	return serveInstalledRelease(ctx, p, res)
+}
+
+func (s *Steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ := v1alpha1.ConditionDatabaseReady
 	p.Facts.InstalledRelease = p.Cinder.Status.InstalledRelease
 	ready, res, err := provisionDatabase(ctx, p)
@@ -112,6 +121,13 @@ func (s *Steps) syncDatabase(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 			setSynced(text)
 		}
 		return ctrl.Result{}, nil
+	}
+	switch hold, err := datacheck.Database(ctx, p); {
+	case err != nil:
+		return ctrl.Result{}, err
+	case hold.Holds():
+		p.SetFalse(typ, hold.Reason, "%s", hold.Message)
+		return wait, nil
 	}
 	job, err := syncJob(ctx, p)
 	if err == nil {

@@ -23,7 +23,7 @@ func ReportLastBackup(ctx context.Context, p *pass.Pass) {
 	cr := p.Cinder
 	switch secrets := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionSecretsReady); {
 	case cr.Spec.DBBackup == nil:
-		cr.Status.LastDBBackupTime = nil
+		cr.Status.LastDBBackupTime, cr.Status.DBBackupExpectedSince = nil, nil
 		meta.RemoveStatusCondition(p.Conditions(), typ)
 		return
 	case secrets != nil && secrets.Reason == v1alpha1.ReasonTargetClusterUnavailable:
@@ -42,9 +42,13 @@ func ReportLastBackup(ctx context.Context, p *pass.Pass) {
 		return
 	}
 	last := lastBackupTime(cr, cron)
-	cr.Status.LastDBBackupTime = last
+	since := cmp.Or(last, cr.Status.DBBackupExpectedSince, &cron.CreationTimestamp)
+	cr.Status.LastDBBackupTime, cr.Status.DBBackupExpectedSince = last, nil
+	if last == nil {
+		cr.Status.DBBackupExpectedSince = since
+	}
 	maxAge, name := cr.Spec.DBBackup.MaxAge.Or(v1alpha1.DefaultDBBackupMaxAge), fmt.Sprintf("CronJob %s/%s on %s", cr.Namespace, cron.Name, p.Target)
-	switch since := cmp.Or(last, &cron.CreationTimestamp); {
+	switch {
 	case p.Now().Sub(since.Time) > maxAge:
 		p.SetFalse(typ, v1alpha1.ReasonDBBackupOverdue, "%s has made no backup since %s, which is longer than spec.dbBackup.maxAge; look at its schedule and its Jobs",
 			name, since.UTC().Format(time.RFC3339))
@@ -55,12 +59,16 @@ func ReportLastBackup(ctx context.Context, p *pass.Pass) {
 	}
 }
 
-// lastBackupTime also counts the runs before a migration, which the CronJob does not know. It returns nil without any backup.
-func lastBackupTime(cr *v1alpha1.Cinder, cron *batchv1.CronJob) *metav1.Time {
-	last := cron.Status.LastSuccessfulTime
+// lastBackupTime also counts the runs that the CronJob does not know: those before a migration, and those of a CronJob that it has
+// replaced. It returns nil without any backup.
+func lastBackupTime(cr *v1alpha1.Cinder, cron *batchv1.CronJob) (last *metav1.Time) {
+	times := []*metav1.Time{cr.Status.LastDBBackupTime, cron.Status.LastSuccessfulTime}
 	for _, backup := range cr.Status.DBBackups {
-		if last == nil || last.Before(backup.CompletionTime) {
-			last = backup.CompletionTime
+		times = append(times, backup.CompletionTime)
+	}
+	for _, at := range times {
+		if last == nil || last.Before(at) {
+			last = at
 		}
 	}
 	return last

@@ -4,10 +4,13 @@
 package database
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -23,15 +26,25 @@ type releaseState struct {
 	Phase     v1alpha1.UpgradePhase     `json:"upgradePhase,omitempty"`
 	Schema    *v1alpha1.SchemaStatus    `json:"schema,omitempty"`
 	Backups   []v1alpha1.DBBackupStatus `json:"dbBackups,omitempty"`
+	// StoppedAt is set from the end of a stop until the schema is checked.
+	StoppedAt *metav1.Time `json:"stoppedAt,omitempty"`
 }
 
 func releaseStateOf(status *v1alpha1.CinderStatus) releaseState {
-	return releaseState{status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema.DeepCopy(), slices.Clone(status.DBBackups)}
+	return releaseState{
+		Installed: status.InstalledRelease, Target: status.TargetRelease, Phase: status.UpgradePhase, Schema: status.Schema.DeepCopy(),
+		Backups: slices.Clone(status.DBBackups), StoppedAt: ptr.Deref(status.Stop, v1alpha1.StopStatus{}).StoppedAt,
+	}
 }
 
 func (s releaseState) copyTo(status *v1alpha1.CinderStatus) {
 	status.InstalledRelease, status.TargetRelease, status.UpgradePhase, status.Schema = s.Installed, s.Target, s.Phase, s.Schema.DeepCopy()
 	status.DBBackups = slices.Clone(s.Backups)
+	// A stop that only the status has stays: version 0.3.0 does not record it.
+	if s.StoppedAt != nil {
+		status.Stop = cmp.Or(status.Stop, &v1alpha1.StopStatus{})
+		status.Stop.StoppedAt = s.StoppedAt
+	}
 }
 
 func (s releaseState) equal(other releaseState) bool { return equality.Semantic.DeepEqual(s, other) }

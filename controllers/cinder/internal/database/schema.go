@@ -78,8 +78,7 @@ func warnOfDatabaseChange(p *pass.Pass) string {
 		return ""
 	}
 	stays := fmt.Sprintf("; the services stay on the database %s until the schema of %s is migrated", from, to)
-	note := fmt.Sprintf("spec.database names %s instead of %s. The operator copies no data. "+
-		"If you have not copied the database yourself, set spec.database back now: otherwise Cinder starts with an empty database and does not know its volumes", to, from)
+	note := fmt.Sprintf("spec.database names %s instead of %s. The operator copies no data, and first checks that the new database has the volumes", to, from)
 	p.Warn(pass.Warning{Reason: v1alpha1.EventDatabaseChanged, Note: note})
 	return stays
 }

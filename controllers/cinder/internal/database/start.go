@@ -6,7 +6,9 @@ package database
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -20,13 +22,38 @@ import (
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
+// KeepAccount provides the managed database and its account while a Cinder is stopped, because a restore logs in with it. It leaves
+// the conditions as they are.
+func (s *Steps) KeepAccount(ctx context.Context, p *pass.Pass) error {
+	if !p.Cinder.Spec.Database.Managed() || releaseStateOf(&p.Cinder.Status).StoppedAt == nil {
+		return nil
+	}
+	if !databaseChanged(p.Cinder) && !hasSameTLS(ctx, p) {
+		return nil // that edit waits, and would change the account
+	}
+	conditions := slices.Clone(*p.Conditions())
+	defer func() { *p.Conditions() = conditions }()
+	if res, err := s.Connect(ctx, p); err != nil || !res.IsZero() {
+		return err
+	}
+	_, _, err := provisionDatabase(ctx, p)
+	return err
+}
+
 // start runs in place of the migration after a stop, and always ends the pass. It clears status.stop when a Job has found a schema
 // that the services can use. The next pass then starts them.
 func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Result, error) {
 	const typ = v1alpha1.ConditionDatabaseReady
 	cr, status := p.Cinder, &p.Cinder.Status
 	wait, next := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}, ctrl.Result{RequeueAfter: p.Intervals.NextPass}
-	switch {
+	switch restore, err := runningJob(ctx, p, func(job *batchv1.Job) bool { return mayRestore(job, cr.Name) }); {
+	case err != nil:
+		return ctrl.Result{}, err
+	case restore != nil:
+		p.SetFalse(typ, v1alpha1.ReasonDBRestoreInProgress, "the services do not start while Job %s may restore the database; wait for its end. "+
+			"If it restores something else, give it the label %s=none", restore.Name, v1alpha1.LabelDBRestoreFor)
+		// An earlier check says nothing about the restored database.
+		return wait, jobs.Delete(ctx, p, render.DBCheckName(cr.Name))
 	case status.Stop.StoppedAt == nil, status.InstalledRelease == "":
 		// The schema needs no check. Either the stop never ended, so the services have used the database all the time, or the
 		// Cinder is not installed yet, so the db-sync Job will create the schema.

@@ -182,7 +182,8 @@ func withSpecFields(err error, cr *v1alpha1.Cinder, policy *networkingv1.Network
 // pod of a Deployment that has not rolled out, was not rendered or is being deleted, or of a
 // running Job.
 func mayHaveOldPods(ctx context.Context, p *pass.Pass) (bool, error) {
-	if p.Facts.AnyBackend(pass.Freeze, pass.Wait) || p.Facts.FrozenBackup || p.Facts.KeepsOldConfig {
+	keepsOldStorage := p.Facts.AnyBackend(pass.Freeze, pass.Wait) || p.Facts.FrozenBackup || len(p.Facts.HeldStorage) > 0
+	if keepsOldStorage || p.Facts.KeepsOldConfig {
 		return true, nil
 	}
 	existing, err := deployments.ListServices(ctx, p)

@@ -28,6 +28,8 @@ type Facts struct {
 	EarlierBackends, EarlierBackupBackends []string
 	// FrozenBackup says that a read or a write failed, so the backup Deployment stays as it is.
 	FrozenBackup bool
+	// StorageMoves are the services whose specs name another storage than they use.
+	StorageMoves []StorageMove
 
 	// Config is the content of the ConfigMap; nil if this pass did not render it.
 	Config map[string]string
@@ -48,6 +50,14 @@ type Facts struct {
 	Updated map[string]bool
 	// DeletionBlocker says what the deletion of the Cinder waits for.
 	DeletionBlocker string
+}
+
+// StorageMove is the change of a service to another storage, which a Job checks first.
+type StorageMove struct {
+	// Backend is empty for the backup service.
+	Backend string
+	Next    render.Backend
+	Job, ID string
 }
 
 // LostPod is a pod on a node that is not ready.

@@ -45,7 +45,7 @@ type Intervals struct {
 type Pass struct {
 	*Env
 	// Cinder is the working copy, and Backends and BackupBackends are its backends, sorted by name. The steps
-	// get copies with the specs of the plan; see package applied. Steps change no spec.
+	// get copies with the specs of the plan; see package applied. Only the step of the database changes a spec.
 	Cinder         *v1alpha1.Cinder
 	Backends       []v1alpha1.CinderBackend
 	BackupBackends []v1alpha1.CinderBackupBackend

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package audit
+package workload
 
 import (
 	"fmt"
@@ -10,14 +10,15 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/pods"
 )
 
@@ -29,23 +30,58 @@ const (
 	annotationFile = "cinder.c5c3.io/audit."
 )
 
+// The values of AuditRequest.Part.
+const (
+	AuditVolumes  = "volumes"
+	AuditBackups  = "backups"
+	AuditDatabase = "database"
+)
+
+// AuditMemory is the default memory limit of a pod of the audit.
+const AuditMemory = "512Mi"
+
+// AuditRequest is the task of a pod of the audit. Request in main.py explains the fields.
+type AuditRequest struct {
+	Part             string            `json:"part"`
+	Backend          string            `json:"backend"`
+	Backends         map[string]string `json:"backends"`
+	HasBackupService bool              `json:"has_backup_service"`
+	MessageFile      string            `json:"message_file"`
+	Port             int32             `json:"port"`
+	TokenSHA256      string            `json:"token_sha256"`
+	Stopped          bool              `json:"stopped"`
+	Moves            Move              `json:"moves"`
+}
+
+// BackendsByService returns the names of the backends by the host of their first replica, and by their cluster.
+func BackendsByService(backends []v1alpha1.CinderBackend) map[string]string {
+	byService := map[string]string{}
+	for i := range backends {
+		b := &backends[i]
+		byService[b.ServiceHost()] = b.Name
+		if names := b.EffectiveNames(); names.Cluster != "" {
+			byService[names.Cluster+"@"+names.Section] = b.Name
+		}
+	}
+	return byService
+}
+
 // ownExports begins the names of the volumes with the NFS exports that a part reads. A service also mounts those
 // of other backends, and the pod would not start while one of them is down.
-var ownExports = map[string]string{partVolumes: "export-", partBackups: "backup-export-"}
+var ownExports = map[string]string{AuditVolumes: "export-", AuditBackups: "backup-export-"}
 
-// newPod returns the pod that checks a part. It has the image, the configuration, the credentials and the nodes
+// AuditPod returns the pod that checks a part. It has the image, the configuration, the credentials and the nodes
 // of the service, and the other settings of Jobs. It has no access to its node, and cannot write to an export.
-func newPod(c *v1alpha1.Cinder, p *part, tokenSHA256 string, memory resource.Quantity) (*corev1.PodTemplateSpec, error) {
-	template := p.service.Spec.Template.DeepCopy()
+func AuditPod(c *v1alpha1.Cinder, service *appsv1.Deployment, task AuditRequest, memory resource.Quantity) (*corev1.PodTemplateSpec, error) {
+	template := service.Spec.Template.DeepCopy()
 	pod, settings := &template.Spec, c.Spec.EffectiveJob()
-	own := workload.OwnContainer(pod)
+	own := OwnContainer(pod)
 
-	task := p.request
-	task.MessageFile, task.Port, task.TokenSHA256 = corev1.TerminationMessagePathDefault, render.APIPort, tokenSHA256
+	task.MessageFile, task.Port = corev1.TerminationMessagePathDefault, render.APIPort
 	container := corev1.Container{
-		Name: workload.ContainerJob, Image: own.Image, ImagePullPolicy: own.ImagePullPolicy,
+		Name: ContainerJob, Image: own.Image, ImagePullPolicy: own.ImagePullPolicy,
 		Command: append([]string{"python3", "-m", "storage_audit"}, configArguments(own.Command)...),
-		Env: withVariables(own.Env, workload.JSONVariable("AUDIT_REQUEST", task),
+		Env: withVariables(own.Env, JSONVariable("AUDIT_REQUEST", task),
 			corev1.EnvVar{Name: "PYTHONPATH", Value: programDir}, corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}),
 		EnvFrom:   own.EnvFrom,
 		Resources: withMemory(settings.Resources, memory),
@@ -60,7 +96,7 @@ func newPod(c *v1alpha1.Cinder, p *part, tokenSHA256 string, memory resource.Qua
 		// The log of a crash could quote a credential.
 		TerminationMessagePolicy: corev1.TerminationMessageReadFile,
 	}
-	pod.Volumes, container.VolumeMounts = neededVolumes(pod.Volumes, own.VolumeMounts, ownExports[p.Part])
+	pod.Volumes, container.VolumeMounts = neededVolumes(pod.Volumes, own.VolumeMounts, ownExports[task.Part])
 	pod.Containers, pod.InitContainers, pod.ReadinessGates = []corev1.Container{container}, nil, nil
 	pod.RestartPolicy, pod.TerminationGracePeriodSeconds = corev1.RestartPolicyNever, new(int64(5))
 	pod.PriorityClassName = settings.PriorityClassName
@@ -75,17 +111,8 @@ func newPod(c *v1alpha1.Cinder, p *part, tokenSHA256 string, memory resource.Qua
 	}
 
 	jobs := c.Spec.EffectivePodMetadata(v1alpha1.ComponentJob)
-	template.Labels, template.Annotations = merged(template.Labels, jobs.PodLabels), merged(template.Annotations, jobs.PodAnnotations)
-	// The operator must not count the pod as one of its own.
-	delete(template.Labels, render.LabelManagedBy)
+	template.Labels, template.Annotations = labels.Merge(template.Labels, jobs.PodLabels), labels.Merge(template.Annotations, jobs.PodAnnotations)
 	return template, addProgram(template)
-}
-
-func merged(base, over map[string]string) map[string]string {
-	all := map[string]string{}
-	maps.Copy(all, base)
-	maps.Copy(all, over)
-	return all
 }
 
 // configArguments returns the arguments of a service that name its configuration.
@@ -122,7 +149,7 @@ func withMemory(ofJobs corev1.ResourceRequirements, limit resource.Quantity) cor
 func neededVolumes(all []corev1.Volume, mounts []corev1.VolumeMount, exports string) (volumes []corev1.Volume, kept []corev1.VolumeMount) {
 	for _, v := range all {
 		own := slices.DeleteFunc(slices.Clone(mounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
-		isExport := v.CSI != nil && v.CSI.Driver == workload.NFSDriver && exports != "" && strings.HasPrefix(v.Name, exports)
+		isExport := v.CSI != nil && v.CSI.Driver == NFSDriver && exports != "" && strings.HasPrefix(v.Name, exports)
 		isFiles := v.ConfigMap != nil || v.Secret != nil || v.Projected != nil || v.DownwardAPI != nil || v.EmptyDir != nil
 		if !isExport && !isFiles || len(own) == 0 || isProgram(own[0].MountPath) {
 			continue
@@ -140,7 +167,7 @@ func neededVolumes(all []corev1.Volume, mounts []corev1.VolumeMount, exports str
 }
 
 func addProgram(template *corev1.PodTemplateSpec) error {
-	files, err := program()
+	files, err := AuditProgram()
 	if err != nil {
 		return fmt.Errorf("read the program of the audit: %w", err)
 	}
@@ -159,8 +186,8 @@ func addProgram(template *corev1.PodTemplateSpec) error {
 	return nil
 }
 
-// program returns the files of the program by their path below programDir.
-func program() (map[string]string, error) {
+// AuditProgram returns the files of the program by their path below programDir.
+func AuditProgram() (map[string]string, error) {
 	paths, err := fs.Glob(pods.Audit, "*/*/*.py")
 	if err != nil {
 		return nil, err

@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cinder_test
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/test/testutil/testenv"
+)
+
+// withData has the namespaces whose tests end the data checks themselves.
+var withData sync.Map
+
+// passDataChecks plays the Job controller for all other tests, whose Cinders have no volumes.
+func passDataChecks(ctx context.Context, c client.WithWatch) error {
+	for ctx.Err() == nil {
+		jobs, err := c.Watch(ctx, &batchv1.JobList{}, client.HasLabels{workload.LabelDataCheck})
+		if err != nil {
+			return err
+		}
+		for event := range jobs.ResultChan() {
+			job, ok := event.Object.(*batchv1.Job)
+			if !ok || len(job.Status.Conditions) > 0 {
+				continue
+			}
+			if _, own := withData.Load(job.Namespace); !own {
+				_ = c.Status().Update(ctx, withEnd(job, true, metav1.Now())) // the Job may be gone
+			}
+		}
+	}
+	return nil
+}
+
+func installedWithData(t *testing.T) *fixture {
+	t.Helper()
+	f := onHub(t)
+	withData.Store(f.ns, true)
+	f.secrets()
+	f.cinder()
+	f.endJob(syncJob, true)
+	return f
+}
+
+// failDataCheck returns the message of the condition.
+func (f *fixture) failDataCheck(job, typ string) string {
+	f.Helper()
+	const example = "5f0c1de2-0000-4000-8000-000000000001"
+	f.awaitCondition(typ, metav1.ConditionFalse, v1alpha1.ReasonDataCheckInProgress)
+	f.failJob(job, batchv1.JobReasonPodFailurePolicy, "missing=2 unchecked=0 example="+example, time.Now())
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonDataCheckFailed, "not find 2 of its", example, "delete Job "+job)
+	f.awaitCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonNotAllReady)
+	return f.awaitCondition(typ, metav1.ConditionFalse, v1alpha1.ReasonDataCheckFailed)
+}
+
+// acceptLoss sets the annotation of the command in a message.
+func (f *fixture) acceptLoss(message string) {
+	f.Helper()
+	_, annotation, _ := strings.Cut(message, "--overwrite ")
+	key, value, _ := strings.Cut(annotation, "=")
+	f.update(func(cr *v1alpha1.Cinder) { metav1.SetMetaDataAnnotation(&cr.ObjectMeta, key, value) })
+}
+
+// rotatePassword waits until the Deployments have a new password of the database.
+func (f *fixture) rotatePassword(deployments ...string) {
+	f.Helper()
+	digest := func(name string) string {
+		return f.deployment(name).Spec.Template.Annotations[render.AnnotationDBConnectionHash]
+	}
+	before := digest(deployments[0])
+	f.setSecret("db", "password", "after-"+before)
+	for _, name := range deployments {
+		testenv.Until(f, "a new password for "+name, func() bool { return digest(name) != before })
+	}
+}
+
+func (f *fixture) awaitLocations(want string) {
+	f.Helper()
+	f.rollUntil(func(cr *v1alpha1.Cinder) error { return contains(fmt.Sprint(cr.Status.DataLocations), want) })
+}
+
+func TestDataCheck_HoldsAnotherStorageAndNothingElse(t *testing.T) {
+	t.Parallel()
+	const volumes, backups = "cinder-data-check-volume-ceph", "cinder-data-check-backup"
+	f := installedWithData(t)
+	f.keySecret("key")
+	f.backend("nfs-a")
+	backend, target := f.rbdBackend("ceph", "cinder", "key"), f.backupBackend("nfs-b")
+	f.awaitLocations("/nfs-b Ceph pool pool at mon.example.org NFS")
+	f.edit(backend, func() { backend.Spec.RBD.Monitors = append(backend.Spec.RBD.Monitors, "second.example.org") })
+	f.awaitLocations("second.example.org")
+	f.awaitReady()
+
+	before := f.generations()
+	f.edit(backend, func() { backend.Spec.RBD.Pool = "other" })
+	f.edit(target, func() { target.Spec.NFS.Path = "/other" })
+	f.failDataCheck(volumes, v1alpha1.ConditionBackendsReady)
+	message := f.failDataCheck(backups, v1alpha1.ConditionBackupBackendReady)
+	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonChangeInProgress)
+	if now := f.generations(); !maps.Equal(now, before) {
+		t.Errorf("the generations have changed from %v to %v", before, now)
+	}
+	f.rotatePassword("cinder-volume-ceph", "cinder-backup")
+
+	f.acceptLoss(message)
+	f.awaitLocations("/other Ceph pool pool")
+	f.deleteJob(volumes)
+	f.endNextJob(volumes)
+	f.awaitLocations("Ceph pool other")
+	f.awaitReady()
+	f.awaitGone(&batchv1.Job{}, volumes)
+	f.awaitGone(&batchv1.Job{}, backups)
+}
+
+func TestDataCheck_RemembersADeletedBackupTarget(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.backend("nfs-a")
+	former := f.backupBackend("former")
+	f.awaitLocations("/former")
+	if err := f.hub.Delete(t.Context(), former); err != nil {
+		t.Fatal(err)
+	}
+	f.collect("cinder-backup")
+	f.awaitGone(&appsv1.Deployment{}, "cinder-backup")
+	next := f.backupBackend("next")
+	f.failDataCheck("cinder-data-check-backup", v1alpha1.ConditionBackupBackendReady)
+	f.absent(&appsv1.Deployment{}, "cinder-backup")
+	f.edit(next, func() { next.Spec.NFS.Path = "/former" })
+	f.awaitChild(&appsv1.Deployment{}, "cinder-backup")
+}
+
+func TestDataCheck_HoldsAnotherDatabaseBeforeItIsFilled(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.backend("nfs-a")
+	f.awaitReady()
+	used, synced := f.secretValue("cinder-db-connection", "connection"), f.jobUID(syncJob)
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "other" })
+	// The former database is lost.
+	f.failJob("cinder-data-check-db", batchv1.JobReasonPodFailurePolicy, "missing=0 unchecked=1 example=none", time.Now())
+	message := f.failDataCheck("cinder-data-check-db-nfs-a", v1alpha1.ConditionDatabaseReady)
+	before := f.deployment("cinder").Generation
+	f.setSecret("bus", "transport_url", "rabbit://cinder:rotated@rabbit.openstack.svc:5671/"+f.ns)
+	testenv.Until(f, "the new password of the broker", func() bool { return f.deployment("cinder").Generation != before })
+	if f.secretValue("cinder-db-connection", "connection") != used || f.jobUID(syncJob) != synced {
+		t.Error("the services or a migration use the new database")
+	}
+	f.acceptLoss(message)
+	f.endNextJob(syncJob)
+	f.awaitReady()
+}
+
+// The services would write to the former storage, and the copy would lack that.
+func TestDataCheck_AStoppedCinderStartsOnlyOnItsNewStorage(t *testing.T) {
+	f := withClosedWindow(t)
+	withData.Store(f.ns, true)
+	f.stop()
+	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "nfs-a"}}
+	f.edit(b, func() { b.Spec.NFS.Path = "/copy" })
+	f.setStopped(false)
+	f.endNextJob(checkJob)
+	message := f.failDataCheck("cinder-data-check-volume-nfs-a", v1alpha1.ConditionBackendsReady)
+	f.expectRunning("")
+	f.acceptLoss(message)
+	f.awaitLocations("/copy")
+	f.awaitReady()
+}

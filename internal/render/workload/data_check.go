@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
+)
+
+// Move says what gets a new location. With a Move, the audit only answers whether that location has the data.
+type Move string
+
+// The moves.
+const (
+	MoveStorage  Move = "storage"
+	MoveDatabase Move = "database"
+	MoveBoth     Move = "both"
+)
+
+// LabelDataCheck is on each Job of DataCheck.
+const LabelDataCheck = "cinder.c5c3.io/data-check"
+
+// DataCheckFormat is the termination message of a Job that has not found all data. See LacksData.
+const DataCheckFormat = "missing=%d unchecked=%d example=%36s"
+
+// dataCheckDeadline is in seconds. A pod waits without end for an export that cannot be mounted.
+const dataCheckDeadline int64 = 600
+
+// DataCheck renders a Job that succeeds if a service would find its data. It only reads. Another key runs it again.
+func DataCheck(c *v1alpha1.Cinder, f render.Facts, name, key string, service *appsv1.Deployment, task AuditRequest) (*batchv1.Job, error) {
+	memory := resource.MustParse(AuditMemory)
+	if own := c.Spec.EffectiveJob().Resources.Limits[corev1.ResourceMemory]; own.Cmp(memory) > 0 {
+		memory = own
+	}
+	template, err := AuditPod(c, service, task, memory)
+	if err != nil {
+		return nil, err
+	}
+	template.Labels[render.LabelComponent] = render.ComponentJob
+	container := &template.Spec.Containers[0]
+	container.ReadinessProbe = nil
+	if task.Moves != MoveStorage {
+		container.Env = withVariables(container.Env,
+			fromSecret("OS_DATABASE__CONNECTION", render.DBConnectionName(c.Name), render.KeyMigration),
+			fromSecret("OS_DATABASE__FORMER_CONNECTION", render.DBConnectionName(c.Name), render.KeyConnection))
+	}
+	check := job(c, f, jobIntent{
+		name: name, rerun: key, annotations: connectsWith(f.MigrationHash), deadline: dataCheckDeadline, failsAtOnce: []int32{exitInUse},
+	})
+	check.Labels[LabelDataCheck] = "true"
+	check.Spec.Template = *template
+	check.Annotations[render.AnnotationJobHash] = jobHash(check)
+	return check, nil
+}
+
+// LacksData reports whether a Job of DataCheck has failed with a result.
+func LacksData(j *batchv1.Job) bool { return FoundVolumes(j) }
