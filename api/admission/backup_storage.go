@@ -53,7 +53,7 @@ func (c *check) serverPort(path *field.Path, server v1alpha1.ServerURL) {
 // container of a backup. It takes the rest of the address from its current configuration.
 func (c *check) strandedBackups(path *field.Path, now, before *v1alpha1.CinderBackupBackendSpec) {
 	const (
-		lost = "%s: existing backups are on %s, and cannot be restored or deleted unless the new value leads to the same data; to keep them, change it back"
+		lost = "%s: existing backups are on %s, and cannot be restored or deleted unless the new value leads to the same data; the operator holds the change until it finds them there"
 		kept = "%s: existing backups stay in %s, and Cinder needs it to restore or delete them; keep it and the access to it, and make new full backups"
 	)
 	switch {

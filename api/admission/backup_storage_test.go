@@ -72,7 +72,7 @@ func TestValidateCinderBackend_WarnsOfAChangeThatStrandsVolumes(t *testing.T) {
 	}{
 		{newNFSBackend(), "nfs: {server: other}", "spec: the export nfs:/volumes is removed"},
 		{newRBDBackend(), "rbd: {user: other}", ""},
-		{newRBDBackend(), "rbd: {pool: new}", `spec.rbd.pool: existing volumes stay in the pool "volumes",`},
+		{newRBDBackend(), "rbd: {pool: new}", `spec.rbd.pool: the operator moves no volumes, and holds this change unless they are all in the pool "new";`},
 		{newRBDBackend(), "rbd: {monitors: [mon-c]}", "spec.rbd.monitors: all monitors are new"},
 	} {
 		t.Run(c.change, func(t *testing.T) {

@@ -143,10 +143,10 @@ func (c *check) strandedVolumes(path *field.Path, now, before *v1alpha1.CinderBa
 	switch {
 	case now.RBD == nil || before.RBD == nil:
 	case now.RBD.Pool != before.RBD.Pool:
-		c.warn("%s: existing volumes stay in the pool %q, where Cinder no longer finds them; to keep them, change it back and add another CinderBackend",
-			path.Child("rbd", "pool"), before.RBD.Pool)
+		c.warn("%s: the operator moves no volumes, and holds this change unless they are all in the pool %q; for a further pool, add another CinderBackend",
+			path.Child("rbd", "pool"), now.RBD.Pool)
 	case !shareAMonitor(now.RBD.RBDPoolSpec, before.RBD.RBDPoolSpec):
-		c.warn("%s: all monitors are new; if they belong to another Ceph cluster, Cinder no longer finds the existing volumes, so change it back",
+		c.warn("%s: all monitors are new; the operator holds this change unless their Ceph cluster has all volumes",
 			path.Child("rbd", "monitors"))
 	}
 	for _, was := range before.Exports() {

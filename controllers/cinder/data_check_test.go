@@ -175,6 +175,9 @@ func TestDataCheck_AStoppedCinderStartsOnlyOnItsNewStorage(t *testing.T) {
 	f.setStopped(false)
 	f.endNextJob(checkJob)
 	message := f.failDataCheck("cinder-data-check-volume-nfs-a", v1alpha1.ConditionBackendsReady)
+	if err := contains(message, "a copy of the files does not help"); err != nil {
+		t.Error(err)
+	}
 	f.expectRunning("")
 	f.acceptLoss(message)
 	f.awaitLocations("/copy")

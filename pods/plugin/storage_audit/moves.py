@@ -81,6 +81,8 @@ def of_backups(
     if driver not in (backups.CEPH, backups.NFS):
         return Verdict(unchecked=len(kept))
     pools = {b.container if driver == backups.CEPH else None for b in kept}
+    if kept:
+        pools.add(None)  # the service also needs the configured pool
     outcomes = [check(pool) for pool in pools]
     unread = sum(
         count

@@ -12,6 +12,7 @@ from functools import partial
 import pytest
 
 from storage_audit import backups, findings, main, nfs
+from storage_audit.moves import of_backups
 from tests.audit.support import BACKENDS, query
 from tests.pod_files import until
 from tests.real_cinder import GIB, SHARE, backup_row, change, row
@@ -121,6 +122,18 @@ def test_a_new_backup_target_needs_all_backups(pod, database):
     assert lacks(change(backup, service_metadata="first")) == check()
     open(pod.export.path("first_metadata"), "w").close()
     assert check() == GOES_ON
+
+
+def test_a_new_backup_pool_is_read_although_the_backups_stay(database):
+    backup_row(row(), status="available", service=backups.CEPH, container="former")
+    read = set()
+
+    def check(pool):
+        read.add(pool)
+        return findings.Outcome()
+
+    assert not any(of_backups(query, backups.CEPH, check))
+    assert read == {"former", None}
 
 
 def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):

@@ -27,7 +27,7 @@ func databaseJob(cinder, backend string) string {
 
 // Database says whether the services must keep the database that was migrated last. One Job compares the rows of both.
 func Database(ctx context.Context, p *pass.Pass) (Hold, error) {
-	m := move{subject: "the database", objects: "volumes, snapshots and backups"}
+	m := move{subject: "the database", objects: "volumes, snapshots and backups", repair: repairByCopy}
 	if m.from, m.to = upgrade.DatabaseChange(p.Cinder); m.from == m.to || m.accepted(p.Cinder) {
 		return Hold{}, nil
 	}

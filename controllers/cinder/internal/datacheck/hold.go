@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -37,7 +38,14 @@ type move struct {
 	// subject is what moves, and objects is what the Job looks for.
 	subject, objects string
 	from, to         string
+	// repair says how the data gets there.
+	repair string
 }
+
+const (
+	repairByCopy      = "stop the Cinder, copy the data there"
+	repairByMigration = "migrate the volumes to another backend (Cinder stores the export of each volume, so a copy of the files does not help)"
+)
 
 // id is the same in each pass, and on a rebuilt hub.
 func (m move) id(cr *v1alpha1.Cinder) string {
@@ -81,8 +89,8 @@ func (m move) holdFor(ctx context.Context, p *pass.Pass, job *batchv1.Job) Hold 
 	}
 	p.Facts.NoteFault(true)
 	return Hold{v1alpha1.ReasonDataCheckFailed, fmt.Sprintf(
-		"%s: %s. Revert the change, or repair the new location and delete %s. To go on, even if Cinder loses these %s, run: %s",
-		held, m.failure(ctx, p, job), jobs.Handle(job), m.objects, m.acceptCommand(p.Cinder))}
+		"%s: %s (checked at %s). Revert the change, or %s and delete %s on the target cluster. To go on, even if Cinder loses these and newer %s, run on the hub: %s",
+		held, m.failure(ctx, p, job), jobstatus.EndTime(job).UTC().Format(time.RFC3339), m.repair, jobs.Handle(job), m.objects, m.acceptCommand(p.Cinder))}
 }
 
 func (m move) failure(ctx context.Context, p *pass.Pass, job *batchv1.Job) string {

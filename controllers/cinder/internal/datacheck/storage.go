@@ -35,9 +35,12 @@ func Storage(ctx context.Context, p *pass.Pass, backend string, next render.Back
 	if former.Storage == "" || next.Location.Includes(former) {
 		return Hold{}, nil
 	}
-	m := move{subject: "the backup target", objects: "backups", from: former.String(), to: cmp.Or(next.Location.String(), next.Class)}
+	m := move{subject: "the backup target", objects: "backups", from: former.String(), to: cmp.Or(next.Location.String(), next.Class), repair: repairByCopy}
 	if backend != "" {
 		m.subject, m.objects = "CinderBackend "+backend, "volumes and snapshots"
+		if hasExports := len(former.Addresses) > 0; hasExports {
+			m.repair = repairByMigration
+		}
 	}
 	if m.accepted(p.Cinder) {
 		return Hold{}, nil
@@ -48,6 +51,9 @@ func Storage(ctx context.Context, p *pass.Pass, backend string, next render.Back
 		return Hold{}, err
 	}
 	hold := m.holdFor(ctx, p, job)
+	if from, to := upgrade.DatabaseChange(p.Cinder); from != to && hold.Reason == v1alpha1.ReasonDataCheckInProgress {
+		hold.Message += ", after the change of the database (see the condition DatabaseReady)"
+	}
 	p.Facts.StorageMoves = append(p.Facts.StorageMoves, pass.StorageMove{Backend: backend, Next: next, Job: name, ID: m.id(p.Cinder)})
 	if hold.Holds() {
 		p.Facts.HeldStorage = append(p.Facts.HeldStorage, next)
