@@ -149,7 +149,8 @@ func withMemory(ofJobs corev1.ResourceRequirements, limit resource.Quantity) cor
 func neededVolumes(all []corev1.Volume, mounts []corev1.VolumeMount, exports string) (volumes []corev1.Volume, kept []corev1.VolumeMount) {
 	for _, v := range all {
 		own := slices.DeleteFunc(slices.Clone(mounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
-		isExport := v.CSI != nil && v.CSI.Driver == NFSDriver && exports != "" && strings.HasPrefix(v.Name, exports)
+		isNFS := v.CSI != nil && v.CSI.Driver == NFSDriver
+		isExport := isNFS && exports != "" && strings.HasPrefix(v.Name, exports)
 		isFiles := v.ConfigMap != nil || v.Secret != nil || v.Projected != nil || v.DownwardAPI != nil || v.EmptyDir != nil
 		if !isExport && !isFiles || len(own) == 0 || isProgram(own[0].MountPath) {
 			continue
