@@ -60,6 +60,10 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 			unchecked = append(unchecked, fmt.Sprintf("%s: there is no Deployment %s on %s", title, service, s.On))
 			return
 		}
+		// The scheduler keeps its configuration when only the login at Keystone changes, but this part asks Nova.
+		if api := deployment(c.Name); name == workload.AuditDatabase && api != nil {
+			p.service = workload.WithConfigOf(p.service, api)
+		}
 		parts = append(parts, p)
 	}
 	add(workload.AuditDatabase, "quotas and attachments", render.SchedulerName(c.Name), nil)

@@ -120,6 +120,30 @@ func TestNewPod_OnlyReadsItsOwnStorage(t *testing.T) {
 	}
 }
 
+func TestNewPod_AsksNovaWithTheConfigurationOfTheAPI(t *testing.T) {
+	s, f := sample(), rendertest.Facts()
+	f.ConfigMapName, f.SecretConfigName = "config-with-a-new-user", "secret-with-a-new-user"
+	f.ConfigKeys = []string{render.KeyCABundle, render.KeyCinderConf}
+	s.Deployments = append(s.Deployments, *workload.API(s.Cinder, f))
+	parts, _ := plan(s)
+	database := parts[slices.IndexFunc(parts, func(p *part) bool { return p.Part == workload.AuditDatabase })]
+
+	template, err := newPod(s.Cinder, database, "", resource.MustParse("256Mi"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if name, keys := workload.MountedConfig(*template); name != f.ConfigMapName || !slices.Equal(keys, f.ConfigKeys) {
+		t.Errorf("the pod mounts the keys %q of the ConfigMap %q", keys, name)
+	}
+	if name := workload.MountedSecretConfig(*template); name != f.SecretConfigName {
+		t.Errorf("the pod mounts the Secret %q", name)
+	}
+	// The Service of the API must not select the pod.
+	if component := template.Labels[render.LabelComponent]; component != render.ComponentScheduler {
+		t.Errorf("the pod has the component %q", component)
+	}
+}
+
 // The program keeps its rows there, and its root file system is read-only.
 func TestNewPod_HasATemporaryFolderOnDisk(t *testing.T) {
 	s := sample()

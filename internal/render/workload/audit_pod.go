@@ -115,6 +115,19 @@ func AuditPod(c *v1alpha1.Cinder, service *appsv1.Deployment, task AuditRequest,
 	return template, addProgram(template)
 }
 
+// WithConfigOf returns a copy of a service that mounts the cinder.conf and the secret.conf of another one.
+func WithConfigOf(service, other *appsv1.Deployment) *appsv1.Deployment {
+	service = service.DeepCopy()
+	own := service.Spec.Template.Spec.Volumes
+	for _, volume := range other.Spec.Template.Spec.Volumes {
+		isShared := volume.Name == volumeConfig || volume.Name == volumeSecretConfig
+		if i := slices.IndexFunc(own, func(v corev1.Volume) bool { return v.Name == volume.Name }); isShared && i >= 0 {
+			own[i] = *volume.DeepCopy()
+		}
+	}
+	return service
+}
+
 // configArguments returns the arguments of a service that name its configuration.
 func configArguments(command []string) (arguments []string) {
 	for i := 1; i < len(command); i++ {
