@@ -485,7 +485,11 @@ func restartHeading(letters string) string {
 	for _, letter := range letters {
 		names = append(names, services[letter])
 	}
-	return strings.Join(names, " and ")
+	last := len(names) - 1
+	if last == 0 {
+		return names[0]
+	}
+	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
 // The lists in the docs are generated from the rows of this test.
