@@ -54,7 +54,7 @@ func (s *Selection) Find(ctx context.Context, env *Env, hub *Cluster, args []str
 	if len(args) > 0 {
 		key, cinder := client.ObjectKey{Namespace: namespace, Name: args[0]}, &v1alpha1.Cinder{}
 		if err := hub.Get(ctx, key, cinder); err != nil {
-			return nil, readError("get Cinder "+key.String(), err)
+			return nil, ReadError("get Cinder "+key.String(), err)
 		}
 		return []*v1alpha1.Cinder{cinder}, nil
 	}
@@ -65,7 +65,7 @@ func (s *Selection) Find(ctx context.Context, env *Env, hub *Cluster, args []str
 	list := &v1alpha1.CinderList{}
 	switch err := hub.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); {
 	case err != nil:
-		return nil, readError("list the Cinders "+where, err)
+		return nil, ReadError("list the Cinders "+where, err)
 	case len(list.Items) == 0 && selector.Empty():
 		return nil, fmt.Errorf("there is no Cinder %s", where)
 	case len(list.Items) == 0:
@@ -78,9 +78,10 @@ func (s *Selection) Find(ctx context.Context, env *Env, hub *Cluster, args []str
 	return cinders, nil
 }
 
-func readError(what string, err error) error {
+// ReadError describes a failed read of Cinders. If the cluster is not a hub, it says how to choose the hub.
+func ReadError(what string, err error) error {
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("this cluster is not a hub: it does not serve the kind Cinder. Choose the context of the hub with --context: %w", err)
+		return errors.New("this cluster is not a hub: it does not serve the kind Cinder. Choose the context of the hub with --context, or install the operator there")
 	}
 	return fmt.Errorf("%s: %w", what, err)
 }

@@ -105,7 +105,7 @@ func ReadCinder(ctx context.Context, hub *cli.Cluster, key client.ObjectKey) (*v
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("there is no Cinder %q in namespace %q; \"kubectl cinder status -A\" lists all", key.Name, key.Namespace)
 	case err != nil:
-		return nil, fmt.Errorf("read Cinder %s: %w", key, err)
+		return nil, cli.ReadError("read Cinder "+key.String(), err)
 	}
 	return cinder, nil
 }

@@ -52,7 +52,7 @@ func (c *command) connect(ctx context.Context) error {
 	}
 	cinders := &v1alpha1.CinderList{}
 	if err := c.hub.List(ctx, cinders, client.Limit(1)); err != nil {
-		return fmt.Errorf("list the Cinders on the hub: %w", err)
+		return cli.ReadError("list the Cinders of the hub", err)
 	}
 	if c.hubID != "" && len(cinders.Items) == 0 {
 		return errors.New("the hub has no Cinder. If it replaces a lost hub, restore the Cinders first: until then all their objects look like orphans")

@@ -71,7 +71,7 @@ func which(ctx context.Context, env *cli.Env, hub *cli.Cluster, args []string) (
 	}
 	list := &v1alpha1.CinderList{}
 	if err := hub.List(ctx, list, client.InNamespace(namespace)); err != nil {
-		return client.ObjectKey{}, fmt.Errorf("list the Cinders in namespace %s: %w", namespace, err)
+		return client.ObjectKey{}, cli.ReadError("list the Cinders in namespace "+namespace, err)
 	}
 	var names []string
 	for i := range list.Items {

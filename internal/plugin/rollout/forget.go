@@ -104,7 +104,7 @@ func (f *forget) changes(c *v1alpha1.Cinder) []inspect.Change {
 func (f *forget) list(ctx context.Context) ([]v1alpha1.Cinder, error) {
 	list := &v1alpha1.CinderList{}
 	if err := f.hub.List(ctx, list, client.InNamespace(f.env.OnlyNamespace())); err != nil {
-		return nil, fmt.Errorf("list the Cinders of the hub: %w", err)
+		return nil, cli.ReadError("list the Cinders of the hub", err)
 	}
 	return slices.DeleteFunc(list.Items, func(c v1alpha1.Cinder) bool { return len(f.changes(&c)) == 0 }), nil
 }

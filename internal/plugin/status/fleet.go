@@ -33,7 +33,7 @@ func fleet(ctx context.Context, env *cli.Env, hub *cli.Cluster, namespace string
 	}
 	cinders := &v1alpha1.CinderList{}
 	if err := hub.List(ctx, cinders, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return fmt.Errorf("list the Cinders of the hub: %w", err)
+		return cli.ReadError("list the Cinders of the hub", err)
 	}
 	if o.format != "" {
 		return o.format.Write(env.Out, summarizeAll(cinders.Items))

@@ -23,3 +23,17 @@ func TestMain_HelpNamesEveryCommand(t *testing.T) {
 		t.Errorf("got %d:\n%s", got.Code, got.Out)
 	}
 }
+
+func TestMain_TheContextOfATargetIsNotAHub(t *testing.T) {
+	for _, command := range []string{
+		"status", "status -A", "status cinder", "report", "report cinder", "logs cinder api", "pause cinder", "stop cinder", "restart cinder api",
+		"audit cinder", "test cinder", "apply-now cinder", "orphans list", "clusters list", "rollout status", "rollout forget production",
+	} {
+		t.Run(command, func(t *testing.T) {
+			got := runAs(t, lab.Targets["edge-1"].Kubeconfig, strings.Fields(command)...)
+			if got.Code == cli.ExitOK || !strings.Contains(got.Err, "Choose the context of the hub with --context") {
+				t.Errorf("got %d:\n%s", got.Code, got.Err)
+			}
+		})
+	}
+}
