@@ -7,8 +7,8 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CinderSpec is the desired state of a Cinder.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.targetClusterRef) == has(oldSelf.targetClusterRef) && (!has(self.targetClusterRef) || self.targetClusterRef.name == oldSelf.targetClusterRef.name)",message="targetClusterRef is immutable",fieldPath=".targetClusterRef"
-// +kubebuilder:validation:XValidation:rule="has(self.targetNamespace) == has(oldSelf.targetNamespace) && (!has(self.targetNamespace) || self.targetNamespace == oldSelf.targetNamespace)",message="targetNamespace is immutable",fieldPath=".targetNamespace"
+// +kubebuilder:validation:XValidation:rule="has(self.targetClusterRef) == has(oldSelf.targetClusterRef) && (!has(self.targetClusterRef) || self.targetClusterRef.name == oldSelf.targetClusterRef.name)",message="targetClusterRef is immutable: a Cinder cannot move to another cluster; undo this change",fieldPath=".targetClusterRef"
+// +kubebuilder:validation:XValidation:rule="has(self.targetNamespace) == has(oldSelf.targetNamespace) && (!has(self.targetNamespace) || self.targetNamespace == oldSelf.targetNamespace)",message="targetNamespace is immutable: a Cinder cannot move to another namespace; undo this change",fieldPath=".targetNamespace"
 // +kubebuilder:validation:XValidation:rule="!has(self.targetNamespace) || has(self.targetClusterRef)",message="targetNamespace requires targetClusterRef: on the hub, a Cinder runs in its own namespace",fieldPath=".targetNamespace"
 // +kubebuilder:validation:XValidation:rule="has(self.keystoneEndpoint) == has(self.serviceUser)",message="keystoneEndpoint and serviceUser must be set together",fieldPath=".keystoneEndpoint"
 // +kubebuilder:validation:XValidation:rule="!has(self.keyManager) || has(self.keystoneEndpoint)",message="keyManager requires keystoneEndpoint (castellan authenticates against Keystone)",fieldPath=".keyManager"

@@ -4838,7 +4838,8 @@ spec:
                 - name
                 type: object
                 x-kubernetes-validations:
-                - message: targetClusterRef is immutable
+                - message: 'targetClusterRef is immutable: a Cinder cannot move to
+                    another cluster; undo this change'
                   rule: (has(self.namespaced) && self.namespaced) == (has(oldSelf.namespaced)
                     && oldSelf.namespaced)
               targetNamespace:
@@ -5854,11 +5855,13 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .targetClusterRef
-              message: targetClusterRef is immutable
+              message: 'targetClusterRef is immutable: a Cinder cannot move to another
+                cluster; undo this change'
               rule: has(self.targetClusterRef) == has(oldSelf.targetClusterRef) &&
                 (!has(self.targetClusterRef) || self.targetClusterRef.name == oldSelf.targetClusterRef.name)
             - fieldPath: .targetNamespace
-              message: targetNamespace is immutable
+              message: 'targetNamespace is immutable: a Cinder cannot move to another
+                namespace; undo this change'
               rule: has(self.targetNamespace) == has(oldSelf.targetNamespace) && (!has(self.targetNamespace)
                 || self.targetNamespace == oldSelf.targetNamespace)
             - fieldPath: .targetNamespace

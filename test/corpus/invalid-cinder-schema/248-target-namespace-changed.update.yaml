@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# expect: spec.targetNamespace: targetNamespace is immutable
+# expect: spec.targetNamespace: targetNamespace is immutable: a Cinder cannot move to another namespace; undo this change
 # valid: {spec: {targetNamespace: openstack, region: RegionOne}}
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: Cinder
