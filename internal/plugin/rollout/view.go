@@ -44,7 +44,7 @@ func (s *subject) next() string {
 	case stopped && s.Status.StopID == "":
 		return fmt.Sprintf("kubectl edit cinderrollout -n %s %s", s.Namespace, s.Name)
 	case failed >= 0:
-		return fmt.Sprintf("kubectl cinder status %s -n %s", s.Status.Cinders[failed].Name, s.Status.Cinders[failed].Namespace)
+		return statusCommand(s.Status.Cinders[failed])
 	case stopped && s.Status.StopCause == v1alpha1.StopTooManyFailures && s.Status.Updating > 0:
 		return s.command("status") // a repair is under way
 	case stopped:
@@ -53,6 +53,10 @@ func (s *subject) next() string {
 		return s.command("approve")
 	}
 	return ""
+}
+
+func statusCommand(c v1alpha1.RolloutCinderStatus) string {
+	return fmt.Sprintf("kubectl cinder status %s -n %s", c.Name, c.Namespace)
 }
 
 func (s *subject) style() output.Style {
@@ -89,6 +93,7 @@ func (s *subject) show(w io.Writer, paint output.Painter) {
 	if stopped && next != resume && !s.stale() {
 		fmt.Fprintf(w, "To go on: %s\n", s.env.Command(resume, ""))
 	}
+	s.showOldestUpdate(w)
 	s.showLastRun(w)
 	for _, table := range []*output.Table{
 		s.waveTable(),
@@ -99,6 +104,16 @@ func (s *subject) show(w io.Writer, paint output.Painter) {
 			table.Print(w, paint)
 		}
 	}
+}
+
+// showOldestUpdate leads to the Cinder that has been updating longest. The rollout does not know why an update is slow.
+func (s *subject) showOldestUpdate(w io.Writer) {
+	updating := slices.DeleteFunc(slices.Clone(s.Status.Cinders), func(c v1alpha1.RolloutCinderStatus) bool { return c.State != v1alpha1.RolloutCinderUpdating })
+	if len(updating) == 0 {
+		return
+	}
+	oldest := slices.MinFunc(updating, func(a, b v1alpha1.RolloutCinderStatus) int { return a.Since.Compare(b.Since.Time) })
+	fmt.Fprintf(w, "To see what the update waits for: %s\n", s.env.Command(statusCommand(oldest), ""))
 }
 
 func (s *subject) showLastRun(w io.Writer) {
