@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"slices"
 
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -38,7 +40,11 @@ func Ready(c *v1alpha1.Cinder) bool {
 
 // CauseOf returns the cause why a Cinder is not ready, or nil for a ready Cinder. It reads no other
 // object.
-func CauseOf(c *v1alpha1.Cinder) *Cause {
+func CauseOf(c *v1alpha1.Cinder) *Cause { return (&Subject{Cinder: c}).Cause() }
+
+// Cause is like CauseOf, but also uses the Jobs and pods to choose the next command.
+func (s *Subject) Cause() *Cause {
+	c := s.Cinder
 	if Ready(c) {
 		return nil
 	}
@@ -61,7 +67,7 @@ func CauseOf(c *v1alpha1.Cinder) *Cause {
 	case awaitsResume(c, reason):
 		cause.Next = fmt.Sprintf("kubectl cinder resume %s -n %s", c.Name, c.Namespace)
 	default:
-		cause.Next, cause.On = next(c, reason)
+		cause.Next, cause.On = s.next(reason)
 	}
 	return cause
 }
@@ -114,7 +120,8 @@ func awaitsResume(c *v1alpha1.Cinder, reason string) bool {
 }
 
 // next returns the command to run for a reason, and the target cluster to run it on.
-func next(c *v1alpha1.Cinder, reason string) (command, on string) {
+func (s *Subject) next(reason string) (command, on string) {
+	c := s.Cinder
 	target := c.TargetClusterName()
 	allPods := fmt.Sprintf("kubectl describe pods -n %s -l %s=%s", c.TargetNamespace(), render.LabelInstance, c.Name)
 	pods := func(component string) (string, string) {
@@ -126,9 +133,7 @@ func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 		}
 		return fmt.Sprintf("kubectl describe secret -n %s %s", c.TargetNamespace(), name), target
 	}
-	job := func(name string) (string, string) {
-		return fmt.Sprintf("kubectl logs -n %s job/%s", c.TargetNamespace(), name), target
-	}
+	job := func(name string) (string, string) { return s.jobCommand(name), target }
 	switch reason {
 	case v1alpha1.ReasonTargetClusterUnavailable:
 		if target != "" { // otherwise the operator runs no Cinders on the hub
@@ -181,6 +186,24 @@ func next(c *v1alpha1.Cinder, reason string) (command, on string) {
 		return allPods, target
 	}
 	return fmt.Sprintf("kubectl describe cinder -n %s %s", c.Namespace, c.Name), ""
+}
+
+// jobCommand returns the command that shows what a Job does. A Job has no log until its pod starts.
+func (s *Subject) jobCommand(name string) string {
+	namespace := s.Cinder.TargetNamespace()
+	hadNoPod := func(job batchv1.Job) bool {
+		return job.Name == name && job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0
+	}
+	isPending := func(pod corev1.Pod) bool {
+		return pod.Labels[batchv1.JobNameLabel] == name && pod.Status.Phase == corev1.PodPending
+	}
+	switch {
+	case slices.ContainsFunc(s.Jobs, hadNoPod):
+		return fmt.Sprintf("kubectl describe job -n %s %s", namespace, name)
+	case slices.ContainsFunc(s.Pods, isPending):
+		return fmt.Sprintf("kubectl describe pods -n %s -l %s=%s", namespace, batchv1.JobNameLabel, name)
+	}
+	return fmt.Sprintf("kubectl logs -n %s job/%s", namespace, name)
 }
 
 func usesNoCronJob(c *v1alpha1.Cinder) bool {

@@ -33,7 +33,7 @@ func Text(env *cli.Env, s *inspect.Subject) string {
 // show prints the cause, the next command, the tree, and the objects that could not be read.
 func show(env *cli.Env, s *inspect.Subject, w io.Writer, paint output.Painter) {
 	name := s.Cinder.Namespace + "/" + s.Cinder.Name
-	switch cause, problem, guards := inspect.CauseOf(s.Cinder), firstProblem(s.Cinder), inspect.MissingGuardsOf(s.Cinder); {
+	switch cause, problem, guards := s.Cause(), firstProblem(s.Cinder), inspect.MissingGuardsOf(s.Cinder); {
 	case cause == nil && problem == nil && len(guards) > 0:
 		fmt.Fprintln(w, paint.Paint(output.Warn, fmt.Sprintf("Cinder %s is ready, but has a problem: %s", name, guards[0].Message)))
 		fmt.Fprintf(w, "Next: %s\n", paint.Paint(output.Bold, env.Command(guards[0].Next, s.Cinder.TargetClusterName())))

@@ -133,3 +133,33 @@ func TestDeploymentLacks(t *testing.T) {
 		})
 	}
 }
+
+func TestShow_SuggestsNoLogForAJobThatCannotStart(t *testing.T) {
+	labels := map[string]string{batchv1.JobNameLabel: "cinder-db-sync"}
+	for name, tc := range map[string]struct {
+		job  batchv1.JobStatus
+		pods []corev1.PodPhase
+		want string
+	}{
+		"no pod":        {batchv1.JobStatus{}, nil, "kubectl describe job -n openstack cinder-db-sync"},
+		"a pending pod": {batchv1.JobStatus{Active: 1}, []corev1.PodPhase{corev1.PodPending}, "kubectl describe pods -n openstack -l batch.kubernetes.io/job-name=cinder-db-sync"},
+		"a running pod": {batchv1.JobStatus{Active: 1}, []corev1.PodPhase{corev1.PodRunning}, "kubectl logs -n openstack job/cinder-db-sync"},
+		"an unread pod": {batchv1.JobStatus{Failed: 1}, nil, "kubectl logs -n openstack job/cinder-db-sync"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := &inspect.Subject{
+				Cinder: &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}},
+				Jobs:   []batchv1.Job{{ObjectMeta: metav1.ObjectMeta{Name: "cinder-db-sync"}, Status: tc.job}},
+				Pods:   []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "another"}, Status: corev1.PodStatus{Phase: corev1.PodPending}}},
+			}
+			s.Cinder.Status.Reason = v1alpha1.ReasonDBSyncInProgress
+			s.Cinder.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse}}
+			for _, phase := range tc.pods {
+				s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Status: corev1.PodStatus{Phase: phase}})
+			}
+			if got := Text(cli.New(genericiooptions.NewTestIOStreamsDiscard()), s); !strings.Contains(got, "Next: "+tc.want+"\n") {
+				t.Errorf("want the command %q:\n%s", tc.want, got)
+			}
+		})
+	}
+}
