@@ -45,6 +45,7 @@ func TestNova(t *testing.T) {
 	t.Run("libvirt changes an owner", g.survivesANewOwner)
 	t.Run("encrypted backups to Ceph", g.restoresEncryptedVolumesFromCeph)
 	t.Run("rotation", g.worksThroughARotation)
+	t.Run("audit", g.isKnownToTheAudit)
 	t.Run("restart", g.worksThroughARestart)
 	t.Run("upgrade", g.worksThroughAnUpgrade)
 	g.delete(t)

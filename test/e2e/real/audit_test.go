@@ -86,3 +86,24 @@ func (f *fixture) repairsWhatTheAuditFinds(t *testing.T) {
 	}
 	f.expectCleanAudit(t, unknown...)
 }
+
+// isKnownToTheAudit gives an attachment another server in the database. Only Nova knows that this is wrong.
+func (g *guest) isKnownToTheAudit(t *testing.T) {
+	c := g.cloud
+	v, _ := g.newDisk(t, "rbd-a")
+	c.expectCleanAudit(t)
+
+	setServer := func(id string) {
+		c.sql(t, "UPDATE cinder.volume_attachment SET instance_uuid = '"+id+"' WHERE volume_id = '"+v.id+"'")
+	}
+	unknown := string(uuid.NewUUID())
+	setServer(unknown)
+	findings := c.audit(t).Findings
+	setServer(g.id)
+	for problem, server := range map[audit.Problem]string{audit.UnknownServer: unknown, audit.ForgottenServer: g.id} {
+		if !slices.ContainsFunc(findings, func(f audit.Finding) bool { return f.Problem == problem && f.Name == server }) {
+			t.Errorf("the audit does not find %s for server %s: %+v", problem, server, findings)
+		}
+	}
+	g.discard(t, v)
+}
