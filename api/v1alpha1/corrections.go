@@ -171,7 +171,7 @@ func Corrections() []Correction {
 		{
 			Name: "quota-usage", Components: []Component{ComponentAPI, ComponentVolume},
 			Risk: "If a project creates its first volumes of a type at once, some of its quota can stay reserved. " +
-				"A volume that the message bus has refused uses no quota.",
+				"A volume that the message bus has refused uses no quota. If Nova fails a retype, the volume counts for the wrong type.",
 		},
 		{
 			Name: "replica-calls", Components: []Component{ComponentBackup},
