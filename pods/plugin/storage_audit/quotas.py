@@ -36,9 +36,11 @@ TYPES = "SELECT id, name FROM volume_types WHERE deleted = 0"
 USAGES = """SELECT u.project_id, u.resource, u.in_use, u.reserved, u.updated_at, r.usage_id
 FROM quota_usages u LEFT JOIN (SELECT DISTINCT usage_id FROM reservations WHERE deleted = 0) r
 ON r.usage_id = u.id WHERE u.deleted = 0 AND u.project_id IN ({projects}) ORDER BY u.project_id, u.resource"""
-# Such a volume has a row, but no quota and no reservation.
-IMPORTING = """SELECT DISTINCT project_id FROM volumes WHERE deleted = 0 AND project_id IN ({projects})
-AND status IN ('managing', 'error_managing', 'error_managing_deleting')"""
+# These operations hold no reservation. A volume that is imported has a row, but no quota yet. An attached
+# volume that is retyped counts for its new type while Nova copies it.
+UNSETTLED = """SELECT DISTINCT project_id FROM volumes WHERE deleted = 0 AND project_id IN ({projects})
+AND (status IN ('managing', 'error_managing', 'error_managing_deleting')
+  OR previous_status = 'in-use' AND migration_status IN ('migrating', 'completing'))"""
 TYPED = ("volumes", "snapshots", "gigabytes")
 
 
@@ -83,14 +85,14 @@ def compare(select: Select, snapshot_gigabytes: bool, outcome: Outcome) -> None:
     resources = {f"{kind}_{name}" for kind in TYPED for name in types.values()}
     resources.update(TYPED, COUNTS, ["backup_gigabytes"])
     real = count(select, types, snapshot_gigabytes)
-    importing = {project for (project,) in select(IMPORTING)}
+    unsettled = {project for (project,) in select(UNSETTLED)}
     usages = select(USAGES)
     # A deleted type leaves usages behind. They limit nothing, but the repair fails on them.
     stale = {project: name for project, name, *_ in usages if name not in resources}
     for project, resource, in_use, reserved, updated_at, busy in usages:
         if resource not in resources:
             continue
-        if busy or project in importing:
+        if busy or project in unsettled:
             outcome.skipped["Quota"] += 1
             continue
         outcome.compared["Quota"] += 1

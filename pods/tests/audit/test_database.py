@@ -65,6 +65,14 @@ class TestQuotas(unittest.TestCase):
             ("volumes___DEFAULT__", 1, 2),
         ]
 
+    def test_a_usage_does_not_count_while_nova_copies_a_volume(self):
+        quota.QUOTAS.rollback(CONTEXT, self.reserve(volumes=1))
+        volume = row(previous_status="in-use", migration_status="migrating")
+        outcome = self.audit()
+        assert (found(outcome), outcome.skipped["Quota"]) == ([], 2)
+        change(volume, migration_status="error")
+        assert len(self.audit().findings) == 2
+
     def test_cinder_manage_repairs_a_usage_unless_a_type_is_deleted(self):
         quota.QUOTAS.rollback(CONTEXT, self.reserve(volumes=1))
         row()
