@@ -18,11 +18,12 @@ from __future__ import annotations
 from typing import Any
 
 from ._correction import API, VOLUME, Correction
-from ._database import admin, database, sql, utc_now
-from ._patch import Patch, Proceed, extension, load
+from ._database import admin, database
+from ._patch import Patch, Proceed, extension, load, need
 
-ADD = """UPDATE quota_usages SET in_use = in_use + :amount, updated_at = :now
-WHERE project_id = :project AND resource = :resource AND deleted = 0"""
+# Changes no row if Cinder has given up the retype, or if Nova repeats its request.
+END = """UPDATE volumes SET migration_status = 'error'
+WHERE id = :id AND migration_status = 'migrating' AND previous_status = 'in-use'"""
 
 
 def _get_quota_usages(proceed: Proceed, context: Any) -> Any:
@@ -38,41 +39,41 @@ def revert(proceed: Proceed, self: Any, context: Any, result: Any) -> None:
         proceed()
 
 
-def add_usage(volume: Any, type_id: str, count: int) -> None:
-    """Change the usage of a type by a number of such volumes, without a reservation.
+def move_usage_back(volume: Any, new_volume: Any) -> None:
+    """Do this once for each migration, and without a reservation.
 
     Nova can fail before Cinder has committed. The usage is then below zero until that commit, which a
     reservation would prevent. A new count would lose the other retypes that Nova is still copying.
     """
-    name = database().volume_type_get(admin(), type_id, inactive=True)["name"]
-    for resource, amount in ("volumes", count), ("gigabytes", count * volume.size):
-        sql(
-            ADD,
-            project=volume.project_id,
-            resource=f"{resource}_{name}",
-            amount=amount,
-            now=utc_now(),
-        )
+    db, context = database(), admin()
+    with db.main_context_manager.writer.using(context) as session:
+        usages = db._get_quota_usages(context, volume.project_id)
+        ended = session.execute(load("sqlalchemy").text(END), {"id": volume.id})
+        if not ended.rowcount:
+            return
+        for copy, sign in (volume, 1), (new_volume, -1):
+            kind = db.volume_type_get(context, copy.volume_type_id, inactive=True)
+            for resource, amount in ("volumes", 1), ("gigabytes", volume.size):
+                if usage := usages.get(f"{resource}_{kind['name']}"):
+                    usage.in_use += sign * amount
 
 
 def migrate_volume_completion(
     proceed: Proceed, self: Any, *, volume: Any, new_volume: Any, error: bool
 ) -> Any:
-    waits_for_nova = (
-        volume.previous_status == "in-use" and volume.migration_status == "migrating"
-    )
     changes_type = volume.volume_type_id != new_volume.volume_type_id
-    result = proceed()
-    if error and waits_for_nova and changes_type:
-        add_usage(volume, volume.volume_type_id, 1)
-        add_usage(volume, new_volume.volume_type_id, -1)
-    return result
+    if error and changes_type:
+        retry = load("oslo_db.api").wrap_db_retry(max_retries=5, retry_on_deadlock=True)
+        retry(move_usage_back)(volume, new_volume)
+    return proceed()
 
 
 def apply(patch: Patch) -> None:
     patch.wrap(database(), _get_quota_usages)
     patch.wrap(load("cinder.volume.flows.api.create_volume").QuotaCommitTask, revert)
     if patch.service == VOLUME:
+        need(database(), "_get_quota_usages", "project_id")
+        need(database(), "volume_type_get", "inactive")
         patch.wrap(extension("volume_manager"), migrate_volume_completion)
 
 

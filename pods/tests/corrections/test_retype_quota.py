@@ -55,8 +55,9 @@ class Retype(unittest.TestCase):
     def test_nova_fails(self):
         self.retype()
         self.assertEqual(self.usage(), NEW_TYPE_IN_USE)
-        for _ in range(2):
-            self.complete(error=True)
+        # Nova repeats its request, and the API has read the volume for both.
+        for volume in fresh(self.volume), fresh(self.volume):
+            self.manager.migrate_volume_completion(CONTEXT, volume, self.target, True)
             self.assertEqual(self.usage(), OLD_TYPE_IN_USE)
 
     def test_nova_fails_before_cinder_commits(self):
