@@ -22,7 +22,7 @@ from ._database import admin, database
 from ._patch import Patch, Proceed, extension, load, need
 
 # Changes no row if Cinder has given up the retype, or if Nova repeats its request.
-END = """UPDATE volumes SET migration_status = 'error'
+FAIL_MIGRATION = """UPDATE volumes SET migration_status = 'error'
 WHERE id = :id AND migration_status = 'migrating' AND previous_status = 'in-use'"""
 
 
@@ -40,21 +40,22 @@ def revert(proceed: Proceed, self: Any, context: Any, result: Any) -> None:
 
 
 def move_usage_back(volume: Any, new_volume: Any) -> None:
-    """Do this once for each migration, and without a reservation.
+    """Move the usage of a volume from the new type back to the old one, once for each retype.
 
-    Nova can fail before Cinder has committed. The usage is then below zero until that commit, which a
-    reservation would prevent. A new count would lose the other retypes that Nova is still copying.
+    Nova can fail before Cinder has committed, so the usage must be able to go below zero for a moment.
+    A reservation would stop at zero. A new count would lose the other retypes that Nova is still copying.
     """
     db, context = database(), admin()
     with db.main_context_manager.writer.using(context) as session:
         usages = db._get_quota_usages(context, volume.project_id)
-        ended = session.execute(load("sqlalchemy").text(END), {"id": volume.id})
-        if not ended.rowcount:
+        fail_migration = load("sqlalchemy").text(FAIL_MIGRATION)
+        if not session.execute(fail_migration, {"id": volume.id}).rowcount:
             return
-        for copy, sign in (volume, 1), (new_volume, -1):
-            kind = db.volume_type_get(context, copy.volume_type_id, inactive=True)
+        old_type, new_type = volume.volume_type_id, new_volume.volume_type_id
+        for type_id, sign in (old_type, 1), (new_type, -1):
+            type_name = db.volume_type_get(context, type_id, inactive=True)["name"]
             for resource, amount in ("volumes", 1), ("gigabytes", volume.size):
-                if usage := usages.get(f"{resource}_{kind['name']}"):
+                if usage := usages.get(f"{resource}_{type_name}"):
                     usage.in_use += sign * amount
 
 
