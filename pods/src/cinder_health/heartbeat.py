@@ -169,16 +169,26 @@ def halted(notes: dict[str, Any]) -> str | None:
     return None
 
 
+def database_name() -> str:
+    url = urllib.parse.urlsplit(os.environ["OS_DATABASE__CONNECTION"])
+    return f"database {url.path[1:]} on {url.hostname}"
+
+
+def cannot_write() -> str:
+    """Return the message for a database that refuses the heartbeats or has no connection."""
+    return (
+        f"database: the service cannot write its heartbeat to {database_name()}; "
+        "check whether it is unreachable, read-only, full or out of connections"
+    )
+
+
 def problem(notes: dict[str, Any]) -> str | None:
     """Return why heartbeats are missing, or None. The text does not change while the cause stays."""
     if not missing(notes):
         return None
-    url = urllib.parse.urlsplit(os.environ["OS_DATABASE__CONNECTION"])
-    database = f"database {url.path[1:]} on {url.hostname}"
     return {
-        REFUSED: f"database: the service cannot write its heartbeat to {database}; "
-        "check whether it is read-only, full or out of connections",
-        WRITING: f"database: {database} does not answer the heartbeat of the service; "
+        REFUSED: cannot_write(),
+        WRITING: f"database: {database_name()} does not answer the heartbeat of the service; "
         "check the server, its locks and the network",
         CHECKING: "heartbeat: the service sends none, because its check of its driver "
         "or of the message broker fails; read the log of the container",

@@ -119,7 +119,8 @@ def missing_connection() -> str | None:
         return f"message broker: the service has no connection to port {ports}"
     seen = os.path.exists(SEEN_DATABASE)
     if database not in found and seen:
-        return f"database: the service has no connection to port {database}"
+        # The server may be up: a service also closes its connections to a read-only one.
+        return heartbeat.cannot_write()
     if database in found and not seen:
         with contextlib.suppress(OSError), open(SEEN_DATABASE, "wb"):
             pass

@@ -32,8 +32,9 @@ def test_the_probe_names_what_keeps_a_service_from_working(pod):
     pod.says(f"storage: NFS export {EXPORT}: Permission denied")
     pod.export.chmod(0o755)
     pod.becomes_ready()
+    # A service also closes its connections when the database is read-only.
     pod.database.close()
-    pod.says(f"database: the service has no connection to port {pod.database.port}")
+    pod.says("on 127.0.0.1; check whether it is unreachable, read-only")
     pod.broker.close()
     pod.says(f"message broker: the service has no connection to port {pod.broker.port}")
     assert pod.process.poll() is None
