@@ -6,6 +6,7 @@ package faults
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -194,6 +195,8 @@ type victim struct {
 	setTrigger func(*harness.Trigger)
 	// writes returns the numbers of these writes in each phase, one map for each proxy.
 	writes func(*reference) []map[string]int
+	// events has the highest numbers of the events that only its kills cause. The default is one.
+	events map[string]int
 }
 
 // killPoint is the write at which a test kills the victim.
@@ -246,6 +249,9 @@ func (m *killMatrix) run(t *testing.T, v victim) {
 	}
 	t.Logf("writes by phase: %v", writes)
 	points := killPoints(t, writes)
+	want := ref.trace
+	want.Events = maps.Clone(want.Events)
+	maps.Copy(want.Events, v.events)
 	kills := map[string]int{} // by phase
 	var missed []string
 	for i := range points[installPhase.name] {
@@ -272,7 +278,7 @@ func (m *killMatrix) run(t *testing.T, v victim) {
 			t.Logf("lifecycle %d, phase %s: kill at write %d (before it: %t) %q; the phase took %s",
 				i+1, ph.name, at.write, at.before, trigger.Fired(), time.Since(began).Round(time.Millisecond))
 		}
-		m.finish(t, l, since).Check(t, ref.trace)
+		m.finish(t, l, since).Check(t, want)
 		if t.Failed() {
 			return // the remains of this lifecycle would cause false errors in the next one
 		}
@@ -323,5 +329,9 @@ func TestOperator_RecoversWhenTheTargetIsKilledAtAnyWrite(t *testing.T) {
 		restart:    func() { lab.Run(t, "start", matrixTarget) },
 		setTrigger: m.edge.Set,
 		writes:     func(r *reference) []map[string]int { return []map[string]int{r.edgeWrites} },
+		// A change waits while the target is down. The attach and the detach are two changes with the same event.
+		events: map[string]int{
+			"*v1alpha1.Cinder cinder ChangeReleased: the change of CinderBackend/second begins, and restarts backup": 2,
+		},
 	})
 }
