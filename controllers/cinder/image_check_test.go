@@ -91,6 +91,18 @@ func TestImageCheck_HoldsANewImageButNoPassword(t *testing.T) {
 	}
 }
 
+func TestImageCheck_KeepsItsJobWhileTheUpgradeIsHeld(t *testing.T) {
+	f, _ := installedWithImages(t)
+	f.bump()
+	job, _ := f.failImageCheck(newImage, "services")
+	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "nfs-a", Namespace: f.ns}}
+	f.edit(b, func() { b.Spec.Image = vendorImage("2026.1") })
+	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonImageReleaseMismatch)
+	if f.isAbsent(&batchv1.Job{}, job.Name) {
+		t.Error("the hold has deleted the Job")
+	}
+}
+
 func TestImageCheck_HoldsALockServerUntilTheUserSkipsIt(t *testing.T) {
 	f, image := installedWithImages(t)
 	before := f.deployment("cinder-scheduler").Generation

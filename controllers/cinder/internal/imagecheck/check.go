@@ -41,9 +41,10 @@ func BeforeRollout(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	// Otherwise the pass may have the installed image in place of that of the spec.
 	migrated := meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady)
-	if migrated {
+	// While a new image waits, the pass has the installed one. The checks of the new image are still needed.
+	newImageWaits := !migrated || p.WantedSpec().Image.Reference() != p.Cinder.Spec.Image.Reference()
+	if !newImageWaits {
 		err = cleanUp(ctx, p, h)
 	}
 	if err != nil || len(h.uses) == 0 {
