@@ -17,7 +17,16 @@ import (
 
 // UpgradeHeld reports whether the release or the image on the hub must not be installed. A hold can last for days, so the steps
 // get the applied specs. The step of the database holds a first installation and a running upgrade itself.
-func (in *Input) UpgradeHeld() bool { return in.Upgrade.Action == upgrade.Hold && in.atRest() }
+func (in *Input) UpgradeHeld() bool {
+	return in.Upgrade.Action == upgrade.Hold && in.atRest() && !in.resumesUpgrade()
+}
+
+// resumesUpgrade reports whether the change to a new release has begun, and only needs a new report before its first phase.
+// An outage of the target during the check of the image causes that. The change keeps its window and its go-ahead.
+func (in *Input) resumesUpgrade() bool {
+	hasBegun := in.Record.Specs != nil && in.Record.Specs.Cinder.OpenStackRelease == in.Cinder.Spec.OpenStackRelease
+	return hasBegun && in.Upgrade.Pending() && in.Cinder.Status.Stop == nil
+}
 
 func (in *Input) atRest() bool {
 	return in.Cinder.Status.InstalledRelease != "" && in.Cinder.Status.UpgradePhase == ""

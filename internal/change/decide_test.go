@@ -128,6 +128,13 @@ func TestDecide_WithoutARollout(t *testing.T) {
 			s.pass(Outcome{Written: true, Works: true, Detaching: []string{"other"}})
 			s.want(v1alpha1.ChangeApplied, "2026.1/a")
 		},
+		"an upgrade that has begun goes on after an outage": func(s *site) {
+			s.closeWindow()
+			s.release("2026.2")
+			s.begin()
+			s.Cinder.Spec.Reporter = nil // enables the reporter, and no report has arrived
+			s.want(runs, "2026.2/")
+		},
 		"a held upgrade holds the other fields": func(s *site) {
 			s.release("2027.2")
 			s.label("a")
