@@ -41,10 +41,9 @@ func BeforeRollout(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	// Otherwise the pass may have the installed image in place of that of the spec.
 	migrated := meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady)
-	// While a new image waits, the pass has the installed one. The checks of the new image are still needed.
-	newImageWaits := !migrated || p.WantedSpec().Image.Reference() != p.Cinder.Spec.Image.Reference()
-	if !newImageWaits {
+	if migrated && !checkIsInterrupted(p) {
 		err = cleanUp(ctx, p, h)
 	}
 	if err != nil || len(h.uses) == 0 {
@@ -62,6 +61,14 @@ func BeforeRollout(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{}, freezeBackup(ctx, p)
+}
+
+// checkIsInterrupted reports whether the pass has the installed image in place of a new one whose check has begun.
+// The Jobs and the results of that check are still needed.
+func checkIsInterrupted(p *pass.Pass) bool {
+	wanted := p.WantedSpec().Image.Reference()
+	_, hasBegun := p.Cinder.Status.CheckedImages[wanted]
+	return hasBegun && wanted != p.Cinder.Spec.Image.Reference()
 }
 
 // hold describes the checks that have not passed.
