@@ -103,6 +103,20 @@ func TestImageCheck_KeepsItsJobWhileTheUpgradeIsHeld(t *testing.T) {
 	}
 }
 
+func TestImageCheck_CleansUpWhileANewImageWaitsForItsWindow(t *testing.T) {
+	f := withClosedWindow(t)
+	f.bump()
+	f.awaitCondition(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonWaitingForWindow)
+	unused := client.RawPatch(types.MergePatchType, []byte(`{"status":{"checkedImages":{"registry.example.org/mistyped:2026.1":[]}}}`))
+	if err := f.hub.Status().Patch(t.Context(), f.get(), unused); err != nil {
+		t.Fatal(err)
+	}
+	f.passes()
+	if images := f.get().Status.CheckedImages; len(images) != 1 {
+		t.Errorf("the status has the images %v, want only the installed one", images)
+	}
+}
+
 func TestImageCheck_HoldsALockServerUntilTheUserSkipsIt(t *testing.T) {
 	f, image := installedWithImages(t)
 	before := f.deployment("cinder-scheduler").Generation
