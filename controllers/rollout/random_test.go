@@ -206,14 +206,17 @@ func isBad(labels map[string]string) bool {
 func (s *site) works() bool { return !s.away && !s.busy && !isBad(s.runs) }
 
 func (w *world) reconcile(s *site, gate *snapshot) {
+	v := gate.change(s.Cinder, "")
+	wanted, rollout := change.Specs{Cinder: s.Spec}, change.Rollout{Name: v.Rollout, UID: v.UID, MayReplace: v.MayReplace}
 	if s.away {
 		w.disconnect(s.Name)
+		blocked := change.Blocked{Now: w.now, Status: &s.Status, Revision: wanted.Revision(), Rollout: rollout, State: v1alpha1.ChangeTargetClusterUnavailable}
+		w.show(s, blocked.Changes())
 		return
 	}
-	v := gate.change(s.Cinder, "")
 	in := &change.Input{
-		Now: w.now, Cinder: s.Cinder, Wanted: change.Specs{Cinder: s.Spec}, Record: s.record, HasRecord: true,
-		Services: map[string]string{s.Name: "api"}, Rollout: change.Rollout{Name: v.Rollout, UID: v.UID, MayReplace: v.MayReplace},
+		Now: w.now, Cinder: s.Cinder, Wanted: wanted, Record: s.record, HasRecord: true,
+		Services: map[string]string{s.Name: "api"}, Rollout: rollout,
 		ChangeGoAhead: func(id string) (bool, string) {
 			answer := gate.change(s.Cinder, id)
 			return answer.Released, answer.Message
@@ -236,10 +239,9 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 		s.before, s.runs, s.busy = s.runs, labels, true
 	}
 	s.record = plan.After(in, change.Outcome{Written: !s.busy, Works: s.works(), Fault: !s.busy && isBad(s.runs)})
-	s.Status.Change, s.Status.PreviousChange = statusOf(s.record.Change), statusOf(s.record.Previous)
-	if !s.Status.Change.Waits() {
-		clear(s.heldBy)
-	} else if s.record.Change.Why == "" {
+	s.Status.AppliedRevision = plan.Specs.Revision()
+	w.show(s, s.record)
+	if s.record.Change.Waits() && s.record.Change.Why == "" {
 		w.Fatalf("the change of %s waits without a message", s.Name)
 	}
 	health := isFalse
@@ -249,6 +251,16 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 	w.health(s.Name, health, health)
 	state := w.stateOf(s)
 	s.broken = !s.busy && isBad(s.runs) || state == v1alpha1.RolloutCinderFailed || s.broken && state != v1alpha1.RolloutCinderUpdated
+}
+
+// show writes the changes to the status.
+func (w *world) show(s *site, changes change.Record) {
+	s.Status.Change, s.Status.PreviousChange = statusOf(changes.Change), statusOf(changes.Previous)
+	if !s.Status.Change.Waits() {
+		clear(s.heldBy)
+	} else if len(w.rollouts) > 0 {
+		s.heldBy[w.rollout.UID] = true
+	}
 }
 
 func (w *world) stateOf(s *site) v1alpha1.RolloutCinderState {
