@@ -131,37 +131,28 @@ func TestManager_RestartCausesNoWrites(t *testing.T) {
 	}
 }
 
-func TestManager_ReconnectsANameRegisteredAgain(t *testing.T) {
+// The operator may see the deletion and connect again, or see only the new Secret and keep its connection.
+func TestManager_ServesANameRegisteredAgain(t *testing.T) {
 	f := newFleet(t)
 	secret := f.register("edge", kubeconfig(t, targetConfig, ""))
-	last := f.connected("edge")
+	f.connected("edge")
 	for range 5 {
 		if err := hubAdmin.Delete(t.Context(), secret); err != nil {
 			t.Fatal(err)
 		}
 		secret = f.register("edge", kubeconfig(t, targetConfig, ""))
-		testenv.Within(t, soon, "a new connection", func(context.Context) error {
-			now, err := f.resolve("edge", "default")
+		testenv.Within(t, soon, "the new Secret owns the TargetCluster", func(context.Context) error {
+			tc, err := f.targetCluster("edge")
 			if err != nil {
 				return err
 			}
-			if now == last {
+			if len(tc.OwnerReferences) != 1 || tc.OwnerReferences[0].UID != secret.UID {
 				return errNotYet
 			}
-			last = now
 			return nil
 		})
+		f.connected("edge")
 	}
-	tc := f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
-	testenv.Within(t, soon, "the new Secret owns the TargetCluster", func(ctx context.Context) error {
-		var err error
-		if tc, err = f.targetCluster("edge"); err != nil {
-			return err
-		}
-		if len(tc.OwnerReferences) != 1 || tc.OwnerReferences[0].UID != secret.UID {
-			return errNotYet
-		}
-		return nil
-	})
+	f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
 	f.awaitUp("edge", v1alpha1.TargetClusterSourceSecret, 1)
 }
