@@ -206,6 +206,9 @@ func isBad(labels map[string]string) bool {
 func (s *site) works() bool { return !s.away && !s.busy && !isBad(s.runs) }
 
 func (w *world) reconcile(s *site, gate *snapshot) {
+	if len(w.rollouts) > 0 {
+		s.heldBy[w.rollout.UID] = true
+	}
 	v := gate.change(s.Cinder, "")
 	wanted, rollout := change.Specs{Cinder: s.Spec}, change.Rollout{Name: v.Rollout, UID: v.UID, MayReplace: v.MayReplace}
 	if s.away {
@@ -223,9 +226,6 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 		},
 	}
 	plan := change.Decide(in)
-	if len(w.rollouts) > 0 {
-		s.heldBy[w.rollout.UID] = true
-	}
 	if labels := plan.Specs.Cinder.PodLabels; !maps.Equal(labels, s.runs) {
 		w.note("%s begins %v", s.Name, labels)
 		reason := w.whyItMayBegin(s, plan.Record.Change.ID)
@@ -253,13 +253,11 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 	s.broken = !s.busy && isBad(s.runs) || state == v1alpha1.RolloutCinderFailed || s.broken && state != v1alpha1.RolloutCinderUpdated
 }
 
-// show writes the changes to the status.
+// show writes the changes to the status, and forgets the rollouts of a change that no longer waits.
 func (w *world) show(s *site, changes change.Record) {
 	s.Status.Change, s.Status.PreviousChange = statusOf(changes.Change), statusOf(changes.Previous)
 	if !s.Status.Change.Waits() {
 		clear(s.heldBy)
-	} else if len(w.rollouts) > 0 {
-		s.heldBy[w.rollout.UID] = true
 	}
 }
 

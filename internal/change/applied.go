@@ -23,6 +23,7 @@ func (in *Input) UpgradeHeld() bool {
 
 // resumesUpgrade reports whether the change to a new release has begun, and only needs a new report before its first phase.
 // An outage of the target during the check of the image causes that. The change keeps its window and its go-ahead.
+// It does not keep them through a stop, which can last for days.
 func (in *Input) resumesUpgrade() bool {
 	hasBegun := in.Record.Specs != nil && in.Record.Specs.Cinder.OpenStackRelease == in.Cinder.Spec.OpenStackRelease
 	return hasBegun && in.Upgrade.Pending() && in.Cinder.Status.Stop == nil

@@ -135,6 +135,14 @@ func TestDecide_WithoutARollout(t *testing.T) {
 			s.Cinder.Spec.Reporter = nil // enables the reporter, and no report has arrived
 			s.want(runs, "2026.2/")
 		},
+		"an upgrade that has begun needs a new window after a stop": func(s *site) {
+			s.closeWindow()
+			s.release("2026.2")
+			s.begin()
+			s.Cinder.Spec.Reporter, s.Cinder.Status.Stop = nil, &v1alpha1.StopStatus{}
+			s.want(isHeld, "2026.1/")
+			s.want(forWindow, "2026.1/")
+		},
 		"a held upgrade holds the other fields": func(s *site) {
 			s.release("2027.2")
 			s.label("a")

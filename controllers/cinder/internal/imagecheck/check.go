@@ -41,7 +41,7 @@ func BeforeRollout(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	// Otherwise the pass may have the installed image in place of that of the spec.
+	// Until the database is ready, the pass may have the installed image, and would delete the checks of the new one.
 	migrated := meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady)
 	if migrated && !checkIsInterrupted(p) {
 		err = cleanUp(ctx, p, h)
