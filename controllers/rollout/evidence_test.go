@@ -98,6 +98,23 @@ func TestDecide_Evidence(t *testing.T) {
 			f.apply("a1")
 			f.want(approving, "")
 		}},
+		{"a canary whose change ends without its held upgrade", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.change("a1 b1", "new")
+			f.wait(settle)
+			f.begin("a1")
+			f.specsOf("a1").applied["image"] = "old"
+			f.editRunning("a1", "image=new")
+			f.set("a1", v1alpha1.ChangeUpgradeHeld)
+			ended := f.cinder("a1").Status.PreviousChange
+			ended.State, ended.Changed, ended.Values = v1alpha1.ChangeApplied, nil, nil
+			f.health("a1", isTrue, isTrue)
+			f.wait(day)
+			f.want(approving, "")
+			f.set("a1", v1alpha1.ChangeWaitingForWave)
+			f.wait(settle)
+			f.apply("a1")
+			f.want(progressing, "b1")
+		}},
 		{"a canary that is reverted after its success takes the go-ahead back", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.edit("a1 b1", "debug=on")
 			f.wait(settle)

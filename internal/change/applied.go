@@ -29,6 +29,12 @@ func (in *Input) resumesUpgrade() bool {
 	return hasBegun && in.Upgrade.Pending() && in.Cinder.Status.Stop == nil
 }
 
+// takesUpgradeBack reports whether a hold has come between the start of a change and the first phase of its upgrade.
+// The steps get the installed release again.
+func (in *Input) takesUpgradeBack(applied Specs) bool {
+	return in.Record.Specs != nil && in.Record.Specs.Cinder.OpenStackRelease != applied.Cinder.OpenStackRelease
+}
+
 func (in *Input) atRest() bool {
 	return in.Cinder.Status.InstalledRelease != "" && in.Cinder.Status.UpgradePhase == ""
 }

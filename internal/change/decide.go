@@ -6,6 +6,7 @@ package change
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -122,6 +123,9 @@ func Decide(in *Input) Plan {
 	}
 	in.advance(c, next.Running(), in.situationOf(c, next.Installing || in.urgent(c, applied)))
 	next.replaceChange(c)
+	if running := next.Running(); running != nil && in.takesUpgradeBack(applied) {
+		running.leaveUpgradeOut()
+	}
 	switch {
 	case !c.Waits():
 		if next.RolloutOf != in.Cinder.UID {
@@ -153,6 +157,20 @@ func (p Plan) with(specs Specs) Plan {
 // describe notes what the change does.
 func (c *Change) describe(from, to Specs) {
 	c.From, c.Changed, c.Values = from.Revision(), from.Changed(to), from.Values(to)
+}
+
+// leaveUpgradeOut removes the release and the image from what the change does, so that a rollout does not take its
+// success for theirs. It keeps its ID, because the rollout must still watch its other fields.
+func (c *Change) leaveUpgradeOut() {
+	c.Changed = slices.DeleteFunc(slices.Clone(c.Changed), isUpgradeField)
+	c.Values = slices.DeleteFunc(slices.Clone(c.Values), func(v v1alpha1.ChangedValue) bool { return isUpgradeField(v.Field) })
+	if len(c.Changed) == 0 {
+		c.Restarts = nil
+	}
+}
+
+func isUpgradeField(path string) bool {
+	return path == "spec.openStackRelease" || path == "spec.image" || strings.HasPrefix(path, "spec.image.")
 }
 
 func (in *Input) situationOf(c *Change, urgent bool) situation {

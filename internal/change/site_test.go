@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/admission"
@@ -106,6 +107,13 @@ func (s *site) beginUpgrade() {
 	s.release("2026.2")
 	s.begin()
 	s.Cinder.Status.UpgradePhase, s.Cinder.Status.TargetRelease = v1alpha1.UpgradePhaseExpanding, "2026.2"
+}
+
+func (s *site) findStaleServices() {
+	s.Cinder.Spec.Reporter = nil
+	meta.SetStatusCondition(&s.Cinder.Status.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionUpgradeable, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonStaleServices,
+	})
 }
 
 func (s *site) loseRecord() { s.Record, s.HasRecord = RecordFromStatus(&s.Cinder.Status), false }
