@@ -4,6 +4,8 @@
 
 Cinder stores all such backups of a volume under one name, so the second one fails. It also takes that
 name for the image of any backup that has none. The deletion of a failed backup then destroys a good one.
+
+An incremental backup becomes a full one if the volume lacks the RBD snapshot of its parent. Cinder fails then.
 """
 
 from __future__ import annotations
@@ -38,11 +40,27 @@ def _full_backup(proceed: Proceed, self: Any, backup: Any) -> None:
         image.create_snap(self._get_new_snap_name(backup.id))
 
 
-def _backup_rbd(proceed: Proceed, self: Any, backup: Any) -> Any:
-    """The volume lacks the RBD snapshot of such a parent, so the backup must be a full one."""
-    if backup.parent_id and backup.parent.snapshot_id:
+def has_snapshot_of(driver: Any, volume_file: Any, backup_id: str) -> bool:
+    """A volume has none on NFS, after a migration, or from the backup of a snapshot."""
+    if not driver._file_is_rbd(volume_file):
+        return False
+    snapshots = driver.get_backup_snaps(volume_file.rbd_image)
+    return any(snapshot["backup_id"] == backup_id for snapshot in snapshots)
+
+
+def full_if_needed(proceed: Proceed, self: Any, backup: Any, volume_file: Any) -> Any:
+    incremental = backup.parent_id and not backup.snapshot_id
+    if incremental and not has_snapshot_of(self, volume_file, backup.parent_id):
         backup.parent = backup.parent_id = None
         backup.save()
+        fields = load("cinder.message.message_field")
+        self.message_api.create(
+            self.context,
+            fields.Action.BACKUP_CREATE,
+            resource_uuid=backup.volume_id,
+            detail=fields.Detail.INCREMENTAL_BACKUP_FORCES_FULL_BACKUP,
+            level="WARNING",
+        )
     return proceed()
 
 
@@ -66,8 +84,10 @@ def apply(patch: Patch) -> None:
     need(driver, "_get_new_snap_name", "backup_id")
     need(driver, "_get_backup_base_name", "volume_id", "backup")
     need(driver, "_try_delete_base_image", "base_name")
+    need(driver, "_file_is_rbd", "volume_file")
+    need(driver, "get_backup_snaps", "rbd_image")
     patch.wrap(driver, _full_backup)
-    patch.wrap(driver, _backup_rbd)
+    patch.wrap(driver, full_if_needed, name="backup")
     patch.wrap(driver, _try_delete_base_image)
 
 

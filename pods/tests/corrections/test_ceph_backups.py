@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A mock stands for Ceph, which the model test has."""
 
+import io
 import unittest
 from unittest import mock
 
@@ -36,10 +37,30 @@ class CephBackups(unittest.TestCase):
         ends = [name.removeprefix(f"volume-{self.volume.id}.backup.") for name in names]
         self.assertEqual(ends, [backup.id for backup in backups])
 
-    def test_a_backup_after_that_of_a_snapshot_is_a_full_one(self):
-        backup = fresh(backup_row(self.volume, parent_id=self.of_a_snapshot().id))
-        ceph_backups._backup_rbd(lambda: None, self.driver, backup)
-        self.assertIsNone(fresh(backup).parent_id)
+    def test_a_backup_is_incremental_only_with_the_snapshot_of_its_parent(self):
+        parent = backup_row(self.volume)
+        self.driver._backup_rbd = mock.Mock()
+
+        def on_ceph(backup_id):
+            file = mock.Mock()
+            file.rbd_image.list_snaps.return_value = [
+                {"name": self.driver._get_new_snap_name(backup_id)}
+            ]
+            return file
+
+        for name, file, parent_id in (
+            ("with the snapshot", on_ceph(parent.id), parent.id),
+            ("with another one", on_ceph("another"), None),
+            ("on NFS", io.BytesIO(), None),
+        ):
+            with self.subTest(name):
+                backup = fresh(backup_row(self.volume, parent_id=parent.id))
+                self.driver.backup(backup, file, backup_metadata=False)
+                self.assertEqual(fresh(backup).parent_id, parent_id)
+        messages = self.driver.message_api.get_all(
+            CONTEXT, filters={"resource_uuid": self.volume.id}
+        )
+        self.assertEqual([m["message_level"] for m in messages], ["WARNING"] * 2)
 
     def test_only_its_owner_deletes_the_image_with_the_shared_name(self):
         good = self.of_a_snapshot(status="available")

@@ -228,6 +228,16 @@ var (
 			m.createFromBackup(m.backUpSnapshot(v), modelCeph, 1)
 			m.createFromBackup(first, modelNFS, 1)
 		},
+		"incremental backups before and after a move to Ceph": func(m *model) {
+			v := m.create(modelNFS, 1)
+			m.backUpVolume(v, false)
+			m.write(v, 0, text("on NFS"))
+			onNFS := m.backUpVolume(v, true)
+			m.migrate(v)
+			m.write(v, 1, text("on Ceph"))
+			m.createFromBackup(m.backUpVolume(v, true), modelCeph, 1)
+			m.restore(onNFS, v)
+		},
 		"a clone whose source is deleted": func(m *model) {
 			v := m.create(modelCeph, 1)
 			m.write(v, 0, text("shared"))
