@@ -164,9 +164,6 @@ func (c *Change) describe(from, to Specs) {
 func (c *Change) leaveUpgradeOut() {
 	c.Changed = slices.DeleteFunc(slices.Clone(c.Changed), isUpgradeField)
 	c.Values = slices.DeleteFunc(slices.Clone(c.Values), func(v v1alpha1.ChangedValue) bool { return isUpgradeField(v.Field) })
-	if len(c.Changed) == 0 {
-		c.Restarts = nil
-	}
 }
 
 func isUpgradeField(path string) bool {
