@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every row lacks its data, and all data lacks its row. Small pages keep the test quick."""
 
+import gc
 import os
 import sqlite3
 import tracemalloc
@@ -66,6 +67,13 @@ async def serve_nobody(_, listener):
     listener.close()
 
 
+def fill_free_lists():
+    """Python keeps 2,000 freed tuples of each length up to 20. While it gathers them, memory seems to grow."""
+    gc.collect()  # empties the lists, so that tracemalloc sees all their tuples
+    tuples = [(None,) * length for length in range(1, 21) for _ in range(2000)]
+    tuples.clear()
+
+
 @pytest.mark.parametrize(
     ("part", "moves", "driver"),
     [
@@ -94,6 +102,8 @@ def test_memory_does_not_grow_with_the_rows(tmp_path, part, moves, driver):
     def peak(size):
         region.grow(size)
         tracemalloc.start()
+        fill_free_lists()
+        tracemalloc.reset_peak()
         answer = region.pod.start(part, moves=moves)
         _, most = tracemalloc.get_traced_memory()
         tracemalloc.stop()
