@@ -14,6 +14,7 @@ import time
 import unittest
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
 import pytest
 import requests
@@ -55,9 +56,11 @@ class TestAPI(unittest.TestCase):
         self.neighbours.recovered = threading.Event()
         threading.Thread(target=self.neighbours.serve_forever, daemon=True).start()
         url = f"http://127.0.0.1:{self.neighbours.server_port}"
+        self.log = Path(TOP, f"{self._testMethodName}.log")
         with open(f"{TOP}/api.conf", "w") as file:
             file.write(
                 f"[DEFAULT]\nglance_api_servers = {url}\nrpc_response_timeout = 600\n"
+                f"log_file = {self.log}\nuse_stderr = true\n"
                 f"[keystone_authtoken]\nauth_type = v3password\nauth_url = {url}/v3\n"
                 f"www_authenticate_uri = {url}\nuser_id = cinder\npassword = secret\n"
             )
@@ -143,6 +146,8 @@ class TestAPI(unittest.TestCase):
         address = "127.0.0.1", int(self.url.rpartition(":")[2])
         for _ in range(2):
             self.enterContext(socket.create_connection(address)).sendall(head)
+        # Cinder logs a request when it runs. Until then, the next ones can overtake it.
+        until(lambda: self.log.read_text().count("] POST http") == 2)
         self.refused(1, *(self.send("GET", "/v3/types") for _ in range(30)))
         self.assertEqual(self.send("GET", "/healthcheck").result().status_code, 200)
         until(lambda: self.send("GET", "/healthcheck") and self.server.poll(), pause=1)
