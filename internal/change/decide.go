@@ -159,8 +159,8 @@ func (c *Change) describe(from, to Specs) {
 	c.From, c.Changed, c.Values = from.Revision(), from.Changed(to), from.Values(to)
 }
 
-// leaveUpgradeOut removes the release and the image from what the change does, so that a rollout does not take its
-// success for theirs. It keeps its ID, because the rollout must still watch its other fields.
+// leaveUpgradeOut removes the release and the image from what the change does, so that a rollout does not count
+// them as tested. The change keeps its ID, because the rollout must still watch its other fields.
 func (c *Change) leaveUpgradeOut() {
 	c.Changed = slices.DeleteFunc(slices.Clone(c.Changed), isUpgradeField)
 	c.Values = slices.DeleteFunc(slices.Clone(c.Values), func(v v1alpha1.ChangedValue) bool { return isUpgradeField(v.Field) })

@@ -144,20 +144,6 @@ func TestDecide_WithoutARollout(t *testing.T) {
 			s.want(isHeld, "2026.1/")
 			s.want(forWindow, "2026.1/")
 		},
-		"a change ends without an upgrade that is held before its first phase": func(s *site) {
-			s.follow()
-			s.release("2026.2")
-			s.label("a")
-			s.begin()
-			id := s.Record.Change.ID
-			s.findStaleServices()
-			s.pass(done)
-			s.want(isHeld, "2026.1/a")
-			ended := s.Record.Previous
-			if ended.ID != id || !slices.Equal(ended.Changed, []string{"spec.podLabels"}) || len(ended.Values) != 1 {
-				s.Fatalf("the previous change is %+v, want the same one with only the label", ended)
-			}
-		},
 		"a held upgrade holds the other fields": func(s *site) {
 			s.release("2027.2")
 			s.label("a")
@@ -181,6 +167,20 @@ func TestDecide_BehindARunningChange(t *testing.T) {
 			}
 			s.goAhead = s.Record.Change.ID
 			s.want(runs, "2026.2-untested/")
+		},
+		"a change ends without an upgrade that is held before its first phase": func(s *site) {
+			s.follow()
+			s.release("2026.2")
+			s.label("a")
+			s.begin()
+			id := s.Record.Change.ID
+			s.findStaleServices()
+			s.pass(done)
+			s.want(isHeld, "2026.1/a")
+			ended := s.Record.Previous
+			if ended.ID != id || !slices.Equal(ended.Changed, []string{"spec.podLabels"}) || len(ended.Values) != 1 {
+				s.Fatalf("the previous change is %+v, want the same one with only the label", ended)
+			}
 		},
 		"an abort acts at once": func(s *site) {
 			s.follow()

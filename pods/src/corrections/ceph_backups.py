@@ -5,7 +5,8 @@
 Cinder stores all such backups of a volume under one name, so the second one fails. It also takes that
 name for the image of any backup that has none. The deletion of a failed backup then destroys a good one.
 
-An incremental backup becomes a full one if the volume lacks the RBD snapshot of its parent. Cinder fails then.
+Cinder also fails an incremental backup if the volume lacks the RBD snapshot of the parent backup.
+This correction makes a full backup instead.
 """
 
 from __future__ import annotations
@@ -41,11 +42,10 @@ def _full_backup(proceed: Proceed, self: Any, backup: Any) -> None:
 
 
 def has_snapshot_of(driver: Any, volume_file: Any, backup_id: str) -> bool:
-    """A volume has none on NFS, after a migration, or from the backup of a snapshot."""
+    """Only the backup of a volume on Ceph leaves an RBD snapshot, and a migration loses it."""
     if not driver._file_is_rbd(volume_file):
         return False
-    snapshots = driver.get_backup_snaps(volume_file.rbd_image)
-    return any(snapshot["backup_id"] == backup_id for snapshot in snapshots)
+    return bool(driver._get_backup_snap_name(volume_file.rbd_image, None, backup_id))
 
 
 def full_if_needed(proceed: Proceed, self: Any, backup: Any, volume_file: Any) -> Any:
@@ -85,7 +85,7 @@ def apply(patch: Patch) -> None:
     need(driver, "_get_backup_base_name", "volume_id", "backup")
     need(driver, "_try_delete_base_image", "base_name")
     need(driver, "_file_is_rbd", "volume_file")
-    need(driver, "get_backup_snaps", "rbd_image")
+    need(driver, "_get_backup_snap_name", "rbd_image", "name", "backup_id")
     patch.wrap(driver, _full_backup)
     patch.wrap(driver, full_if_needed, name="backup")
     patch.wrap(driver, _try_delete_base_image)
