@@ -90,7 +90,7 @@ func (f scriptsFixture) expectOld(when string, p *pass.Pass, want ...string) *co
 	for _, key := range scripts.OldKeys(live.Data) {
 		got = append(got, key[:strings.LastIndex(key, ".")])
 	}
-	if !slices.Equal(got, want) || len(live.Data) != len(scripts.Keys())+len(want) {
+	if !slices.Equal(got, want) || len(live.Data) != len(scripts.ConfigMap(f.get()).Data)+len(want) {
 		f.Fatalf("%s: the keys are %v, want the current ones and old ones for %v", when, slices.Sorted(maps.Keys(live.Data)), want)
 	}
 	return live

@@ -18,37 +18,48 @@ import (
 	"c5c3.io/cinder-operator/internal/render/scripts"
 )
 
-func TestConfigMap_KeysDependOnTheirOwnFileAlone(t *testing.T) {
+func TestConfigMap_HasAValidKeyForEachFile(t *testing.T) {
 	data := scripts.ConfigMap(rendertest.Cinder(), "cinder@nfs-a").Data
-	if len(data) != len(scripts.Keys()) {
-		t.Errorf("the ConfigMap has %d keys for %d files", len(data), len(scripts.Keys()))
+	keys := slices.Compact(slices.Sorted(maps.Values(scripts.Keys())))
+	if got := slices.Sorted(maps.Keys(data)); !slices.Equal(got, keys) {
+		t.Errorf("the ConfigMap has the keys %v, want %v", got, keys)
 	}
-	for path, key := range scripts.Keys() {
+	for _, key := range keys {
 		if problems := validation.IsConfigMapKey(key); len(problems) > 0 {
 			t.Errorf("the key %s is invalid: %v", key, problems)
 		}
-		if path != "detaching" && (key != scripts.Key(path, data[key]) || key == scripts.Key(path, data[key]+"#")) {
-			t.Errorf("the key %s does not follow from the content of %s", key, path)
-		}
+	}
+	if key := scripts.Keys()["start"]; key != scripts.Key("start", data[key]) || key == scripts.Key("start", data[key]+"#") {
+		t.Errorf("the key %s does not follow from its content", key)
 	}
 	if got := data["detaching"]; got != "cinder@nfs-a\n" {
 		t.Errorf("the file detaching is %q", got)
 	}
 }
 
-// Pods may wait with the files of the version before, and even with those of the one before that.
-func TestConfigMap_HasRoomForTheLastTwoReleases(t *testing.T) {
+// Pods may wait with the files of earlier versions, and Kubernetes refuses more than 1 MiB.
+func TestConfigMap_HasRoomForFourMoreVersions(t *testing.T) {
+	size := 0
+	for key, content := range scripts.ConfigMap(rendertest.Cinder()).Data {
+		size += len(key) + len(content)
+	}
+	if limit := 1 << 20 / 5; size > limit {
+		t.Errorf("the ConfigMap has %d bytes, want at most %d", size, limit)
+	}
+}
+
+// The versions 0.3.0 and 0.4.0 have a key for each file, without compression.
+func TestConfigMap_HasRoomForBothReleasesWithoutArchives(t *testing.T) {
 	releases, err := os.ReadFile("../../../hack/releases.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	lines := strings.Split(strings.TrimSpace(string(releases)), "\n")
 	data, old := scripts.ConfigMap(rendertest.Cinder()).Data, map[string]string{}
-	// The reporter and the Jobs do not wait. Version 0.2.0 has its scripts beside the Go files.
-	notKept := regexp.MustCompile(`/(reporter|cinder_setup|cinder_jobs|testdata)/|\.go$`)
-	for _, line := range lines[len(lines)-2:] {
+	// The reporter and the Jobs do not wait.
+	notKept := regexp.MustCompile(`/(reporter|cinder_setup|cinder_jobs)/`)
+	for _, line := range regexp.MustCompile(`(?m)^v0\.[34]\.0 .*`).FindAllString(string(releases), -1) {
 		name, commit, _ := strings.Cut(line, " ")
-		list, err := exec.CommandContext(t.Context(), "git", "ls-tree", "-r", "--name-only", "--full-tree", commit, "pods/src", "internal/render/scripts").Output()
+		list, err := exec.CommandContext(t.Context(), "git", "ls-tree", "-r", "--name-only", "--full-tree", commit, "pods/src").Output()
 		if err != nil {
 			t.Skipf("this clone lacks the release %s: %v", name, err)
 		}

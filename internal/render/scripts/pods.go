@@ -4,11 +4,14 @@
 package scripts
 
 import (
+	"fmt"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 	"sync"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/storage"
@@ -87,14 +90,14 @@ var runBy = []struct {
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
 	{"cinder_results/* corrections/_request_*.py", in(api)},
-	{"corrections/_budget.py", in(scheduler, volume, backup)},
+	{"corrections/_budget.py corrections/_lost_quota.py", in(scheduler, volume, backup)},
 	{"corrections/_scratch.py", in(volume)},
 	{"corrections/_lost_work.py", in(scheduler)},
-	{"corrections/_lost_quota.py", in(scheduler, volume, backup)},
 	{"corrections/_refusals.py", in(api, volume, backup)},
 	{"corrections/_ceph.py", in(volume, backup)},
 	{Start, func(p Pod) bool { return in(api, scheduler, volume, backup)(p) || running(Start, CheckHeartbeats)(p) }},
 	{"sudo sitecustomize.py corrections/*", in(api, scheduler, volume, backup)},
+	{"cinder_packed.py", func(p Pod) bool { return in(api, scheduler, volume, backup)(p) || running(CheckSchema, Reporter, Setup)(p) }},
 	{BackendUsage, running(BackendUsage)},
 	{CheckHeartbeats, running(CheckHeartbeats, CheckSchema)},
 	{CheckSchema, running(CheckSchema)},
@@ -133,32 +136,51 @@ func (p Pod) Runs(correction string) bool {
 	return slices.Contains(p.Paths(), correctionsDir+strings.ReplaceAll(correction, "-", "_")+".py")
 }
 
+// Items returns what the pod mounts from the ConfigMap. keys has the key of each file, as Keys does.
+func (p Pod) Items(keys map[string]string) []corev1.KeyToPath {
+	var items []corev1.KeyToPath
+	for _, file := range p.Paths() {
+		key, known := keys[file]
+		item := corev1.KeyToPath{Key: key, Path: file}
+		if isPacked(file) {
+			item.Path = archivesDir + key
+		}
+		if known && !slices.Contains(items, item) {
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
 // rule says which pods run one file.
 type rule struct {
 	path string
 	runs func(Pod) bool
+	// pods is equal for two files only if the same pods run them.
+	pods string
 }
 
 var rules = sync.OnceValue(func() (all []rule) {
-	for _, file := range slices.Sorted(maps.Keys(Keys())) {
-		runs := rowOf(file)
+	for _, file := range slices.Sorted(slices.Values(append(slices.Collect(maps.Keys(files())), fileDetaching))) {
+		r := ruleOf(file)
 		if module, ok := strings.CutPrefix(file, correctionsDir); ok && !strings.HasPrefix(module, "_") {
 			// An unknown correction has no component.
 			correction, _ := v1alpha1.CorrectionNamed(strings.ReplaceAll(strings.TrimSuffix(module, ".py"), "_", "-"))
-			row := runs
-			runs = func(p Pod) bool { return correction.RunsIn(p.Component) && row(p) }
+			row := r.runs
+			r.runs = func(p Pod) bool { return correction.RunsIn(p.Component) && row(p) }
+			r.pods += fmt.Sprint(correction.Components)
 		}
-		all = append(all, rule{file, runs})
+		all = append(all, r)
 	}
 	return all
 })
 
-// rowOf returns the condition of a file in runBy. No pod runs a file without a row, which fails a test.
-func rowOf(file string) func(Pod) bool {
+// ruleOf returns the row of a file in runBy. No pod runs a file without a row, which fails a test.
+func ruleOf(file string) rule {
 	for _, row := range runBy {
 		if slices.ContainsFunc(strings.Fields(row.patterns), func(pattern string) bool { return must(path.Match(pattern, file)) }) {
-			return row.runs
+			return rule{file, row.runs, row.patterns}
 		}
 	}
-	return in()
+	return rule{path: file, runs: in()}
 }

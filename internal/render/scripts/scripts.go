@@ -4,9 +4,11 @@
 // Package scripts brings the code of the folder pods into the pods of a Cinder, at render.ScriptsDir. So an
 // image needs none of it.
 //
-// One ConfigMap has all files, each under a key with a digest of its content. A pod mounts only the files
-// that it runs; pods.go has the table. So a changed file restarts only those pods, and running pods keep
-// their version. Only the file detaching changes in place.
+// One ConfigMap has all files, under keys with a digest of their content. A pod mounts only the files that it
+// runs; pods.go has the table. So a changed file restarts only those pods, and running pods keep their version.
+// Only the file detaching changes in place.
+//
+// The Python modules that the same pods run share a compressed archive, and so a key; pack.go has the format.
 package scripts
 
 import (
@@ -53,8 +55,11 @@ var keyPattern = regexp.MustCompile(`\.[0-9a-f]{10}$`)
 // share the map, and must not change it.
 var Keys = sync.OnceValue(func() map[string]string {
 	keys := map[string]string{fileDetaching: fileDetaching}
-	for path, content := range files() {
-		keys[path] = Key(path, content)
+	for _, paths := range groups() {
+		key := Key(paths[0], textOf(paths))
+		for _, path := range paths {
+			keys[path] = key
+		}
 	}
 	return keys
 })
@@ -114,11 +119,42 @@ func AddOld(data, old map[string]string, keys []string) {
 // current returns the content of the files by key.
 var current = sync.OnceValue(func() map[string]string {
 	data := map[string]string{}
-	for path, content := range files() {
-		data[Keys()[path]] = content
+	for _, paths := range groups() {
+		content := textOf(paths)
+		if isPacked(paths[0]) {
+			content = pack(content)
+		}
+		data[Keys()[paths[0]]] = content
 	}
 	return data
 })
+
+// groups returns the sorted paths of the files of each key.
+func groups() map[string][]string {
+	byName := map[string][]string{}
+	for _, file := range rules() {
+		switch {
+		case isPacked(file.path):
+			byName[file.pods] = append(byName[file.pods], file.path)
+		case file.path != fileDetaching:
+			byName[file.path] = []string{file.path}
+		}
+	}
+	return byName
+}
+
+// textOf returns the content of a key before compression. The digest is that of this text, so that another
+// version of Go, which may compress differently, restarts no pod.
+func textOf(paths []string) string {
+	if !isPacked(paths[0]) {
+		return shipped(paths[0], files()[paths[0]])
+	}
+	var text strings.Builder
+	for _, path := range paths {
+		text.WriteString(path + "\x00" + shipped(path, files()[path]) + "\x00")
+	}
+	return text.String()
+}
 
 // files returns the files that are the same for every Cinder, by path.
 var files = sync.OnceValue(func() map[string]string {

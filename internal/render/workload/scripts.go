@@ -23,13 +23,7 @@ func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod)
 	pod.Notifications = c.Spec.Notifications != nil
 	pod.Coordination = c.Spec.Coordination != nil
 	pod.IgnoresGlanceRegion = c.Spec.OpenStackRelease < "2026.1" && c.Spec.KeystoneEnabled() && c.Spec.EffectiveRegion() != ""
-	var items []corev1.KeyToPath
-	for _, path := range pod.Paths() {
-		if key, known := f.ScriptKeys[path]; known {
-			items = append(items, corev1.KeyToPath{Key: key, Path: path})
-		}
-	}
-	m.add(volumeScripts, render.ScriptsDir, true, scriptFiles(c, items))
+	m.add(volumeScripts, render.ScriptsDir, true, scriptFiles(c, pod.Items(f.ScriptKeys)))
 	// The variable has only the names that the pod runs, so that a change restarts no other pod.
 	disabled := slices.DeleteFunc(c.Spec.DisabledCorrectionsOf(pod.Component), func(name string) bool { return !pod.Runs(name) })
 	if len(disabled) > 0 {

@@ -20,6 +20,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/pods"
 )
 
 // everyKindOfPod renders a template for each kind of pod. The name of a service begins with its component.
@@ -77,6 +78,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"start":                             services + " first-sync",
 		"sudo":                              services,
 		"sitecustomize.py":                  services,
+		"cinder_packed.py":                  services + " db-check db-expand reporter setup",
 		"health":                            probed,
 		"probe":                             probed,
 		"cinder_health/__init__.py":         probed,
@@ -149,9 +151,14 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 	}
 
 	before := everyKindOfPod(scripts.Keys())
-	for file := range scripts.Keys() {
+	for file, changed := range scripts.Keys() {
+		// The other modules of an archive get its new key too.
 		keys := maps.Clone(scripts.Keys())
-		keys[file] = scripts.Key(file, "# another comment")
+		for other, key := range keys {
+			if key == changed {
+				keys[other] = scripts.Key(file, "other code")
+			}
+		}
 		var got []string
 		for name, template := range everyKindOfPod(keys) {
 			if !reflect.DeepEqual(template, before[name]) {
@@ -196,23 +203,23 @@ func TestScripts_APodMountsTheFilesThatItNames(t *testing.T) {
 func TestScripts_APodMountsTheModulesThatItsFilesImport(t *testing.T) {
 	// An indented import may depend on the kind of the pod.
 	imports := regexp.MustCompile(`(?m)^(?:from \.(\w+) import|from \. import ([\w, ]+)|from cinder_health import ([\w, ]+))`)
-	data := scripts.ConfigMap(rendertest.Cinder()).Data
 	for name, template := range everyKindOfPod(scripts.Keys()) {
-		source := mounted(template)[render.ScriptsDir].ConfigMap
-		if source == nil {
-			continue
-		}
-		for _, item := range source.Items {
-			for _, match := range imports.FindAllStringSubmatch(data[item.Key], -1) {
+		keys := workload.MountedKeys(template, render.ScriptFilesName(rendertest.Cinder().Name))
+		for importer, key := range scripts.Keys() {
+			source, err := pods.Files.ReadFile("src/" + importer)
+			if err != nil || !slices.Contains(keys, key) {
+				continue // the operator writes two of the files itself
+			}
+			for _, match := range imports.FindAllStringSubmatch(string(source), -1) {
 				for module := range strings.SplitSeq(strings.Join(match[1:], ""), ", ") {
 					module, _, _ = strings.Cut(module, " as ")
-					file := path.Join(path.Dir(item.Path), module+".py")
+					file := path.Join(path.Dir(importer), module+".py")
 					if match[3] != "" {
 						file = "cinder_health/" + module + ".py"
 					}
 					// A name without a file is an attribute of the package.
-					if _, shipped := scripts.Keys()[file]; shipped && !slices.ContainsFunc(source.Items, func(i corev1.KeyToPath) bool { return i.Path == file }) {
-						t.Errorf("%s mounts %s, but not its import %s", name, item.Path, file)
+					if key, shipped := scripts.Keys()[file]; shipped && !slices.Contains(keys, key) {
+						t.Errorf("%s mounts %s, but not its import %s", name, importer, file)
 					}
 				}
 			}

@@ -114,7 +114,7 @@ def count(host, arguments):
 
 def main():
     if len(sys.argv) < 2 or sys.argv[1].startswith('-'):
-        sys.exit(__doc__)
+        sys.exit('usage: backend_usage.py HOST --config-file FILE...')
     try:
         volumes, snapshots, migrations = count(sys.argv[1], sys.argv[2:])
     except (Exception, SystemExit) as error:

@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package scripts_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
+	"c5c3.io/cinder-operator/internal/render/scripts"
+	"c5c3.io/cinder-operator/internal/storage"
+)
+
+const sources = "../../../pods/src"
+
+// mount writes the files of some pods into a folder, as the kubelet does.
+func mount(t *testing.T, pods ...scripts.Pod) string {
+	t.Helper()
+	dir, data := t.TempDir(), scripts.ConfigMap(rendertest.Cinder()).Data
+	for _, pod := range pods {
+		for _, item := range pod.Items(scripts.Keys()) {
+			file := filepath.Join(dir, item.Path)
+			if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+				t.Fatal(err)
+			}
+			if err := os.WriteFile(file, []byte(data[item.Key]), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	return dir
+}
+
+// python runs Python in a folder, and returns both of its outputs.
+func python(t *testing.T, dir string, args ...string) (string, error) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "python3", append([]string{"-B"}, args...)...)
+	cmd.Dir = dir
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+func TestPack_KeepsTheCodeOfEachFileInItsPlace(t *testing.T) {
+	var pods []scripts.Pod
+	for _, component := range []v1alpha1.Component{v1alpha1.ComponentAPI, v1alpha1.ComponentScheduler, v1alpha1.ComponentVolume, v1alpha1.ComponentBackup} {
+		for _, probe := range []storage.ProbeTest{storage.ProbeExport, storage.ProbeCephPool, storage.ProbeSwift} {
+			pods = append(pods, scripts.Pod{Component: component, Storage: probe, Keystone: true, AuditLog: true, Notifications: true, IgnoresGlanceRegion: true})
+		}
+	}
+	for _, program := range []string{
+		scripts.BackendUsage, scripts.CheckSchema, scripts.Purge, scripts.RemoveReplicas, scripts.UsageAudit, scripts.Reporter, scripts.Setup,
+	} {
+		pods = append(pods, scripts.Pod{Script: program})
+	}
+	if out, err := python(t, ".", "testdata/compare.py", sources, mount(t, pods...)); err != nil {
+		t.Errorf("error %v:\n%s", err, out)
+	}
+}
+
+func TestPack_APodFindsOnlyItsOwnCorrections(t *testing.T) {
+	pod := scripts.Pod{Component: v1alpha1.ComponentVolume, Storage: storage.ProbeCephPool}
+	var want []string
+	for _, correction := range v1alpha1.Corrections() {
+		if pod.Runs(correction.Name) {
+			want = append(want, correction.Name)
+		}
+	}
+	slices.Sort(want)
+	out, err := python(t, mount(t, pod), "-c", "from corrections import _loader; print(*sorted(dict(_loader.corrections())))")
+	if err != nil || !slices.Equal(strings.Fields(out), want) {
+		t.Errorf("error %v, and the corrections\n%swant %v", err, out, want)
+	}
+}
+
+func TestPack_ATracebackShowsTheLinesOfTheRepository(t *testing.T) {
+	const program = "from corrections import _patch; _patch.need(None, None)"
+	dir := mount(t, scripts.Pod{Component: v1alpha1.ComponentScheduler})
+	// frame returns what a traceback says about the packed module.
+	frame := func(dir string) []string {
+		out, _ := python(t, dir, "-c", program)
+		_, rest, found := strings.Cut(out, `/corrections/_patch.py", line`)
+		if !found {
+			t.Fatalf("the traceback lacks the module:\n%s", out)
+		}
+		return strings.SplitN(rest, "\n", 3)[:2]
+	}
+	if got, want := frame(dir), frame(sources); !slices.Equal(got, want) {
+		t.Errorf("the traceback has %q, want %q", got, want)
+	}
+}

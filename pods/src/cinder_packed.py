@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""Lets Python import the modules in the archives of the folder packed.
+
+internal/render/scripts/pack.go writes the archives, and adds an import of this module to each
+__init__.py. A module keeps its path and its line numbers, although no such file exists.
+
+This module must not import threading: eventlet may not have patched Python yet.
+"""
+
+from __future__ import annotations
+
+import binascii
+import importlib.machinery
+import importlib.util
+import os
+import sys
+import zlib
+from typing import Any
+
+ROOT = os.path.dirname(os.path.abspath(__file__))
+
+
+def unpack(folder: str) -> dict[str, bytes]:
+    """Return the source of each module in the archives, by its absolute path."""
+    sources = {}
+    for name in os.listdir(folder):
+        with open(os.path.join(folder, name), "rb") as archive:
+            fields = zlib.decompress(binascii.a2b_base64(archive.read())).split(b"\0")
+        for path, source in zip(fields[::2], fields[1::2]):
+            sources[os.path.join(ROOT, path.decode())] = source
+    return sources
+
+
+class Loader(importlib.machinery.SourceFileLoader):
+    """Python finds no file, so it writes no bytecode, and asks this loader for the lines of a traceback."""
+
+    def get_data(self, path: str) -> bytes:
+        return SOURCES[path]
+
+
+class Finder:
+    """Finds the modules of one package."""
+
+    def __init__(self, folder: str) -> None:
+        self._paths = {
+            os.path.basename(path).removesuffix(".py"): path
+            for path in SOURCES
+            if os.path.dirname(path) == os.path.abspath(folder)
+        }
+        if not self._paths:
+            raise ImportError(f"{folder} has no packed module")
+
+    def find_spec(
+        self, name: str, target: object = None
+    ) -> importlib.machinery.ModuleSpec | None:
+        path = self._paths.get(name.rpartition(".")[2])
+        if path is None:
+            return None
+        return importlib.util.spec_from_file_location(
+            name, path, loader=Loader(name, path)
+        )
+
+    def iter_modules(self, prefix: str = "") -> list[tuple[str, bool]]:
+        """Answer pkgutil.iter_modules."""
+        return [(prefix + name, False) for name in sorted(self._paths)]
+
+
+def print_exception(*error: Any) -> None:
+    """Before version 3.13, Python's own hook takes the lines of a traceback only from files."""
+    importlib.import_module("traceback").print_exception(*error)
+
+
+ARCHIVES = os.path.join(ROOT, "packed")
+SOURCES = unpack(ARCHIVES) if os.path.isdir(ARCHIVES) else {}
+sys.path_hooks.insert(0, Finder)
+if sys.excepthook is sys.__excepthook__:
+    sys.excepthook = print_exception
