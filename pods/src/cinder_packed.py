@@ -4,8 +4,6 @@
 
 internal/render/scripts/pack.go writes the archives, and adds an import of this module to each
 __init__.py. A module keeps its path and its line numbers, although no such file exists.
-
-This module must not import threading: eventlet may not have patched Python yet.
 """
 
 from __future__ import annotations
@@ -15,6 +13,7 @@ import importlib.machinery
 import importlib.util
 import os
 import sys
+import threading
 import zlib
 from typing import Any
 
@@ -37,6 +36,10 @@ class Loader(importlib.machinery.SourceFileLoader):
 
     def get_data(self, path: str) -> bytes:
         return SOURCES[path]
+
+    def get_source(self, fullname: str) -> str:
+        # The name of a module that runs as a program is __main__.
+        return SOURCES[self.path].decode()
 
 
 class Finder:
@@ -67,12 +70,19 @@ class Finder:
 
 
 def print_exception(*error: Any) -> None:
-    """Before version 3.13, Python's own hook takes the lines of a traceback only from files."""
+    """Before version 3.13, Python's own hooks take the lines of a traceback only from files."""
     importlib.import_module("traceback").print_exception(*error)
+
+
+def print_exception_of_thread(error: threading.ExceptHookArgs) -> None:
+    if error.exc_type is not SystemExit:
+        print(f"Exception in thread {error.thread}:", file=sys.stderr)
+        print_exception(error.exc_type, error.exc_value, error.exc_traceback)
 
 
 ARCHIVES = os.path.join(ROOT, "packed")
 SOURCES = unpack(ARCHIVES) if os.path.isdir(ARCHIVES) else {}
 sys.path_hooks.insert(0, Finder)
-if sys.excepthook is sys.__excepthook__:
+if sys.version_info < (3, 13) and sys.excepthook is sys.__excepthook__:
     sys.excepthook = print_exception
+    threading.excepthook = print_exception_of_thread

@@ -46,7 +46,8 @@ func python(t *testing.T, dir string, args ...string) (string, error) {
 	return string(out), err
 }
 
-func TestPack_KeepsTheCodeOfEachFileInItsPlace(t *testing.T) {
+// somePods returns pods that together run each Python file.
+func somePods() []scripts.Pod {
 	var pods []scripts.Pod
 	for _, component := range []v1alpha1.Component{v1alpha1.ComponentAPI, v1alpha1.ComponentScheduler, v1alpha1.ComponentVolume, v1alpha1.ComponentBackup} {
 		for _, probe := range []storage.ProbeTest{storage.ProbeExport, storage.ProbeCephPool, storage.ProbeSwift} {
@@ -58,7 +59,11 @@ func TestPack_KeepsTheCodeOfEachFileInItsPlace(t *testing.T) {
 	} {
 		pods = append(pods, scripts.Pod{Script: program})
 	}
-	if out, err := python(t, ".", "testdata/compare.py", sources, mount(t, pods...)); err != nil {
+	return pods
+}
+
+func TestPack_KeepsTheCodeOfEachFileInItsPlace(t *testing.T) {
+	if out, err := python(t, ".", "testdata/compare.py", sources, mount(t, somePods()...)); err != nil {
 		t.Errorf("error %v:\n%s", err, out)
 	}
 }
@@ -78,19 +83,46 @@ func TestPack_APodFindsOnlyItsOwnCorrections(t *testing.T) {
 	}
 }
 
-func TestPack_ATracebackShowsTheLinesOfTheRepository(t *testing.T) {
-	const program = "from corrections import _patch; _patch.need(None, None)"
-	dir := mount(t, scripts.Pod{Component: v1alpha1.ComponentScheduler})
-	// frame returns what a traceback says about the packed module.
-	frame := func(dir string) []string {
-		out, _ := python(t, dir, "-c", program)
-		_, rest, found := strings.Cut(out, `/corrections/_patch.py", line`)
-		if !found {
-			t.Fatalf("the traceback lacks the module:\n%s", out)
+func TestPack_EachPodFindsItsModules(t *testing.T) {
+	for _, pod := range somePods() {
+		var modules []string
+		for _, file := range pod.Paths() {
+			// The import of cinder_audit would start the API.
+			if module, ok := strings.CutSuffix(file, ".py"); ok && !strings.HasPrefix(file, "cinder_audit/") {
+				modules = append(modules, strings.ReplaceAll(strings.TrimSuffix(module, "/__init__"), "/", "."))
+			}
 		}
-		return strings.SplitN(rest, "\n", 3)[:2]
+		const program = "import importlib.util, sys; sys.exit([m for m in sys.argv[1:] if not importlib.util.find_spec(m)] or 0)"
+		if out, err := python(t, mount(t, pod), append([]string{"-c", program}, modules...)...); err != nil {
+			t.Errorf("%+v: error %v:\n%s", pod, err, out)
+		}
 	}
-	if got, want := frame(dir), frame(sources); !slices.Equal(got, want) {
-		t.Errorf("the traceback has %q, want %q", got, want)
+}
+
+func TestPack_ATracebackShowsTheLinesOfTheRepository(t *testing.T) {
+	dir := mount(t, somePods()...)
+	for name, tc := range map[string]struct {
+		file string
+		args []string
+	}{
+		"the main thread": {"corrections/_patch.py", []string{"-c", "from corrections._patch import need; need(None, None)"}},
+		"another thread": {"corrections/_patch.py", []string{"-c",
+			"from corrections._patch import need; import threading; threading.Thread(target=need, args=(None, None)).start()"}},
+		"a program": {"cinder_setup/__main__.py", []string{"-m", "cinder_setup", "no-such-task"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			// frame returns what the traceback says about the packed module.
+			frame := func(dir string) []string {
+				out, _ := python(t, dir, tc.args...)
+				_, rest, found := strings.Cut(out, tc.file+`", line`)
+				if !found {
+					t.Fatalf("the traceback lacks the module:\n%s", out)
+				}
+				return strings.SplitN(rest, "\n", 3)[:2]
+			}
+			if got, want := frame(dir), frame(sources); !slices.Equal(got, want) {
+				t.Errorf("the traceback has %q, want %q", got, want)
+			}
+		})
 	}
 }

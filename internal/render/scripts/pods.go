@@ -109,6 +109,7 @@ var runBy = []struct {
 	{"cinder_setup/*", running(Setup)},
 	{"reporter/type_digests.py", running(Setup, Reporter)},
 	{"reporter/schema.py", running(CheckSchema, Reporter)},
+	{"reporter/__init__.py", running(CheckSchema, Setup, Reporter)},
 	{"reporter/*", running(Reporter)},
 }
 

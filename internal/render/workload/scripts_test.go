@@ -114,6 +114,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/_nfs_driver.py":        maybeNFS,
 		scripts.CheckHeartbeats:             "db-check db-expand first-sync",
 		scripts.CheckSchema:                 "db-check db-expand",
+		"reporter/__init__.py":              "db-check db-expand reporter setup",
 		"reporter/schema.py":                "db-check db-expand reporter",
 		"corrections/_nfs.py":               maybeNFS,
 		"corrections/driver_failure.py":     maybeNFS,
