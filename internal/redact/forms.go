@@ -32,13 +32,14 @@ func Forms(secret string) []string {
 		depth = 1
 	}
 	for range depth {
+		slices.Sort(quoted)
+		quoted = slices.Compact(quoted)
 		for _, text := range slices.Clone(quoted) {
 			quoted = append(quoted, quotings(text)...)
 		}
-		slices.Sort(quoted)
-		quoted = slices.Compact(quoted)
 	}
-	out = append(out, quoted...)
+	slices.Sort(quoted)
+	out = append(out, slices.Compact(quoted)...)
 	// Many messages are joined to one line before they are written.
 	out = append(out, strings.Join(strings.Fields(secret), " "))
 	for _, encoding := range []*base64.Encoding{base64.StdEncoding, base64.URLEncoding} {

@@ -14,6 +14,10 @@ import (
 // Redactor returns a Redactor for the Secrets of this Cinder. If they cannot be read, no message of a
 // pod may be used.
 func (p *Pass) Redactor(ctx context.Context) (*redact.Redactor, error) {
+	return p.redactorFrom(ctx, &redact.Cache{})
+}
+
+func (p *Pass) redactorFrom(ctx context.Context, cache *redact.Cache) (*redact.Redactor, error) {
 	var list corev1.SecretList
 	if err := p.Scope.ListShared(ctx, &list, nil); err != nil {
 		return nil, err
@@ -22,18 +26,19 @@ func (p *Pass) Redactor(ctx context.Context) (*redact.Redactor, error) {
 	for i := range list.Items {
 		credentials = append(credentials, redact.InSecret(list.Items[i].Data)...)
 	}
-	return redact.New(credentials, redact.Names(p.Cinder, p.Backends, p.BackupBackends)...), nil
+	return cache.New(credentials, redact.Names(p.Cinder, p.Backends, p.BackupBackends)...), nil
 }
 
 // RedactWithSecrets makes Redact hide the values of the Cinder's Secrets too. Without access to them, it still hides
 // what looks like a credential, because the status must say that the cluster is unavailable.
 func (p *Pass) RedactWithSecrets(ctx context.Context) {
-	withoutSecrets := p.Redact
+	withoutSecrets, cache := p.Redact, &redact.Cache{}
 	p.Redact = func(message string) string {
 		if p.Scope == nil {
 			return withoutSecrets(message)
 		}
-		hide, err := p.Redactor(ctx)
+		// The pass may have created a Secret since the last message.
+		hide, err := p.redactorFrom(ctx, cache)
 		if err != nil {
 			LogUnread(ctx, err)
 			return withoutSecrets(message)
