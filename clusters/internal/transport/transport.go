@@ -63,6 +63,16 @@ type Transport struct {
 	impersonate string
 }
 
+// maxFrameSize limits the frames of HTTP/2. For each direction, a socket keeps a buffer of the size of its largest frame.
+const maxFrameSize = 16 << 10
+
+// smallFrames is the body of a request. HTTP/2 sends a frame for each read.
+type smallFrames struct{ io.ReadCloser }
+
+func (b smallFrames) Read(p []byte) (int, error) {
+	return b.ReadCloser.Read(p[:min(len(p), maxFrameSize)])
+}
+
 // New returns a transport. When ctx ends, its sockets close and its calls fail with ErrClosed.
 func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	tlsConfig := &tls.Config{
@@ -84,9 +94,7 @@ func New(ctx context.Context, at *Endpoint, opts Options) (*Transport, error) {
 	timeout := 2 * opts.Timing.CallTimeout
 	base := &http.Transport{
 		TLSClientConfig: tlsConfig, TLSHandshakeTimeout: timeout, MaxIdleConnsPerHost: 8, DialContext: dialer(ctx, at, timeout, opts.AllowLocal),
-		// A socket keeps a buffer of the size of its largest frame.
-		HTTP2:                  &http.HTTP2Config{MaxReadFrameSize: 16 << 10},
-		OnProxyConnectResponse: checkTunnel,
+		HTTP2: &http.HTTP2Config{MaxReadFrameSize: maxFrameSize}, OnProxyConnectResponse: checkTunnel,
 	}
 	if at.Proxy != nil {
 		base.Proxy = http.ProxyURL(at.Proxy)
@@ -119,6 +127,9 @@ func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 		verb = "WATCH"
 	}
 	req = utilnet.CloneRequest(req)
+	if req.ContentLength > maxFrameSize {
+		req.Body = smallFrames{req.Body}
+	}
 	if token := *t.token.Load(); token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}

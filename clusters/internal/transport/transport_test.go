@@ -12,6 +12,7 @@ import (
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -66,6 +67,40 @@ func openWatch(t *testing.T, c *http.Client, url string) (resp *http.Response, e
 		}
 	}
 	return resp, err
+}
+
+// largestRead notes the size of the largest read.
+type largestRead struct {
+	io.Reader
+	size atomic.Int64
+}
+
+func (r *largestRead) Read(p []byte) (int, error) {
+	r.size.Store(max(r.size.Load(), int64(len(p))))
+	return r.Reader.Read(p)
+}
+
+func TestTransport_SendsALargeBodyInSmallFrames(t *testing.T) {
+	sent := strings.Repeat("0123456789", 50_000)
+	s, reg := tlsServer(t, func(_ http.ResponseWriter, r *http.Request) {
+		if got, err := io.ReadAll(r.Body); string(got) != sent {
+			t.Errorf("the server got %d of %d bytes, and the error %v", len(got), len(sent), err)
+		}
+	})
+	c, _, _ := clientFor(t, reg, true)
+	body := &largestRead{Reader: strings.NewReader(sent)}
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodPatch, s.URL, body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.ContentLength = int64(len(sent))
+	resp, err := c.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := resp.Body.Close(); err != nil || body.size.Load() > maxFrameSize {
+		t.Errorf("the largest read has %d bytes, want at most %d; error %v", body.size.Load(), maxFrameSize, err)
+	}
 }
 
 func TestTransport_DoesNotCountCallsOfAClosedConnection(t *testing.T) {
