@@ -26,6 +26,9 @@ const (
 	restVariable = "CINDER_BENCH_REST"
 )
 
+// scrapeInterval is the default of the Prometheus Operator. A scrape of a large fleet needs much memory.
+const scrapeInterval = 30 * time.Second
+
 // BenchmarkFleet grows a fleet from size to size. At each size it restarts the operator, and then
 // measures it at rest, at the same time as the kubeconfig provider of multicluster-runtime.
 func BenchmarkFleet(b *testing.B) {
@@ -135,7 +138,9 @@ func (f *fleet) atRest(b *testing.B, t *table, rest time.Duration, op, provider 
 	if provider != nil {
 		usedByProvider = provider.CPUSeconds(b)
 	}
-	<-time.After(rest)
+	for end := time.Now().Add(rest); time.Now().Before(end); <-time.After(min(scrapeInterval, time.Until(end))) {
+		op.Scrape(b)
+	}
 	t.add("millicores", 1000*(op.CPUSeconds(b)-used)/rest.Seconds())
 	requests, requestsOfProvider := since.requests(b)
 	t.add("requests per second", requests/rest.Seconds())
