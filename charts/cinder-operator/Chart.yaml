@@ -5,7 +5,7 @@ apiVersion: v2
 name: cinder-operator
 description: Runs OpenStack Cinder on many clusters, from one hub
 type: application
-version: 0.4.0
-appVersion: v0.4.0
+version: 0.5.0
+appVersion: v0.5.0
 kubeVersion: ">=1.31.0-0"
 keywords: [openstack, cinder, storage, multi-cluster]

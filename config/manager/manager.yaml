@@ -35,7 +35,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: cinder-operator
-        image: registry.example.org/c5c3/cinder-operator:v0.4.0
+        image: registry.example.org/c5c3/cinder-operator:v0.5.0
         imagePullPolicy: IfNotPresent
         args:
         - --leader-elect
