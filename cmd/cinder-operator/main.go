@@ -25,8 +25,15 @@ const (
 	exitUsage  = 2
 )
 
+// gcPercent is the default of GOGC. Most of the heap are caches, which change little. With Go's 100, the
+// operator would keep as much garbage as caches.
+const gcPercent = 50
+
 func main() {
 	limitMemory(os.Getenv("MEMORY_LIMIT"))
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
 	os.Exit(command(ctrl.SetupSignalHandler(), os.Args[1:], os.Stdout, os.Stderr))
 }
 

@@ -230,3 +230,15 @@ func TestMemoryLimit_LeavesATenthForOtherMemory(t *testing.T) {
 		return strings.Contains(body, "\ngo_gc_gomemlimit_bytes 1.8e+09\n")
 	})
 }
+
+func TestGCPercent_HasADefaultThatGOGCOverrides(t *testing.T) {
+	for variable, want := range map[string]string{"": "50", "200": "200"} {
+		t.Run("GOGC="+variable, func(t *testing.T) {
+			t.Setenv("GOGC", variable)
+			p := start(t, "--kubeconfig="+account)
+			p.awaitResponse("http://"+p.metrics+"/metrics", func(_ int, body string) bool {
+				return strings.Contains(body, "\ngo_gc_gogc_percent "+want+"\n")
+			})
+		})
+	}
+}

@@ -97,7 +97,9 @@ var runBy = []struct {
 	{"corrections/_ceph.py", in(volume, backup)},
 	{Start, func(p Pod) bool { return in(api, scheduler, volume, backup)(p) || running(Start, CheckHeartbeats)(p) }},
 	{"sudo sitecustomize.py corrections/*", in(api, scheduler, volume, backup)},
-	{"cinder_packed.py", func(p Pod) bool { return in(api, scheduler, volume, backup)(p) || running(CheckSchema, Reporter, Setup)(p) }},
+	{"cinder_packed.py", func(p Pod) bool {
+		return in(api, scheduler, volume, backup)(p) || running(CheckSchema, Reporter, Setup)(p)
+	}},
 	{BackendUsage, running(BackendUsage)},
 	{CheckHeartbeats, running(CheckHeartbeats, CheckSchema)},
 	{CheckSchema, running(CheckSchema)},
