@@ -17,11 +17,11 @@ import threading
 import zlib
 from typing import Any
 
-ROOT = os.path.dirname(os.path.abspath(__file__))
+ROOT = os.path.dirname(__file__)
 
 
 def unpack(folder: str) -> dict[str, bytes]:
-    """Return the source of each module in the archives, by its absolute path."""
+    """Return the source of each module in the archives, by its path."""
     sources = {}
     for name in os.listdir(folder):
         with open(os.path.join(folder, name), "rb") as archive:
@@ -43,13 +43,13 @@ class Loader(importlib.machinery.SourceFileLoader):
 
 
 class Finder:
-    """Finds the modules of one package."""
+    """Finds the modules of one package. Python asks for each folder of each package, so a refusal must be quick."""
 
     def __init__(self, folder: str) -> None:
         self._paths = {
             os.path.basename(path).removesuffix(".py"): path
             for path in SOURCES
-            if os.path.dirname(path) == os.path.abspath(folder)
+            if path.rpartition("/")[0] == folder
         }
         if not self._paths:
             raise ImportError(f"{folder} has no packed module")
