@@ -4,6 +4,7 @@
 package cinder_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,10 +17,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/checks"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
@@ -183,6 +188,45 @@ func TestImageCheck_HoldsALockServerUntilTheUserSkipsIt(t *testing.T) {
 	}
 	f.acceptLoss(message)
 	f.awaitReady()
+}
+
+// lateSecrets is a target whose cache shows the Secrets only after some reads.
+type lateSecrets struct {
+	clusters.Target
+	misses *int
+}
+
+func (l lateSecrets) Inputs() clusters.Inputs { return lateInputs{l.Target.Inputs(), l.misses} }
+
+func (lateSecrets) Serves(schema.GroupVersionKind) (bool, error) { return false, nil }
+
+type lateInputs struct {
+	clusters.Inputs
+	misses *int
+}
+
+func (l lateInputs) Secret(ctx context.Context, key types.NamespacedName) (*corev1.Secret, error) {
+	if *l.misses--; *l.misses >= 0 {
+		return nil, apierrors.NewNotFound(corev1.Resource("secrets"), key.Name)
+	}
+	secret := &corev1.Secret{}
+	return secret, suite.hub.Get(ctx, key, secret)
+}
+
+// One commit often brings a Secret and the spec that names it.
+func TestImageCheck_IsNotSkippedIfASecretArrivesDuringThePass(t *testing.T) {
+	f := newScriptsFixture(t)
+	f.secret("locks", map[string]string{"backend_url": "redis://locks.example.org"})
+	applied, wanted := change.Specs{Cinder: f.get().Spec}, f.get()
+	withLockServer(wanted)
+	for misses := range 3 {
+		p, left := f.onPass(), misses
+		p.Target = lateSecrets{p.Target, &left}
+		run := checks.New(1).Begin(p)
+		if _, open := run.Wanted(f.Context(), applied, change.Specs{Cinder: wanted.Spec}); len(open) == 0 || run.Err() != nil {
+			t.Errorf("after %d reads without the Secret, the change waits for %v; error %v", misses, open, run.Err())
+		}
+	}
 }
 
 func TestImageCheck_HoldsOnlyTheBackendsThatNeedMore(t *testing.T) {

@@ -81,8 +81,12 @@ func (r *Run) Wanted(ctx context.Context, applied, wanted change.Specs) (passed 
 	r.trustRunningServices(ctx, running)
 	current, awaitsImage := running, false
 	for _, object := range objects {
-		next := r.render(ctx, current.WithObject(object, wanted))
-		checks := r.object(ctx, object, step{running, current, next, wanted})
+		specs := current.WithObject(object, wanted)
+		// The inputs come first. If a Secret arrived between the two calls in the other order, the checks that
+		// depend on its content would be skipped.
+		missing := r.inputs(ctx, object, current.Specs, specs)
+		next := r.render(ctx, specs)
+		checks := r.object(ctx, object, step{running, current, next, wanted}, missing)
 		if len(checks) == 0 {
 			current = next
 		}
@@ -109,12 +113,16 @@ type step struct {
 	wanted                 change.Specs
 }
 
-func (r *Run) object(ctx context.Context, object string, s step) []change.Check {
+// object adds the other checks of an object to those of its missing inputs.
+func (r *Run) object(ctx context.Context, object string, s step, missing []change.Check) []change.Check {
 	_, backend, _ := strings.Cut(object, "/")
 	if _, stays := s.next.Backends[backend]; backend != "" && !stays {
 		return nil // the backend is deleted, and its detach must not wait for an edit
 	}
-	checks := slices.Concat(r.inputs(ctx, object, s), r.images(ctx, object, s.next.Specs, change.NewUses(s.current.uses(), s.next.uses())))
+	if object != change.CinderObject && s.next.storage(backend) != nil {
+		missing = nil // only another backup target, which is not used, can still lack its Secret
+	}
+	checks := slices.Concat(missing, r.images(ctx, object, s.next.Specs, change.NewUses(s.current.uses(), s.next.uses())))
 	var data []change.Check
 	switch {
 	case object != change.CinderObject:

@@ -29,16 +29,14 @@ var secretReasons = map[references.Use]string{
 	references.ServiceUser: v1alpha1.ReasonWaitingForServiceUserCredentials,
 }
 
-// inputs checks the Secrets and ConfigMaps that the step names for the first time. Such a check does not count as failed,
+// inputs checks the Secrets and ConfigMaps that next names for the first time. Such a check does not count as failed,
 // because a secret store often creates the object a moment later.
-func (r *Run) inputs(ctx context.Context, object string, s step) []change.Check {
+func (r *Run) inputs(ctx context.Context, object string, current, next change.Specs) []change.Check {
 	switch _, backend, _ := strings.Cut(object, "/"); {
 	case object == change.CinderObject:
-		return r.cinderInputs(ctx, s)
-	case s.next.storage(backend) != nil:
-		return nil
+		return r.cinderInputs(ctx, current, next)
 	case backend != "":
-		was, is := s.current.Backends[backend], s.next.Backends[backend]
+		was, is := current.Backends[backend], next.Backends[backend]
 		if len(references.New(references.OfBackend(&was), references.OfBackend(&is))) == 0 {
 			return nil
 		}
@@ -46,8 +44,8 @@ func (r *Run) inputs(ctx context.Context, object string, s step) []change.Check 
 		return r.credentials(ctx, check, "CinderBackends: "+backend, storage.ForBackend(&v1alpha1.CinderBackend{Spec: is}))
 	}
 	var checks []change.Check
-	for _, name := range slices.Sorted(maps.Keys(s.next.BackupBackends)) {
-		was, is := s.current.BackupBackends[name], s.next.BackupBackends[name]
+	for _, name := range slices.Sorted(maps.Keys(next.BackupBackends)) {
+		was, is := current.BackupBackends[name], next.BackupBackends[name]
 		if len(references.New(references.OfBackupBackend(&was), references.OfBackupBackend(&is))) > 0 {
 			check := change.Check{Object: object, Condition: v1alpha1.ConditionBackupBackendReady, Reason: v1alpha1.ReasonWaitingForBackupBackend}
 			checks = append(checks, r.credentials(ctx, check, "CinderBackupBackend: "+name, storage.ForBackup(&v1alpha1.CinderBackupBackend{Spec: is}))...)
@@ -79,8 +77,8 @@ func (r *Run) problemOf(problem string, err error) string {
 	return problem
 }
 
-func (r *Run) cinderInputs(ctx context.Context, s step) (checks []change.Check) {
-	for _, ref := range references.New(references.OfCinder(&s.current.Cinder), references.OfCinder(&s.next.Cinder)) {
+func (r *Run) cinderInputs(ctx context.Context, current, next change.Specs) (checks []change.Check) {
+	for _, ref := range references.New(references.OfCinder(&current.Cinder), references.OfCinder(&next.Cinder)) {
 		id := string(ref.Kind) + " " + ref.Name
 		if slices.ContainsFunc(checks, func(c change.Check) bool { return c.ID == id }) {
 			continue
