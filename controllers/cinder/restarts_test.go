@@ -437,14 +437,22 @@ func (s *storage) wantRestarts(line restart, before map[string]string, volumes .
 			}
 		}
 	}
-	after := s.templates()
 	diff := ""
-	for name, template := range before {
-		if after[name] != template {
-			got = append(got, "cinder-"+strings.TrimPrefix(strings.TrimPrefix(name, "cinder"), "-"))
-			diff += name + ":\n" + cmp.Diff(strings.Split(template, "\n"), strings.Split(after[name], "\n"))
+	// A pass goes on after an error of one service, such as a conflict. The next pass restarts that service.
+	testenv.Eventually(s, "the restarts for "+line.field, func(context.Context) error {
+		got, diff = nil, ""
+		after := s.templates()
+		for name, template := range before {
+			if after[name] != template {
+				got = append(got, "cinder-"+strings.TrimPrefix(strings.TrimPrefix(name, "cinder"), "-"))
+				diff += name + ":\n" + cmp.Diff(strings.Split(template, "\n"), strings.Split(after[name], "\n"))
+			}
 		}
-	}
+		if slices.ContainsFunc(want, func(name string) bool { return !slices.Contains(got, name) }) {
+			return fmt.Errorf("only %q of %q have restarted", got, want)
+		}
+		return nil
+	})
 	slices.Sort(want)
 	slices.Sort(got)
 	if !slices.Equal(want, got) {
