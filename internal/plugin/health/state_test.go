@@ -139,7 +139,7 @@ func TestCheckState_ReportsOnlyMissingGuardsOfTheCorrections(t *testing.T) {
 	want := Finding{
 		Level: Warning, Check: "Guards", Namespace: "openstack", Name: "cinder",
 		Message: "in Cinder openstack/cinder, volume-a, volume-b cannot run the guard one with this image, so some operations are refused. " +
-			"Change spec.image, or update the operator. The page Corrections of Cinder lists these operations",
+			"Change spec.image, or update the operator. The page docs/reference/corrections.md lists these operations",
 		Next: "kubectl logs -n openstack deployment/cinder-volume-a", On: "edge-1",
 	}
 	if len(c.Findings) != 1 || c.Findings[0] != want {

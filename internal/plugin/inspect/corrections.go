@@ -36,7 +36,7 @@ func MissingGuardsOf(c *v1alpha1.Cinder) []MissingGuards {
 		}
 		all = append(all, MissingGuards{
 			Message: fmt.Sprintf("%s cannot run %s with this image, so some operations are refused. "+
-				"Change spec.image, or update the operator. The page Corrections of Cinder lists these operations",
+				"Change spec.image, or update the operator. The page docs/reference/corrections.md lists these operations",
 				strings.Join(entry.Services, ", "), guards+strings.Join(entry.MissingGuards, ", ")),
 			Next: fmt.Sprintf("kubectl logs -n %s deployment/%s", c.TargetNamespace(), deployment),
 		})
