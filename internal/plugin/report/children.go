@@ -24,6 +24,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/references"
+	"c5c3.io/cinder-operator/internal/render/scripts"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -49,6 +50,8 @@ func (c *collector) children(ctx context.Context) {
 		}
 		switch {
 		case gvk.Kind == "ConfigMap" && !c.secretsKnown:
+		case gvk.Kind == "ConfigMap":
+			save(gvk, withoutCode(c.s.Cinder, c.list(ctx, c.s.On, gvk, here, c.s.Owned())))
 		case gvk.Kind == "Secret":
 			save(gvk, secretsOf(c.s, c.list(ctx, c.s.On, gvk, here)))
 		default:
@@ -65,6 +68,23 @@ func (c *collector) children(ctx context.Context) {
 		}
 	}
 	c.events(ctx, c.s.On, "target/events.yaml", c.s.Cinder.TargetNamespace(), ours.concern)
+}
+
+// withoutCode replaces the code of the pods with its size. Most of it is compressed, so the user could not review it.
+// The key of each file still shows its version.
+func withoutCode(cinder *v1alpha1.Cinder, configMaps []unstructured.Unstructured) []unstructured.Unstructured {
+	for _, configMap := range configMaps {
+		if configMap.GetName() != render.ScriptFilesName(cinder.Name) {
+			continue
+		}
+		data, _ := configMap.Object["data"].(map[string]any)
+		for key, value := range data {
+			if code, ok := value.(string); ok && scripts.IsCode(key) {
+				data[key] = fmt.Sprintf("%d bytes of code", len(code))
+			}
+		}
+	}
+	return configMaps
 }
 
 // objects are those of one Cinder on its cluster.

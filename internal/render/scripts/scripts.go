@@ -51,6 +51,9 @@ func Key(path, content string) string {
 
 var keyPattern = regexp.MustCompile(`\.[0-9a-f]{10}$`)
 
+// IsCode reports whether a key of the ConfigMap has code of some version of the operator.
+func IsCode(key string) bool { return keyPattern.MatchString(key) }
+
 // Keys returns the key of each file of this operator, by its path below render.ScriptsDir. All callers
 // share the map, and must not change it.
 var Keys = sync.OnceValue(func() map[string]string {
@@ -94,7 +97,7 @@ func Revision(c *v1alpha1.Cinder, name string, scripts map[string]string, detach
 func OldKeys(data map[string]string) []string {
 	var keys []string
 	for key := range data {
-		if _, ours := current()[key]; !ours && key != fileDetaching && keyPattern.MatchString(key) {
+		if _, ours := current()[key]; !ours && IsCode(key) {
 			keys = append(keys, key)
 		}
 	}

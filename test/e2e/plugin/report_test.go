@@ -167,6 +167,9 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 			t.Errorf("%s does not say %q:\n%.2000s", name, want, files[name])
 		}
 	}
+	if configMaps := files["target/configmaps.yaml"]; !strings.Contains(configMaps, " bytes of code") || strings.Contains(configMaps, "import ") {
+		t.Errorf("want only the keys and sizes of the code of the pods:\n%.2000s", configMaps)
+	}
 	if secrets := files["target/secrets.yaml"]; !strings.Contains(secrets, "applied.json: '***'") {
 		t.Errorf("want only the key of the applied specs:\n%s", secrets)
 	}
