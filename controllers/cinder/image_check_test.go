@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -127,6 +128,29 @@ func TestImageCheck_RunsBeforeTheWindowWithoutCredentials(t *testing.T) {
 	if !f.isAbsent(&batchv1.Job{}, mistyped.Name) {
 		t.Error("the obsolete Job is left beside its successor")
 	}
+}
+
+func TestImageCheck_KeepsItsJobUntilTheResultIsStored(t *testing.T) {
+	f := withClosedWindow(t)
+	withImages.Store(f.ns, true)
+	const image = oldImage + "-p1"
+	allow := f.refuse("no result is stored", admissionv1.RuleWithOperations{
+		Operations: []admissionv1.OperationType{admissionv1.Update},
+		Rule:       admissionv1.Rule{APIGroups: []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinders/status"}},
+	}, fmt.Sprintf("!(%q in object.status.checkedImages)", image), func(ctx context.Context) error {
+		patch := fmt.Appendf(nil, `{"status":{"checkedImages":{%q:["services"]}}}`, image)
+		return f.hub.Status().Patch(ctx, f.get(), client.RawPatch(types.MergePatchType, patch), client.DryRunAll)
+	})
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.1-p1" })
+	job := f.endJob(render.ImageCheckName(cinderName, image), true)
+	f.awaitCached(job)
+	f.passes()
+	var kept batchv1.Job
+	if f.isAbsent(&kept, job.Name) || kept.UID != job.UID {
+		t.Fatal("the Job was deleted before the status had its result")
+	}
+	allow()
+	f.awaitJobGone(job)
 }
 
 func TestWayBack_NeedsAJobOnlyAfterAChangeOfTheSchema(t *testing.T) {

@@ -55,7 +55,7 @@ func (r *Run) image(ctx context.Context, specs change.Specs, u change.Use) *chan
 	switch t.Phase {
 	case jobs.Succeeded:
 		record(p.Cinder, image, features...)
-		delete(r.tasks, u.Job)
+		p.PollAfter(p.Intervals.NextPass) // a pass that finds the result in the status deletes the Job
 		return nil
 	case jobs.Running:
 		message, runs := r.progress(ctx, t, "checks it")
