@@ -32,10 +32,7 @@ class Image:
 
     def __init__(self, root):
         self.root, self.scripts = root, root / "etc/cinder/scripts"
-        # Only an API with Keystone has api.py.
-        shutil.copytree(
-            SRC, self.scripts, ignore=shutil.ignore_patterns("api.py", "__pycache__")
-        )
+        shutil.copytree(SRC, self.scripts, ignore=shutil.ignore_patterns("__pycache__"))
         data = root / "var/lib/openstack/etc/cinder"
         self.write(
             "etc/cinder/cinder.conf.d/cinder.conf",
@@ -49,10 +46,16 @@ class Image:
     def environment(self, folder="usr/bin", **more):
         return {"PATH": f"{self.root / folder}:{os.environ['PATH']}"} | more
 
+    def command(self, *arguments):
+        """Return the command line of start. An API gets the files of one without Keystone."""
+        if arguments[0] == "uwsgi":
+            (self.scripts / "health").unlink(missing_ok=True)
+        return [self.scripts / "start", *arguments]
+
     def start(self, *arguments, folder="usr/bin", **env):
         """Run the script start, and return its exit code and its output."""
         done = subprocess.run(
-            [self.scripts / "start", *arguments],
+            self.command(*arguments),
             env=self.environment(folder, **env),
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,

@@ -241,7 +241,7 @@ def container(image, service, program):
     image.write("usr/bin/cinder-manage")
     own_namespace = ["unshare", "--pid", "--fork"] if os.getuid() == 0 else []
     with subprocess.Popen(
-        [*own_namespace, image.scripts / "start", service],
+        [*own_namespace, *image.command(service)],
         env=image.environment(),
         stdout=subprocess.PIPE,
         text=True,

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -95,6 +96,31 @@ func TestPack_EachPodFindsItsModules(t *testing.T) {
 		const program = "import importlib.util, sys; sys.exit([m for m in sys.argv[1:] if not importlib.util.find_spec(m)] or 0)"
 		if out, err := python(t, mount(t, pod), append([]string{"-c", program}, modules...)...); err != nil {
 			t.Errorf("%+v: error %v:\n%s", pod, err, out)
+		}
+	}
+}
+
+func TestPack_NoScriptLooksForTheFileOfAPackedModule(t *testing.T) {
+	pods := somePods()
+	dir := mount(t, pods...)
+	comment := regexp.MustCompile(`(?m)^\s*#.*`)
+	var packed []string
+	content := map[string]string{}
+	for _, pod := range pods {
+		for _, file := range pod.Paths() {
+			if text, err := os.ReadFile(filepath.Join(dir, file)); err == nil {
+				content[file] = comment.ReplaceAllString(string(text), "")
+			} else {
+				packed = append(packed, file)
+			}
+		}
+	}
+	if len(packed) == 0 {
+		t.Fatal("no module is packed")
+	}
+	for file, text := range content {
+		if i := slices.IndexFunc(packed, func(module string) bool { return strings.Contains(text, module) }); i >= 0 {
+			t.Errorf("%s names %s, which is not a file in a pod", file, packed[i])
 		}
 	}
 }
