@@ -214,7 +214,8 @@ func TestImageCheck_HoldsALockServerUntilTheUserSkipsIt(t *testing.T) {
 	f.awaitReady()
 }
 
-// lateSecrets is a target whose cache shows the Secrets only after some reads.
+// lateSecrets is a target whose cache shows the Secrets only after some reads. It is a mock, because a test
+// cannot make a real cache change between two reads of one pass.
 type lateSecrets struct {
 	clusters.Target
 	misses *int

@@ -125,6 +125,16 @@ func TestPack_NoScriptLooksForTheFileOfAPackedModule(t *testing.T) {
 	}
 }
 
+// The script start runs the readiness check of an API if it finds the file health.
+func TestPack_AnAPIHasTheFileHealthOnlyWithKeystone(t *testing.T) {
+	for _, keystone := range []bool{true, false} {
+		_, err := os.Stat(filepath.Join(mount(t, scripts.Pod{Component: v1alpha1.ComponentAPI, Keystone: keystone}), "health"))
+		if exists := err == nil; exists != keystone {
+			t.Errorf("Keystone is %t, and the file exists: %t", keystone, exists)
+		}
+	}
+}
+
 func TestPack_ATracebackShowsTheLinesOfTheRepository(t *testing.T) {
 	dir := mount(t, somePods()...)
 	for name, tc := range map[string]struct {

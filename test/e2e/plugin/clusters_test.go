@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -82,8 +83,21 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 	lab.WaitReady(t, harness.ReadyTimeout, cinder)
 
 	first := accountTokens(t, edge)
+	// After an update of the operator, the target has the role of an older release.
+	role := &rbacv1.ClusterRole{}
+	if err := edge.Client.Get(t.Context(), client.ObjectKey{Name: "cinder-operator-children"}, role); err != nil {
+		t.Fatal(err)
+	}
+	rules := role.DeepCopy().Rules
+	role.Rules = role.Rules[:len(role.Rules)-1]
+	if err := edge.Client.Update(t.Context(), role); err != nil {
+		t.Fatal(err)
+	}
 	if got := register(t, "edge-2", edge, "--labels", "stage-"); got.Code != cli.ExitOK {
 		t.Fatalf("register again: %d\n%s", got.Code, got.both())
+	}
+	if err := edge.Client.Get(t.Context(), client.ObjectKeyFromObject(role), role); err != nil || !reflect.DeepEqual(role.Rules, rules) {
+		t.Errorf("error %v, and the rules\n%v\nwant\n%v", err, role.Rules, rules)
 	}
 	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "edge-2"}}
 	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, harness.ReadyTimeout, true, func(ctx context.Context) (bool, error) {
@@ -112,7 +126,6 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 		t.Fatalf("remove: %d\n%s", got.Code, got.both())
 	}
 	golden(t, "clusters-remove.txt", got.both())
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator-children"}}
 	if err := edge.Client.Get(t.Context(), client.ObjectKeyFromObject(role), role); !apierrors.IsNotFound(err) {
 		t.Errorf("the roles are left on the target: %v", err)
 	}
