@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -51,9 +52,20 @@ func expireBackup(cr *v1alpha1.Cinder) {
 func requestBackup(p *pass.Pass) {
 	cr := p.Cinder
 	cr.Status.DBBackups = append(cr.Status.DBBackups, v1alpha1.DBBackupStatus{
-		Job: render.DBBackupName(cr.Name, p.Now()), Release: releaseOfData(cr),
+		Job: unusedBackupName(cr, p.Now()), Release: releaseOfData(cr),
 		TargetRelease: cr.Spec.OpenStackRelease, TargetImage: cr.Spec.Image.Reference(),
 	})
+}
+
+// unusedBackupName moves the time in the name forward if an earlier backup has that name. Otherwise the finished Job of
+// that backup would count as the new one.
+func unusedBackupName(cr *v1alpha1.Cinder, at time.Time) string {
+	for ; ; at = at.Add(time.Second) {
+		name := render.DBBackupName(cr.Name, at)
+		if !slices.ContainsFunc(cr.Status.DBBackups, func(b v1alpha1.DBBackupStatus) bool { return b.Job == name }) {
+			return name
+		}
+	}
 }
 
 // releaseOfData is a later release than the installed one after an aborted upgrade.
