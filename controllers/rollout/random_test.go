@@ -284,7 +284,8 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 	}
 }
 
-// wantFailedChecksCounted fails if a Cinder with a failed check does not count as failed.
+// wantFailedChecksCounted fails if a Cinder with a failed check does not count as failed. A Cinder that was unhealthy
+// before its change never does.
 func (w *world) wantFailedChecksCounted() {
 	if len(w.rollouts) != 1 {
 		return
@@ -294,17 +295,25 @@ func (w *world) wantFailedChecksCounted() {
 		if s.away || checkFailure(s.Status.Change) == whyNone {
 			continue
 		}
+		r := records[digest(string(s.UID))]
+		if r.has(unhealthy) && !s.works() {
+			continue
+		}
 		w.reasons[checkFails]++
-		if r := records[digest(string(s.UID))]; !r.unrepaired() {
+		if !r.unrepaired() {
 			w.Fatalf("the check of %s has failed, and its record is %+v:\n%s", s.Name, r, strings.Join(w.history, "\n"))
 		}
 	}
 }
 
-// show writes the changes to the status, and forgets the rollouts of a change that no longer waits.
+// show writes the changes to the status, and forgets the rollouts of a change that no longer waits for one. A change
+// that an administrator has freed from its missing rollout may still wait for its check.
 func (w *world) show(s *site, changes change.Record) {
 	s.Status.Change, s.Status.PreviousChange = statusOf(changes.Change), statusOf(changes.Previous)
-	if !s.Status.Change.Waits() {
+	c := s.Status.Change
+	if !c.Waits() {
+		clear(s.heldBy)
+	} else if len(w.rollouts) == 0 && s.Annotations[v1alpha1.AnnotationForgetRollout] == c.ID {
 		clear(s.heldBy)
 	}
 }
