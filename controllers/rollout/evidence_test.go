@@ -360,6 +360,28 @@ func TestDecide_AChangeBehindARunningOne(t *testing.T) {
 	})
 }
 
+func TestDecide_AnEditThatTheCanaryDropsUntriedNeedsAnApproval(t *testing.T) {
+	dropped := func(fields string) func(*fleet, *v1alpha1.RolloutWave, *v1alpha1.RolloutWave) {
+		return func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.edit("a1 b1", "threads=4")
+			f.wait(settle)
+			f.begin("a1")
+			f.want(progressing, "")
+			status := &f.cinder("a1").Status
+			f.editRunning("a1", fields)
+			f.edit("b1", fields)
+			f.wait(settle)
+			status.Change, status.PreviousChange = status.PreviousChange, nil
+			f.finish("a1")
+			f.want(approving, "")
+		}
+	}
+	tell(t, []story{
+		{"another value", "a1 b1", dropped("threads=8")},
+		{"another field", "a1 b1", dropped("debug=on")},
+	})
+}
+
 func TestDecide_OtherRollouts(t *testing.T) {
 	heldBy := func(f *fleet, held v1alpha1.ChangeRollout) {
 		f.edit("a1", "debug=on")

@@ -37,6 +37,7 @@ func (d *decision) advance(m *member) {
 	failsNext := checkFailure(m.next) != whyNone && !m.has(unhealthy)
 	mayFollow := ended || repairs || failsNext
 	if m.next == nil || !mayFollow {
+		m.noteNext()
 		return
 	}
 	isRemainder := len(dueChecks(m.next)) > 0 && !m.is(failed) && !m.neededFix()

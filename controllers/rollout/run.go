@@ -132,7 +132,8 @@ func (m *member) keepsAChange() bool {
 	if !m.recorded || m.State == past || m.change == nil {
 		return false
 	}
-	return len(m.rows) == 0 || slices.ContainsFunc(m.rows, kept)
+	rows := m.followedRows()
+	return len(rows) == 0 || slices.ContainsFunc(rows, kept)
 }
 
 // endsWithRun reports whether a new run forgets the result of the Cinder. A failure stays while it needs its repair.

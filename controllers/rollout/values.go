@@ -74,6 +74,9 @@ type row struct {
 // reverted reports whether the Cinder is back at the value with which it began the run.
 func (r row) reverted() bool { return r.From == r.To }
 
+// queued reports whether the field has been set only by a change that waits behind the running one.
+func (r row) queued() bool { return r.reverted() && !r.Edited }
+
 // decodeRows returns the rows of each Cinder, and the failed values. It returns false if data is no list of rows.
 func decodeRows(data []byte) (byCinder map[uint64][]row, failed []row, ok bool) {
 	list := make([]row, len(data)/binary.Size(row{}))
@@ -127,8 +130,7 @@ func (m *member) updateRows() (replaced bool) {
 		// Example: one backend waits for its check while the rest of the change begins. Its value moves to the next
 		// change, and returns when the rollout follows that change. Neither step is an edit.
 		leaves := valuesOf(m.next).sets(r.Field, r.To)
-		comesBack := r.reverted() && !r.Edited
-		if to != r.To && !leaves && !comesBack {
+		if to != r.To && !leaves && !r.queued() {
 			replaced, r.Edited = true, true
 		}
 		r.To = to
@@ -140,6 +142,23 @@ func (m *member) updateRows() (replaced bool) {
 	}
 	return replaced
 }
+
+// noteNext writes the fields of the next change into the rows, because it may be reverted before the rollout follows it.
+// Example: canary still rolls out tag 2 when tag 3 arrives, and a user sets tag 2 again. Its success is then no evidence
+// for tag 3.
+func (m *member) noteNext() {
+	for _, v := range valuesOf(m.next) {
+		switch i := slices.IndexFunc(m.rows, func(r row) bool { return r.Path == v.path }); {
+		case i < 0:
+			m.rows = append(m.rows, row{Cinder: m.Cinder, Path: v.path, Field: v.field, From: v.from, Base: v.from, To: v.from})
+		case !m.rows[i].queued() && m.rows[i].To != v.to:
+			m.rows[i].Edited = true
+		}
+	}
+}
+
+// followedRows returns the rows of the changes that the rollout has followed.
+func (m *member) followedRows() []row { return slices.DeleteFunc(slices.Clone(m.rows), row.queued) }
 
 // unprovenValues returns the values that may have caused a failure: those of the change, and those of an unfinished
 // change that it has replaced.
@@ -154,5 +173,5 @@ func (m *member) unprovenValues() values {
 }
 
 func (m *member) hasRow(field uint32) bool {
-	return slices.ContainsFunc(m.rows, func(r row) bool { return r.Field == field })
+	return slices.ContainsFunc(m.followedRows(), func(r row) bool { return r.Field == field })
 }
