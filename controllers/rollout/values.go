@@ -74,7 +74,8 @@ type row struct {
 // reverted reports whether the Cinder is back at the value with which it began the run.
 func (r row) reverted() bool { return r.From == r.To }
 
-// queued reports whether the field has been set only by a change that waits behind the running one.
+// queued reports whether only a change that has waited behind the running one has set the field. That change may still
+// wait, or a user has reverted it.
 func (r row) queued() bool { return r.reverted() && !r.Edited }
 
 // decodeRows returns the rows of each Cinder, and the failed values. It returns false if data is no list of rows.
@@ -157,7 +158,7 @@ func (m *member) noteNext() {
 	}
 }
 
-// followedRows returns the rows of the changes that the rollout has followed.
+// followedRows returns the rows that are not queued.
 func (m *member) followedRows() []row { return slices.DeleteFunc(slices.Clone(m.rows), row.queued) }
 
 // unprovenValues returns the values that may have caused a failure: those of the change, and those of an unfinished
