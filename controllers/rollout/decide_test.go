@@ -497,6 +497,23 @@ func TestDecide_Failures(t *testing.T) {
 			f.set("a1", v1alpha1.ChangeUpgradeHeld)
 			want()
 		}},
+		{"a downgrade that waits behind a running change is no upgrade", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.cinder("a1").Status.InstalledRelease = "2026.2"
+			f.edit("a1 b1", "debug=on")
+			f.wait(settle)
+			f.begin("a1 b1")
+			f.wait(defaultProgressDeadline - time.Minute)
+			f.finish("a1")
+			f.edit("a1", "threads=4")
+			f.begin("a1")
+			f.editRunning("a1", "openStackRelease=2026.1")
+			f.cinder("a1").Spec.OpenStackRelease = "2026.1"
+			f.wait(time.Minute)
+			f.want(stopped, "")
+			if got := f.rollout.Status.Conditions[0].Message; strings.Contains(got, "have upgraded") {
+				f.Fatalf("the message is %q, want no Cinder as upgraded", got)
+			}
+		}},
 		{"a rebuilt hub begins stopped, once", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.want(idle, "")
 			for _, name := range []string{"b1", "a1"} {

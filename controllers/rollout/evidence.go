@@ -194,11 +194,18 @@ func (d *decision) addFailedValue(v value, w *wave) bool {
 // Example: an image has failed on one Cinder of canary, and then works on another one. The image is no longer suspect.
 // It stays suspect if it works only after a fix has added an option.
 func (d *decision) forgetFailedValues(m *member) {
-	if m.neededFix() && !slices.ContainsFunc(m.rows, func(r row) bool { return r.Edited }) {
+	if m.neededFix() && !slices.ContainsFunc(m.rows, d.correctsFailedField) {
 		return
 	}
 	index := slices.Index(d.waves, m.wave)
 	d.failedValues = slices.DeleteFunc(d.failedValues, func(bad row) bool {
 		return index <= int(bad.Wave) && slices.ContainsFunc(m.rows, func(r row) bool { return r.Field == bad.Field && r.To == bad.To })
 	})
+}
+
+// correctsFailedField reports whether a fix has replaced or reverted the value of a field that has failed. Example:
+// tag 2 has failed, and the fix sets tag 3.
+func (d *decision) correctsFailedField(r row) bool {
+	changed := r.Base != r.To || r.reverted()
+	return r.Edited && changed && slices.ContainsFunc(d.failedValues, func(bad row) bool { return bad.Field == r.Field })
 }

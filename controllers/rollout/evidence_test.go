@@ -41,6 +41,12 @@ func (f *fleet) editRunning(name, fields string) {
 	f.cinder(name).Status.PreviousChange = running
 }
 
+// dropNext reverts the change that waits behind the running one.
+func (f *fleet) dropNext(name string) {
+	status := &f.cinder(name).Status
+	status.Change, status.PreviousChange = status.PreviousChange, nil
+}
+
 func TestDecide_Evidence(t *testing.T) {
 	tell(t, []story{
 		{"a change for one region needs no canary", "a1 b1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
@@ -291,6 +297,35 @@ func TestDecide_FailedValues(t *testing.T) {
 			f.wait(settle)
 			f.want(progressing, "b1")
 		}},
+		{"an added option does not clear them, also if it is edited", "a1 a2", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.failWith("a1", "debug=on")
+			f.edit("a1", "memory=more")
+			f.begin("a1")
+			f.edit("a1", "memory=most")
+			f.apply("a1")
+			f.edit("a2", "debug=on")
+			f.wait(day)
+			f.want(approving, "")
+		}},
+		{"nor does a correction that is dropped before it runs", "a1 a2", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
+			f.failWith("a1", "debug=on")
+			f.edit("a1", "debug=")
+			f.apply("a1")
+			f.edit("a1", "debug=on")
+			f.wait(settle)
+			f.overrule()
+			f.want(progressing, "a1")
+			f.begin("a1")
+			f.edit("a1", "memory=more")
+			f.begin("a1")
+			f.editRunning("a1", "debug=off")
+			f.decide()
+			f.dropNext("a1")
+			f.finish("a1")
+			f.edit("a2", "debug=on")
+			f.wait(day)
+			f.want(approving, "")
+		}},
 		{"unknown values count as failed", "a1 a2", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
 			f.edit("a2", "host=b")
 			f.cinder("a2").Status.Change.Values = nil
@@ -367,11 +402,10 @@ func TestDecide_AnEditThatTheCanaryDropsUntriedNeedsAnApproval(t *testing.T) {
 			f.wait(settle)
 			f.begin("a1")
 			f.want(progressing, "")
-			status := &f.cinder("a1").Status
 			f.editRunning("a1", fields)
 			f.edit("b1", fields)
 			f.wait(settle)
-			status.Change, status.PreviousChange = status.PreviousChange, nil
+			f.dropNext("a1")
 			f.finish("a1")
 			f.want(approving, "")
 		}

@@ -113,7 +113,8 @@ func (m *member) failsRequests() bool {
 func (m *member) upgraded() bool {
 	const field = "spec.openStackRelease"
 	inChange := m.change != nil && slices.Contains(m.change.Changed, field)
-	i := slices.IndexFunc(m.rows, func(r row) bool { return r.Field == changeDigest(field) })
+	rows := m.followedRows()
+	i := slices.IndexFunc(rows, func(r row) bool { return r.Field == changeDigest(field) })
 	installed, wanted := m.cinder.Status.InstalledRelease, m.cinder.Spec.OpenStackRelease
 	switch {
 	case m.is(past), i < 0 && !inChange:
@@ -123,7 +124,7 @@ func (m *member) upgraded() bool {
 	case i < 0:
 		return !m.has(follows) // with follows, the change has aborted the upgrade
 	}
-	return !m.rows[i].reverted()
+	return !rows[i].reverted()
 }
 
 func (m *member) in(s v1alpha1.ChangeState) bool { return m.change != nil && m.change.State == s }
