@@ -80,7 +80,8 @@ def too_big() -> Any:
         image_id=IMAGE.get(),
         reason=f"the scratch space of the volume service has {size() / MIB:.0f} MiB; "
         "set or raise spec.volume.imageConversion.size of the Cinder; without that field, "
-        "the free disk of the node and the limit of ephemeral-storage decide",
+        "it is the free disk of the node above the eviction threshold (usually 15 % of the disk), "
+        "up to the limit of ephemeral-storage",
     )
 
 

@@ -187,7 +187,7 @@ class Volumes(DriverCase):
             volume = row(status="downloading", previous_status="available")
             volume = change(volume, **manager.driver.create_volume(volume))
             glance.get_remote_image_service = mock.Mock(return_value=(service, "image"))
-            with self.assertRaisesRegex(exception.ImageTooBig, "has 9 MiB"):
+            with self.assertRaisesRegex(exception.ImageTooBig, "has 9 MiB.*eviction"):
                 manager.reimage(CONTEXT, volume, service.show())
         reason = Detail.NOT_ENOUGH_SPACE_FOR_IMAGE[:1]
         self.assertEqual(sql("SELECT detail_id FROM messages"), [reason, reason])
