@@ -195,12 +195,10 @@ func (r *region) refusesALargeImage(t *testing.T) {
 	})
 	r.waitQueue(t, made[2:])
 	for _, v := range made[:2] {
-		harness.Eventually(t, timeout, fmt.Sprint(v, " fails with its reason"), harness.Seldom(func(ctx context.Context) error {
-			var answer any
-			_, err := r.apiVersion("3.5").Get(ctx, r.api.ServiceURL("messages")+"?resource_uuid="+v.id, &answer, nil) //nolint:bodyclose // Get closes it
-			must(t, err)
-			if status := r.get(t, v).Status; status != "error" || !strings.Contains(fmt.Sprint(answer), "exceeds available space") {
-				return fmt.Errorf("it is %s: %v", status, answer)
+		harness.Eventually(t, timeout, fmt.Sprint(v, " fails with its reason"), harness.Seldom(func(context.Context) error {
+			messages := r.userMessages(t, v)
+			if status := r.get(t, v).Status; status != "error" || !strings.Contains(messages, "exceeds available space") {
+				return fmt.Errorf("it is %s: %s", status, messages)
 			}
 			return nil
 		}))

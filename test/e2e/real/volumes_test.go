@@ -74,6 +74,16 @@ func (f *fixture) get(t *testing.T, r resource) state {
 	return cmp.Or(answer.Volume, answer.Snapshot, answer.Backup, state{Status: gone})
 }
 
+// userMessages returns the reasons for failures that Cinder gives the owner of a resource.
+func (f *fixture) userMessages(t *testing.T, r resource) string {
+	t.Helper()
+	var answer any
+	if _, err := f.apiVersion("3.5").Get(t.Context(), f.api.ServiceURL("messages")+"?resource_uuid="+r.id, &answer, nil); err != nil { //nolint:bodyclose // Get closes it
+		return "cannot read the messages: " + err.Error()
+	}
+	return fmt.Sprint(answer)
+}
+
 // waitStatus waits until the resources have a status. An error status ends the test.
 func (f *fixture) waitStatus(t *testing.T, status string, resources ...resource) {
 	t.Helper()
@@ -81,7 +91,7 @@ func (f *fixture) waitStatus(t *testing.T, status string, resources ...resource)
 		harness.Eventually(t, timeout, fmt.Sprint(r, " is ", status), harness.Seldom(func(context.Context) error {
 			now := f.get(t, r)
 			if strings.HasPrefix(now.Status, "error") {
-				t.Fatalf("%s: %+v", r.collection, now)
+				t.Fatalf("%s: %+v\n%s", r.collection, now, f.userMessages(t, r))
 			}
 			if now.Status != status {
 				return fmt.Errorf("its status is %s", now.Status)
