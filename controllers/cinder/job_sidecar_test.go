@@ -6,6 +6,7 @@ package cinder_test
 import (
 	"context"
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -47,13 +48,16 @@ func (f *fixture) labelJobs(value string) {
 	})
 }
 
-// awaitJobGone waits until a Job is deleted or replaced.
+// awaitJobGone waits until a Job is deleted or replaced. It plays the garbage collector.
 func (f *fixture) awaitJobGone(job *batchv1.Job) {
 	f.Helper()
 	testenv.Eventually(f, "the end of Job "+job.Name, func(ctx context.Context) error {
 		var live batchv1.Job
 		if err := f.children.Get(ctx, client.ObjectKeyFromObject(job), &live); err != nil || live.UID != job.UID {
 			return client.IgnoreNotFound(err)
+		}
+		if !live.DeletionTimestamp.IsZero() {
+			f.letJobGo(&live)
 		}
 		return errors.New("it still exists")
 	})
@@ -134,6 +138,52 @@ func TestJobs_WaitForAnEvictedPodThatStillRuns(t *testing.T) {
 	f.awaitSays(typ, metav1.ConditionFalse, reason, "an old pod is terminating")
 	f.labelJobs("no")
 	f.awaitSays(typ, metav1.ConditionFalse, reason, "still runs")
+}
+
+// The status of a pod lags behind its container, so a migration may run although the pod is still pending.
+func TestJobs_StayUntilAPodThatMayHaveStartedIsGone(t *testing.T) {
+	t.Parallel()
+	setTag := func(f *fixture, tag string) { f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = tag }) }
+	for name, c := range map[string]struct {
+		job         string
+		begin, edit func(f *fixture)
+	}{
+		"an edit": {"cinder-db-sync", func(f *fixture) { f.secrets(); f.cinder() }, func(f *fixture) { f.labelJobs("no") }},
+		"a revert": {
+			"cinder-db-sync",
+			func(f *fixture) {
+				f.install()
+				first := f.jobUID("cinder-db-sync")
+				setTag(f, "2026.1-2")
+				f.awaitNewJob("cinder-db-sync", first)
+			},
+			func(f *fixture) { setTag(f, "2026.1") },
+		},
+		"an abort": {
+			"cinder-db-expand",
+			func(f *fixture) { f.install(); f.bump(); f.toPhase(v1alpha1.UpgradePhaseExpanding) },
+			func(f *fixture) {
+				f.update(func(cr *v1alpha1.Cinder) { cr.Spec.OpenStackRelease, cr.Spec.Image.Tag = "2026.1", "2026.1" })
+				f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonExpandInProgress, "abort", "waits until Job")
+			},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := onHub(t)
+			c.begin(f)
+			var job, now batchv1.Job
+			f.awaitChild(&job, c.job)
+			job.Status.StartTime, job.Status.Active = ptr.To(metav1.Now()), 1
+			f.setStatus(&job)
+			c.edit(f)
+			f.awaitGone(&now, c.job)
+			if now.UID != job.UID || !slices.Contains(now.Finalizers, metav1.FinalizerDeleteDependents) {
+				t.Fatalf("the Job has not waited for its pod: %+v", now.ObjectMeta)
+			}
+			f.awaitJobGone(&job)
+		})
+	}
 }
 
 func TestJobs_AreCreatedAnewAfterAnEviction(t *testing.T) {

@@ -56,10 +56,10 @@ func skipSyncJob(ctx context.Context, p *pass.Pass) error {
 	if job == nil || jobstatus.Ended(job) {
 		return err
 	}
-	if works, err := jobs.Works(ctx, p, job); err != nil || works {
+	if gone, err := jobs.DeleteIfIdle(ctx, p, job); err != nil || !gone {
 		return err
 	}
-	return jobs.Delete(ctx, p, job.Name)
+	return jobs.Forget(ctx, p, job.Name)
 }
 
 // runSyncJob returns a zero result when the schema fits the spec. Otherwise it sets DatabaseReady.

@@ -15,6 +15,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/upgrade"
@@ -153,14 +154,14 @@ func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		if err != nil {
 			return ctrl.Result{}, err
 		}
-		if !found {
+		if !found || jobstatus.Ended(&job) {
 			continue
 		}
-		runs, err := jobs.Works(ctx, p, &job)
+		gone, err := jobs.DeleteIfIdle(ctx, p, &job)
 		if err != nil {
 			return ctrl.Result{}, err
 		}
-		if runs {
+		if !gone {
 			p.SetFalse(v1alpha1.ConditionDatabaseReady, j.reason,
 				"the abort of the %s waits until Job %s has ended: it changes the database, and an interrupted change can corrupt the schema; delete the Job to stop it at your own risk",
 				upgradeName(p), j.name)

@@ -88,13 +88,22 @@ func replace(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.J
 
 // replaceIfIdle returns nil while the live Job works or is being deleted.
 func replaceIfIdle(ctx context.Context, p *pass.Pass, intent, live *batchv1.Job) (*batchv1.Job, error) {
-	if works, err := Works(ctx, p, live); err != nil || works {
-		return nil, err
-	}
-	if gone, err := p.Scope.Delete(ctx, live, metav1.DeletePropagationBackground); err != nil || !gone {
+	if gone, err := DeleteIfIdle(ctx, p, live); err != nil || !gone {
 		return nil, err
 	}
 	return applyJob(ctx, p, intent)
+}
+
+// DeleteIfIdle deletes a Job unless it works. A container can run before the status of its pod shows that. So a Job
+// with a pod stays until that pod is gone, and two migrations never run at once.
+func DeleteIfIdle(ctx context.Context, p *pass.Pass, job *batchv1.Job) (gone bool, _ error) {
+	if works, err := Works(ctx, p, job); err != nil || works {
+		return false, err
+	}
+	if hasPod(job) {
+		return p.Scope.Delete(ctx, job, metav1.DeletePropagationForeground)
+	}
+	return p.Scope.Delete(ctx, job, metav1.DeletePropagationBackground)
 }
 
 // reapply applies a Job that exists with the same rendering. If an admission policy has changed the pod template
