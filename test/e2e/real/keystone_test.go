@@ -206,6 +206,8 @@ func (f *fixture) withASecretOption(t *testing.T) func(*v1alpha1.Cinder) {
 	f.target.Create(t, &corev1.Secret{ObjectMeta: named("options"), StringData: map[string]string{"quota_gigabytes": "4242"}})
 	return func(c *v1alpha1.Cinder) {
 		c.Spec.SecretConfig = map[string]v1alpha1.SecretOptions{"DEFAULT": {"quota_gigabytes": {Name: "options"}}}
+		// The first migration may run before this edit, and copies the default quotas into the database.
+		c.Spec.ExtraConfig["DEFAULT"]["use_default_quota_class"] = "false"
 	}
 }
 
