@@ -95,7 +95,7 @@ func replaceIfIdle(ctx context.Context, p *pass.Pass, intent, live *batchv1.Job)
 }
 
 // DeleteIfIdle deletes a Job unless it works. A container can run before the status of its pod shows that. So a Job
-// with a pod stays until that pod is gone, and two migrations never run at once.
+// with a pod stays until that pod is gone. Otherwise the next Job could migrate the schema at the same time.
 func DeleteIfIdle(ctx context.Context, p *pass.Pass, job *batchv1.Job) (gone bool, _ error) {
 	if works, err := Works(ctx, p, job); err != nil || works {
 		return false, err
