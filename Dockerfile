@@ -3,7 +3,7 @@
 
 # The operator's image, for those who have a container engine. `make image`
 # makes one with the same files without it.
-ARG GO_IMAGE=golang:1.26
+ARG GO_IMAGE=golang:1.27
 
 FROM ${GO_IMAGE} AS build
 WORKDIR /src

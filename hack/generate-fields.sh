@@ -16,7 +16,7 @@ cat >"${scratch}/config.yaml" <<'END'
 processor:
   ignoreTypes: ['\.(Cinder|CinderBackend|CinderBackupBackend|CinderRollout|TargetCluster)List$', 'LoggingSettings$', 'StorageBlocks?$', '\.Correction$', '\.DecodeErrors?$']
 render:
-  kubernetesVersion: "1.36"
+  kubernetesVersion: "1.37"
 END
 "$("${root}/hack/tool.sh" crd-ref-docs)" --log-level=ERROR --renderer=markdown --config="${scratch}/config.yaml" \
   --source-path="${root}/api/v1alpha1" --output-path="${scratch}/fields.md"

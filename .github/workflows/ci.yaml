@@ -60,7 +60,9 @@ jobs:
         persist-credentials: false
     - &go
       uses: actions/setup-go@v6
-      with: {go-version: "1.26", check-latest: true, cache: false}
+      with: {go-version: "1.27", check-latest: true, cache: false}
+    - uses: actions/setup-node@v5
+      with: {node-version: "26", package-manager-cache: false}
     - &micromamba
       uses: mamba-org/setup-micromamba@v2
     - name: Make room for the builds
@@ -80,8 +82,6 @@ jobs:
       run: make "${TARGET}" slowest
       env:
         TARGET: ${{ matrix.suite }}
-        # setup-go forbids other toolchains, and one tool needs a newer Go.
-        GOTOOLCHAIN: auto
 
   real:
     needs: select

@@ -49,7 +49,7 @@ var (
 		[]string{"VerticalPodAutoscaler"},
 	}
 	gatewayAPI = definitions{
-		"sigs.k8s.io/gateway-api@v1.6.1", "config/crd/standard/*httproutes.yaml",
+		"sigs.k8s.io/gateway-api@v1.7.1", "config/crd/standard/*httproutes.yaml",
 		[]string{"HTTPRoute"},
 	}
 )

@@ -8,9 +8,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
-# Grafana's library loads ES modules with require().
-if ! command -v npm >/dev/null || [[ $(node --print process.features.require_module) != true ]]; then
-  echo "Grafana's library needs npm, and Node.js 20.19, 22.12 or newer" >&2
+if ! command -v npm >/dev/null || (($(node --print 'parseInt(process.versions.node)') < 26)); then
+  echo "Grafana's library needs npm, and Node.js 26 or newer" >&2
   exit 77
 fi
 

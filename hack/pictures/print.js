@@ -10,7 +10,6 @@ const { JSDOM } = require('jsdom');
 // Grafana's library needs a browser when it is loaded.
 const { window } = new JSDOM('', { url: 'http://localhost' });
 Object.assign(globalThis, { window, document: window.document });
-globalThis.navigator ??= window.navigator;
 const { series, show, table } = require('./fields.js');
 
 async function cells(data, panel) {

@@ -1,6 +1,6 @@
 module c5c3.io/cinder-operator/hack/tools
 
-go 1.26.3
+go 1.27.0
 
 tool (
 	github.com/yannh/kubeconform/cmd/kubeconform
@@ -11,8 +11,8 @@ require (
 	github.com/CycloneDX/cyclonedx-go v0.12.0
 	github.com/google/go-containerregistry v0.22.1
 	github.com/google/licensecheck v0.3.1
-	github.com/santhosh-tekuri/jsonschema/v6 v6.0.2
-	golang.org/x/crypto/x509roots/fallback v0.0.0-20261030153154-30a33513ff6d
+	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3
+	golang.org/x/crypto/x509roots/fallback v0.0.0-20261222204925-9fdfd382df7f
 	golang.org/x/vuln v1.11.0
 	golang.org/x/vulndb v0.0.0-20261105234957-e22db6528018
 )

@@ -1,6 +1,6 @@
 module c5c3.io/cinder-operator/hack/tools/dashboards
 
-go 1.26.7
+go 1.27.0
 
 tool (
 	github.com/prometheus/prometheus/cmd/prometheus

@@ -248,7 +248,7 @@ func variableValues(t *testing.T, g harness.Grafana, v harness.DashboardVariable
 	if parts == nil {
 		t.Fatalf("variable %s has the definition %q, want label_values", v.Name, v.Definition)
 	}
-	found, _, err := g.Prometheus.LabelValues(t.Context(), parts[2], []string{g.Expand(parts[1])}, g.Shown.Start, g.Shown.End)
+	found, _, _, err := g.Prometheus.LabelValues(t.Context(), parts[2], []string{g.Expand(parts[1])}, g.Shown.Start, g.Shown.End)
 	if err != nil {
 		t.Fatalf("%v for variable %s", err, v.Name)
 	}

@@ -90,9 +90,9 @@ func (g Grafana) Query(t testing.TB, d Dashboard) DashboardData {
 			var value model.Value
 			var err error
 			if q.Instant {
-				value, _, err = g.Prometheus.Query(t.Context(), g.Expand(q.Expr), g.Shown.End)
+				value, _, _, err = g.Prometheus.Query(t.Context(), g.Expand(q.Expr), g.Shown.End)
 			} else {
-				value, _, err = g.Prometheus.QueryRange(t.Context(), g.Expand(q.Expr), g.Shown)
+				value, _, _, err = g.Prometheus.QueryRange(t.Context(), g.Expand(q.Expr), g.Shown)
 			}
 			if err != nil {
 				t.Fatalf("%v in %s", err, g.Expand(q.Expr))

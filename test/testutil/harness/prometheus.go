@@ -201,7 +201,7 @@ func (p *Prometheus) Ask(t testing.TB, expression string) model.Vector {
 }
 
 func (p *Prometheus) ask(ctx context.Context, expression string) (model.Vector, error) {
-	value, _, err := p.Query(ctx, expression, time.Time{})
+	value, _, _, err := p.Query(ctx, expression, time.Time{})
 	if err != nil {
 		return nil, fmt.Errorf("query %s: %w", expression, err)
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // KubernetesVersion is what the components of every control plane report.
-const KubernetesVersion = "v1.36.3"
+const KubernetesVersion = "v1.37.3"
 
 // KwokVersion is the release of the fake kubelet.
 const KwokVersion = "v0.8.0"
@@ -58,7 +58,7 @@ var Kwok = Piece{
 func kubeLDFlags() string {
 	flags := []string{"-s", "-w"}
 	for _, pkg := range []string{"k8s.io/component-base/version", "k8s.io/client-go/pkg/version"} {
-		for _, kv := range [][2]string{{"gitVersion", KubernetesVersion}, {"gitMajor", "1"}, {"gitMinor", "36"}, {"gitTreeState", "clean"}} {
+		for _, kv := range [][2]string{{"gitVersion", KubernetesVersion}, {"gitMajor", "1"}, {"gitMinor", "37"}, {"gitTreeState", "clean"}} {
 			flags = append(flags, fmt.Sprintf("-X %s.%s=%s", pkg, kv[0], kv[1]))
 		}
 	}

@@ -20,7 +20,7 @@ type source struct {
 
 // catalog lists the projects by the names that `lab crds` takes.
 var catalog = map[string][]source{
-	"gateway-api":      {{"sigs.k8s.io/gateway-api@v1.6.1", []string{"config/crd/standard/*.yaml"}}},
+	"gateway-api":      {{"sigs.k8s.io/gateway-api@v1.7.1", []string{"config/crd/standard/*.yaml"}}},
 	"mariadb-operator": {{"github.com/mariadb-operator/mariadb-operator@v0.38.1", []string{"config/crd/bases/*.yaml"}}},
 	"rabbitmq": {
 		{"github.com/rabbitmq/cluster-operator/v2@v2.16.0", []string{"config/crd/bases/*.yaml"}},

@@ -54,7 +54,7 @@ kind_images() {
   build system "${names[@]}"
   build coredns "${registry}/coredns:1"
   build busybox busybox:1.37
-  build golang golang:1.26
+  build golang golang:1.27
   docker save --output "${context}/images.tar" "${names[@]}" "${registry}/coredns:1"
   build node "${registry}/node:1" "$1"
 }
