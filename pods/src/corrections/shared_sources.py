@@ -12,6 +12,9 @@ The first one that ends then releases the source, and the other fails, or reads 
 
 from __future__ import annotations
 
+import contextlib
+import threading
+import time
 from contextvars import ContextVar
 from datetime import timedelta
 from typing import Any
@@ -22,6 +25,22 @@ from ._patch import Patch, Proceed, extension, load, setting
 from ._refusals import refusal
 
 VOLUME_ID: ContextVar[str] = ContextVar("volume_id", default="")
+# A source is reserved for a request for at most this time.
+EXPIRY = timedelta(minutes=1)
+
+
+def is_released(worker: dict[str, Any]) -> bool:
+    with contextlib.suppress(Exception):
+        load("cinder.db.api").worker_destroy(admin(), **worker)
+        return True
+    return False
+
+
+def release_later(worker: dict[str, Any]) -> None:
+    """Try until the row expires. A client that repeats its request after a failover is then not refused."""
+    end = utc_now() + EXPIRY
+    while utc_now() < end and not is_released(worker):
+        time.sleep(1)
 
 
 def create(
@@ -32,18 +51,19 @@ def create(
     self.volume_api.get(context, volume_id)
     db = load("cinder.db.api")
     source = {"resource_type": "BackupSource", "resource_id": snapshot_id or volume_id}
-    expired = utc_now() - timedelta(minutes=1)
-    db.worker_destroy(admin(), until=expired, **source)
+    db.worker_destroy(admin(), until=utc_now() - EXPIRY, **source)
     try:
-        db.worker_create(admin(), status="backing-up", **source)
+        row = db.worker_create(admin(), status="backing-up", **source)
     except load("cinder.exception").WorkerExists:
         raise refusal(
             "the source must be available, but a backup of it begins"
         ) from None
+    worker = {**source, "id": row.id}
     try:
         return proceed()
     finally:
-        db.worker_destroy(admin(), **source)
+        if not is_released(worker):
+            threading.Thread(target=release_later, args=[worker], daemon=True).start()
 
 
 def restore_backup(proceed: Proceed, self: Any, *, volume_id: str) -> None:

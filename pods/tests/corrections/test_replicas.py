@@ -3,6 +3,7 @@
 
 """The corrections for replicas. `make e2e-node-loss` runs them with a broker and a lock server."""
 
+import threading
 import types
 import unittest
 from unittest import mock
@@ -11,7 +12,9 @@ import oslo_messaging
 import tooz
 from cinder import coordination, exception, quota, rpc
 from cinder import service as services
+from cinder.db import api as db
 from cinder.scheduler import host_manager
+from oslo_db.exception import DBConnectionError
 from oslo_messaging._drivers import impl_rabbit
 from tooz.drivers import etcd3gw
 
@@ -181,6 +184,35 @@ class Replicas(unittest.TestCase):
 
         quota.QUOTAS.reserve = reserve_after_another_request
         self.assertEqual(create().status, "creating")
+
+    def test_a_source_is_free_again_when_the_database_is_back(self):
+        correct(shared_sources, API)
+        api, source = load_class(CONF.backup_api_class)(), row()
+        api.scheduler_rpcapi = mock.Mock()
+        destroy, back, released = (
+            db.worker_destroy,
+            threading.Event(),
+            threading.Event(),
+        )
+
+        def destroy_when_back(*arguments, **filters):
+            if not back.is_set():
+                raise DBConnectionError
+            destroy(*arguments, **filters)
+            released.set()
+
+        def lose_the_database(*_, **__):
+            db.worker_destroy = destroy_when_back
+            raise DBConnectionError
+
+        with (
+            mock.patch.object(quota.QUOTAS, "reserve", lose_the_database),
+            self.assertRaises(DBConnectionError),
+        ):
+            api.create(CONTEXT, "backup", "", source.id, None)
+        back.set()
+        self.assertTrue(released.wait(20))
+        api.create(CONTEXT, "backup", "", source.id, None)
 
     @shows_fault("cluster-membership", "None != 'first@raw'")
     def test_the_last_replica_stays_only_in_its_own_cluster(self):
