@@ -22,6 +22,8 @@ const (
 	afterIncrements = ", after the incremental backups that build on it"
 	// otherName is the detail of unknown data that has the ID of a volume.
 	otherName = "other-name"
+	// halfDeleted is the detail of an image whose removal was interrupted. Ceph cannot move it to the trash.
+	halfDeleted = "half-deleted"
 	// kubectl begins each command that runs in a pod.
 	kubectl = "kubectl "
 )
@@ -166,6 +168,9 @@ func (r repairs) leaked(f fact) (message, next string) {
 	snapshotOnNFS := f.Kind == Snapshot && !r.onCeph()
 	if len(f.Paths) == 0 || snapshotOnNFS {
 		return message + "it goes with volume " + f.Volume, ""
+	}
+	if f.Detail == halfDeleted {
+		return message + "finish its removal", r.rbd("rm", f.Paths[0])
 	}
 	if f.Kind != Backup {
 		// The row of an unmanaged volume or snapshot looks like that of a deleted one.

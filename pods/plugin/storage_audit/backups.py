@@ -140,7 +140,8 @@ def check_ceph(query: Query, pool: Pool, only: Only) -> Outcome:
     for name in filterfalse(used.has, listed):
         if (match := IMAGE.fullmatch(name)) and wanted(only, match[1]):
             found = stray._replace(id=match[2] or match[1], volume=match[1])
-            strays.append(found._replace(name=name, paths=(pool.path(name),)))
+            paths, detail = (pool.path(name),), pool.detail(name)
+            strays.append(found._replace(name=name, paths=paths, detail=detail))
     add_strays(query, strays, outcome)
     return outcome
 

@@ -48,6 +48,7 @@ class Pool:
         # The arguments with which the program rbd logs in.
         self.login = ["--conf", conf, "--id", user]
         self._images: Table[Image] = Table(lambda image: image.name)
+        self._half_deleted: set[str] = set()
         self._rados: Any = importlib.import_module("rados")
         self._rbd: Any = importlib.import_module("rbd")
         with self._ending_at(self._rados.Error):
@@ -94,7 +95,9 @@ class Pool:
             for image_id, value in self._entries("rbd_trash", "id_"):
                 source, length = TRASHED.unpack_from(value)
                 if source == REMOVING:
-                    yield Image(value[TRASHED.size :][:length].decode(), image_id)
+                    name = value[TRASHED.size :][:length].decode()
+                    self._half_deleted.add(name)
+                    yield Image(name, image_id)
 
     def _entries(self, name: str, prefix: str) -> Iterator[tuple[str, bytes]]:
         """Yield the keys of an object that have a prefix, without it, and their values."""
@@ -112,6 +115,9 @@ class Pool:
 
     def path(self, name: str) -> str:
         return f"{self.name}/{name}"
+
+    def detail(self, name: str) -> str:
+        return "half-deleted" if name in self._half_deleted else ""
 
     def read(self, name: str) -> Data | None:
         # After a timeout, each further image would take as long.

@@ -62,6 +62,10 @@ class Export:
     def path(self, name: str) -> str:
         return os.path.join(self.folder, os.path.basename(name))
 
+    def detail(self, name: str) -> str:
+        """A file is deleted in one step."""
+        return ""
+
     def has_clones(self, name: str) -> bool:
         """A clone on NFS is a copy."""
         return False

@@ -79,6 +79,9 @@ class Store(Protocol):
 
     def path(self, name: str) -> str: ...
 
+    def detail(self, name: str) -> str:
+        """Return "half-deleted" if the deletion of this data has begun, or else nothing."""
+
     def read(self, name: str) -> Data | None:
         """Return None only if the storage has answered that the volume does not exist."""
 

@@ -240,7 +240,7 @@ class Comparison:
             if self.renamed.has(uuid):
                 return about._replace(problem="Unknown", detail="other-name")
             if leaked.has(uuid):
-                return about._replace(paths=paths)
+                return about._replace(paths=paths, detail=store.detail(name))
             data = store.read(name)
             if data and name == uuid and GLANCE_SNAPSHOT in data.snapshots:
                 return None

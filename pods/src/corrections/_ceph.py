@@ -1,18 +1,22 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Lets the drivers for volumes and backups delete in a full pool, as the command rbd does.
+"""Lets the drivers for volumes and backups delete as the command rbd does: in a full pool, and after a kill.
 
 Ceph holds back all writes to a full pool, also those that free space, unless the client asks it to try.
+
+If a client dies while it removes an image, that image keeps its space, but nobody can open it.
+Cinder then thinks that the image is gone. A second removal frees the space.
 """
 
 from __future__ import annotations
 
 import errno
+from collections.abc import Callable
 from contextvars import ContextVar
 from typing import Any
 
 from ._budget import DELETION_BUDGETS, Budget
-from ._patch import Patch, Proceed, setting
+from ._patch import Patch, Proceed, load, setting
 from ._states import LOG
 
 TRY_IF_FULL: ContextVar[bool] = ContextVar("try_if_full", default=False)
@@ -41,6 +45,12 @@ def delete(proceed: Proceed, self: Any) -> Any:
         budget.give_back()
     with WAITING_FOR_SPACE.share():
         return proceed()
+
+
+def repeat_while_busy(driver: Any, removal: Callable[[], None]) -> None:
+    """Try for a minute. By default, Ceph counts a dead client as a user of its image for 30 seconds."""
+    retry = load("cinder.utils").retry
+    retry(driver.rbd.ImageBusy, interval=5, retries=13, backoff_rate=1)(removal)()
 
 
 def delete_in_full_pools(patch: Patch, driver: Any, *deletions: str) -> None:

@@ -21,7 +21,7 @@ from contextvars import ContextVar
 from types import SimpleNamespace
 from typing import Any
 
-from ._ceph import delete_in_full_pools
+from ._ceph import delete_in_full_pools, repeat_while_busy
 from ._correction import BACKUP, Correction
 from ._database import sql
 from ._patch import Patch, Proceed, load, need, setting
@@ -112,7 +112,17 @@ def _try_delete_base_image(proceed: Proceed, self: Any, backup: Any) -> None:
     owners = sql(OWNERS, volume=backup.volume_id, id=backup.id)
     if owners and name == self._get_backup_base_name(backup.volume_id):
         raise self.rbd.ImageNotFound(name)
-    proceed(base_name=name if owners or backup.service_metadata else None)
+    only = name if owners or backup.service_metadata else None
+    repeat_while_busy(self, lambda: proceed(base_name=only))
+
+
+def _delete_backup_snapshot(proceed: Proceed, self: Any) -> Any:
+    """The pool lists this image. If nobody can open it, its removal has begun, and Cinder must repeat that."""
+    try:
+        return proceed()
+    except self.rbd.ImageNotFound:
+        snapshot, remaining = None, 0
+        return snapshot, remaining
 
 
 def note_failure(proceed: Proceed, self: Any, backup: Any) -> Any:
@@ -157,6 +167,7 @@ def apply(patch: Patch) -> None:
     patch.wrap(driver, _backup_rbd)
     patch.wrap(driver, _remove_last_snapshots)
     patch.wrap(driver, _try_delete_base_image)
+    patch.wrap(driver, _delete_backup_snapshot)
     patch.wrap(driver, delete_backup)
     delete_in_full_pools(patch, driver, "delete_backup")
     # Only the next incremental backup reads a snapshot of the volume, and Cinder deletes none with its backup.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Makes deletions on Ceph free their space, also with clones and in a full pool.
+"""Makes deletions on Ceph free their space, also with clones, in a full pool and after a kill.
 
 A deleted source of clones gets the name volume-ID.deleted. Cinder removes the snapshot of a clone only if
 it has to move the clone to the trash, and cannot do so while a clone is there. The source then keeps
@@ -9,11 +9,10 @@ its data for ever. A reimage gives the old image that name too, so the volume ca
 
 from __future__ import annotations
 
-import contextlib
 import re
 from typing import Any
 
-from ._ceph import delete_in_full_pools
+from ._ceph import delete_in_full_pools, repeat_while_busy
 from ._correction import Correction
 from ._patch import Patch, Proceed, load, need
 from ._states import LOG
@@ -22,19 +21,33 @@ from ._states import LOG
 DELETED = r"(\.[0-9a-f]+)?\.deleted"
 
 
+def finish_removal(driver: Any, volume: Any, client: Any) -> bool:
+    """Remove what is left of an image that nobody can open. Return False if nothing was left."""
+    images = driver.RBDProxy()
+    try:
+        repeat_while_busy(driver, lambda: images.remove(client.ioctx, volume.name))
+    except driver.rbd.ImageNotFound:
+        return False
+    LOG.warning("the interrupted removal of %s is finished", volume.name)
+    return True
+
+
 def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> None:
     parent = snapshot = spare_name = None
     open_image = load("cinder.volume.drivers.rbd").RBDVolumeProxy
     connection = {"client": client.cluster, "ioctx": client.ioctx}
-    with (
-        contextlib.suppress(self.rbd.ImageNotFound),
-        open_image(self, volume.name, read_only=True, **connection) as image,
-    ):
-        # A volume with clones of its own only gets another name, and still needs its parent.
-        if self._find_clone_snap(image):
-            spare_name = f"{volume.name}.{image.id()}.deleted"
-        else:
-            _, parent, snapshot = self._get_clone_info(image, volume.name)
+    try:
+        with open_image(self, volume.name, read_only=True, **connection) as image:
+            # A volume with clones of its own only gets another name, and still needs its parent.
+            if self._find_clone_snap(image):
+                spare_name = f"{volume.name}.{image.id()}.deleted"
+            else:
+                _, parent, snapshot = self._get_clone_info(image, volume.name)
+    except self.rbd.ImageNotFound:
+        if finish_removal(self, volume, client) and volume.source_volid:
+            template = load("oslo_config.cfg").CONF.volume_name_template
+            parent = template % volume.source_volid
+            snapshot = f"{volume.name}.clone_snap"
     try:
         proceed()
     except self.rbd.ImageExists:

@@ -37,7 +37,7 @@ class MockPool(ceph.Pool):
 
     def __init__(self):
         self.name, self.location = "pool", "Ceph pool pool"
-        self.images, self.parents = {}, set()
+        self.images, self.parents, self._half_deleted = {}, set(), set()
 
     def add(self, name, gib=1, *snapshots):
         size = int(gib * GIB)

@@ -193,6 +193,14 @@ class TestCeph(unittest.TestCase):
             ("WrongSize", "Snapshot", larger.id),
         ]
 
+    def test_a_leak_says_that_its_removal_has_begun(self):
+        volume = row()
+        self.pool.add(volume.name)
+        self.pool._half_deleted.add(volume.name)
+        volume.destroy()
+        [leak] = self.audit().findings
+        assert (leak.problem, leak.detail) == ("Leaked", "half-deleted")
+
     def test_a_deleted_parent_is_a_leak_only_without_clones(self):
         volume = row()
         name = volume.name + ".deleted"

@@ -140,6 +140,18 @@ class DeletionOfBackups(unittest.TestCase):
         self.delete(container="backups")
         self.assertEqual(self.cluster.open_ioctx().set_osdmap_full_try.call_count, 2)
 
+    def test_a_deletion_that_a_kill_has_interrupted_is_finished(self):
+        self.enterContext(mock.patch("time.sleep"))
+        missing = rbd.ImageNotFound("", errno.ENOENT)
+        self.enterContext(mock.patch.object(rbd, "Image", side_effect=missing))
+        self.pool.list.return_value = ["image"]
+        # Cinder tries four times, without a pause.
+        self.pool.remove.side_effect = *4 * [rbd.ImageBusy("", errno.EBUSY)], None
+        self.delete(container="backups", service_metadata='{"base": "image"}')
+        self.assertEqual(
+            self.pool.remove.call_args_list, 5 * [mock.call(mock.ANY, "image")]
+        )
+
     def failed(self, **fields):
         self.pool.create.side_effect = rbd.PermissionError("", errno.EPERM)
         backup = fresh(backup_row(row(), fail_reason="no rights", **fields))

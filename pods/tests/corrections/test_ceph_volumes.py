@@ -152,6 +152,27 @@ class CephDeletions(unittest.TestCase):
         self.driver.delete_volume(self.volume)
         self.pool.rename.assert_called_with(mock.ANY, name, f"{name}.1f.deleted")
 
+    def test_a_deletion_that_a_kill_has_interrupted_is_finished(self):
+        self.enterContext(mock.patch("time.sleep"))
+        source = row()
+        clone = row(source_volid=source.id)
+        parent = self.image(source.name, f"{clone.name}.clone_snap")
+        self.pool.remove.side_effect = librbd.ImageBusy("", errno.EBUSY), None
+        self.driver.delete_volume(clone)
+        self.assertEqual(
+            self.pool.remove.call_args_list, 2 * [mock.call(mock.ANY, clone.name)]
+        )
+        self.assertEqual(parent.list_snaps(), [])
+
+    def test_a_clone_without_an_image_leaves_its_source_alone(self):
+        """The image can have another name, because it has clones of its own."""
+        source = row()
+        clone = row(source_volid=source.id)
+        parent = self.image(source.name, f"{clone.name}.clone_snap")
+        self.pool.remove.side_effect = librbd.ImageNotFound("", errno.ENOENT)
+        self.driver.delete_volume(clone)
+        self.assertEqual(len(parent.list_snaps()), 1)
+
     def test_the_purge_frees_deleted_sources_without_clones(self):
         CONF.set_override("deferred_deletion_delay", 60, "ceph")
         names = [row().name + ".deleted" for _ in range(5)]
