@@ -22,7 +22,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -43,13 +42,13 @@ type saToken struct {
 func account(t *testing.T) saToken {
 	t.Helper()
 	ns := newNamespace(t, targetAdmin)
-	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "operator"}}
+	sa := &corev1.ServiceAccount{Namespace: ns, Name: "operator"}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: ns},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
-		Subjects:   []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}},
+		Name:     ns,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}},
 	}
-	holder := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "token"}}
+	holder := &corev1.Secret{Namespace: ns, Name: "token"}
 	for _, obj := range []client.Object{sa, binding, holder} {
 		if err := targetAdmin.Create(t.Context(), obj); err != nil {
 			t.Fatal(err)
@@ -113,7 +112,7 @@ func TestTokenRotation_KeepsRunningWatches(t *testing.T) {
 	first, second := account(t), account(t)
 	ns := newNamespace(t, targetAdmin)
 	edited := child(t, ns, "edited")
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "password"}, StringData: map[string]string{"v": "one"}}
+	secret := &corev1.Secret{Namespace: ns, Name: "password", StringData: map[string]string{"v": "one"}}
 	if err := targetAdmin.Create(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}

@@ -111,13 +111,11 @@ func idleFleet(t *testing.T, change ...func(*Options)) *fleet {
 	f := &fleet{t: t, namespace: newNamespace(t, hubAdmin), metrics: prometheus.NewRegistry(), changes: map[string]int{}, described: map[string]*v1alpha1.TargetCluster{}}
 	opts := Options{
 		Hub: hubCluster(t, hubConfig), Recorder: f,
-		Config: Config{
-			Scheme:        testScheme,
-			AllowLocal:    true,
-			Timing:        quick(),
-			Children:      childKinds(),
-			ChildSelector: labels.SelectorFromSet(ours),
-		},
+		Scheme:            testScheme,
+		AllowLocal:        true,
+		Timing:            quick(),
+		Children:          childKinds(),
+		ChildSelector:     labels.SelectorFromSet(ours),
 		ClustersNamespace: f.namespace,
 		Metrics:           f.metrics,
 	}
@@ -251,7 +249,7 @@ func (f *fleet) recorded(part string) []string {
 
 func newNamespace(t *testing.T, c client.Client) string {
 	t.Helper()
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
+	ns := &corev1.Namespace{GenerateName: "test-"}
 	if err := c.Create(t.Context(), ns); err != nil {
 		t.Fatal(err)
 	}
@@ -368,7 +366,7 @@ func (f *fleet) targetCluster(name string) (*v1alpha1.TargetCluster, error) {
 	tc := f.described[name].DeepCopy()
 	f.mu.Unlock()
 	if tc == nil {
-		tc = &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: name}}
+		tc = &v1alpha1.TargetCluster{Namespace: f.namespace, Name: name}
 	}
 	registered, err := f.Describe(tc)
 	switch {

@@ -17,7 +17,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,9 +40,9 @@ func must(t *testing.T, err error) {
 func bindGroup(t *testing.T, on client.Client, role, group string) {
 	t.Helper()
 	must(t, on.Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.GroupKind, Name: group}},
+		GenerateName: "test-",
+		RoleRef:      rbacv1.RoleRef{Kind: "ClusterRole", Name: role},
+		Subjects:     []rbacv1.Subject{{Kind: rbacv1.GroupKind, Name: group}},
 	}))
 }
 
@@ -91,7 +90,7 @@ func TestHubToken_ConnectsOnceTrustedAndIsRenewed(t *testing.T) {
 	f.register("edge", addressOnly(edge.Config))
 	f.awaitRemedy("edge", "create the ServiceAccount "+f.namespace+"/cinder-operator-hub on the hub")
 
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: v1alpha1.HubServiceAccount}}
+	account := &corev1.ServiceAccount{Namespace: f.namespace, Name: v1alpha1.HubServiceAccount}
 	must(t, hubAdmin.Create(t.Context(), account))
 	audience := f.shows("edge", v1alpha1.ConditionConnected, v1alpha1.ReasonUnauthorized).Status.Credential.Audience
 	f.awaitRemedy("edge", "must trust the hub's issuer for the audience "+audience)

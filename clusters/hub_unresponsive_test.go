@@ -51,7 +51,7 @@ func holding(t *testing.T, hold func(r *http.Request) bool) (f *fleet, release f
 func behindProxy(t *testing.T, act func(w http.ResponseWriter, r *http.Request) bool) (*fleet, *stage) {
 	t.Helper()
 	s := newStage(t, hubConfig, act)
-	cfg := &rest.Config{Host: s.URL, TLSClientConfig: rest.TLSClientConfig{CAData: servertest.CA(t).CertPEM}, QPS: -1}
+	cfg := &rest.Config{Host: s.URL, CAData: servertest.CA(t).CertPEM, QPS: -1}
 	if err := WrapHubTransport(cfg, quick()); err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -53,7 +52,7 @@ func (u *tenants) option(o *Options) {
 
 func secretIn(t *testing.T, namespace, name, value string) *corev1.Secret {
 	t.Helper()
-	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: map[string]string{"v": value}}
+	s := &corev1.Secret{Namespace: namespace, Name: name, StringData: map[string]string{"v": value}}
 	if err := targetAdmin.Create(t.Context(), s); err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -323,7 +322,7 @@ func TestInputs_DoNotKeepHugeContent(t *testing.T) {
 	f := newFleet(t, longTimeouts)
 	huge := strings.Repeat("eHh4", 1<<20)
 	name := types.NamespacedName{Namespace: newNamespace(t, targetAdmin), Name: "input"}
-	if err := targetAdmin.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: name.Namespace, Name: name.Name}}); err != nil {
+	if err := targetAdmin.Create(t.Context(), &corev1.Secret{Namespace: name.Namespace, Name: name.Name}); err != nil {
 		t.Fatal(err)
 	}
 	path := "/api/v1/namespaces/" + name.Namespace + "/secrets/" + name.Name

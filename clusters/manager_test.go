@@ -11,9 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
@@ -42,7 +39,7 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 	var mu sync.Mutex
 	got := map[mcreconcile.Request]int{}
 	named := func(name string) reconcile.Request {
-		return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "default", Name: name}}
+		return reconcile.Request{Namespace: "default", Name: name}
 	}
 	err = mcbuilder.ControllerManagedBy(mgr).Named("sources").
 		For(&v1alpha1.Cinder{}, mcbuilder.WithEngageWithLocalCluster(true), mcbuilder.WithEngageWithProviderClusters(false)).
@@ -52,7 +49,7 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 		WatchesRawSource(f.ObjectSource(func(_ context.Context, ev Event) []reconcile.Request {
 			return []reconcile.Request{named(ev.Cluster + "-" + ev.Object.GetName())}
 		})).
-		WithOptions(controller.TypedOptions[mcreconcile.Request]{MaxConcurrentReconciles: 2, SkipNameValidation: ptr.To(true)}).
+		WithOptions(controller.TypedOptions[mcreconcile.Request]{MaxConcurrentReconciles: 2, SkipNameValidation: new(true)}).
 		Complete(mcreconcile.Func(func(_ context.Context, req mcreconcile.Request) (reconcile.Result, error) {
 			mu.Lock()
 			defer mu.Unlock()
@@ -75,7 +72,7 @@ func TestManager_DeliversEventsOfHubAndTargets(t *testing.T) {
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	f.connected("edge")
 	child(t, newNamespace(t, targetAdmin), "remote-child")
-	onHub := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: newNamespace(t, hubAdmin), Name: "local-child", Labels: ours}}
+	onHub := &corev1.ConfigMap{Namespace: newNamespace(t, hubAdmin), Name: "local-child", Labels: ours}
 	if err := hubAdmin.Create(t.Context(), onHub); err != nil {
 		t.Fatal(err)
 	}

@@ -150,7 +150,7 @@ func TestNamespacedClusters_AForbiddenNamespaceDelaysNoOther(t *testing.T) {
 	// Without an answer, a deleted Cinder must not abandon its children.
 	f.refuses(onOwnCluster(forbidden), CauseConnecting, "bind the ClusterRole")
 
-	stored := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "workload." + forbidden}}
+	stored := &v1alpha1.TargetCluster{Name: "workload." + forbidden}
 	stored.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
 	if registered, err := f.Describe(stored); !registered || stored.Status.Conditions[0].Status != metav1.ConditionUnknown {
 		t.Errorf("the TargetCluster of an earlier process has %v (%v), want Unknown", stored.Status.Conditions, err)

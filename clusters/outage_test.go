@@ -105,14 +105,14 @@ func blind(t *testing.T) (cfg *rest.Config, grant func()) {
 	t.Helper()
 	name := newNamespace(t, hubAdmin)
 	all := []string{"*"}
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}, Rules: []rbacv1.PolicyRule{
+	role := &rbacv1.ClusterRole{Name: name, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{""}, Resources: []string{"configmaps", "namespaces"}, Verbs: all},
 		{APIGroups: []string{"apps", "apiextensions.k8s.io", "cluster.x-k8s.io", v1alpha1.GroupVersion.Group}, Resources: all, Verbs: all},
 	}}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
-		Subjects:   []rbacv1.Subject{{Kind: "User", Name: name, APIGroup: rbacv1.GroupName}},
+		Name:     name,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
+		Subjects: []rbacv1.Subject{{Kind: "User", Name: name, APIGroup: rbacv1.GroupName}},
 	}
 	for _, obj := range []client.Object{role, binding} {
 		if err := hubAdmin.Create(t.Context(), obj); err != nil {

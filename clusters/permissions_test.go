@@ -13,7 +13,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -47,16 +46,16 @@ var childRules = []rbacv1.PolicyRule{
 func limited(t *testing.T, rules []rbacv1.PolicyRule, namespaces ...string) (*corev1.ServiceAccount, *rbacv1.ClusterRole) {
 	t.Helper()
 	ns := newNamespace(t, targetAdmin)
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "limited-" + ns}, Rules: rules}
-	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "limited"}}
+	role := &rbacv1.ClusterRole{Name: "limited-" + ns, Rules: rules}
+	sa := &corev1.ServiceAccount{Namespace: ns, Name: "limited"}
 	ref := rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name}
 	subjects := []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}}
 	objects := []client.Object{role, sa}
 	for _, in := range namespaces {
-		objects = append(objects, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: in, Name: role.Name}, RoleRef: ref, Subjects: subjects})
+		objects = append(objects, &rbacv1.RoleBinding{Namespace: in, Name: role.Name, RoleRef: ref, Subjects: subjects})
 	}
 	if len(namespaces) == 0 {
-		objects = append(objects, &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: role.Name}, RoleRef: ref, Subjects: subjects})
+		objects = append(objects, &rbacv1.ClusterRoleBinding{Name: role.Name, RoleRef: ref, Subjects: subjects})
 	}
 	for _, obj := range objects {
 		if err := targetAdmin.Create(t.Context(), obj); err != nil {

@@ -12,7 +12,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -65,7 +64,7 @@ func TestReferences_CacheOnlyTheStatus(t *testing.T) {
 func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 	f := newFleet(t, longTimeouts, withReferences)
 	ns := newNamespace(t, targetAdmin)
-	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "limited"}}
+	sa := &corev1.ServiceAccount{Namespace: ns, Name: "limited"}
 	if err := targetAdmin.Create(t.Context(), sa); err != nil {
 		t.Fatal(err)
 	}
@@ -76,13 +75,13 @@ func TestReferences_ForbiddenReadIsReported(t *testing.T) {
 		t.Fatalf("without any right: %v", err)
 	}
 
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "references-" + ns}, Rules: []rbacv1.PolicyRule{
+	role := &rbacv1.ClusterRole{Name: "references-" + ns, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{""}, Resources: []string{"namespaces"}, Verbs: []string{"get"}},
 	}}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
-		Subjects:   []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}},
+		Name:     role.Name,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
+		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}},
 	}
 	for _, obj := range []client.Object{role, binding} {
 		if err := targetAdmin.Create(t.Context(), obj); err != nil {
@@ -111,7 +110,7 @@ func TestReferences_UnchangedStatusCausesNoEvent(t *testing.T) {
 	f := newFleet(t, longTimeouts, withReferences)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: newNamespace(t, targetAdmin), Name: "claim"}}
+	claim := &corev1.PersistentVolumeClaim{Namespace: newNamespace(t, targetAdmin), Name: "claim"}
 	claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
 	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
 	ns := &corev1.Namespace{}

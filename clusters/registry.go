@@ -97,8 +97,8 @@ func New(opts Options) (r *Registry, err error) {
 	}
 	if r.hub, err = newHub(opts, r.connections); err == nil && opts.ClustersNamespace != "" {
 		r.registrations, err = registration.NewReconciler(registration.ReconcilerOptions{
-			ParseOptions: ParseOptions{AllowInsecure: opts.AllowInsecure, AllowLocal: opts.AllowLocal},
-			Hub:          opts.Hub, Namespace: opts.ClustersNamespace, Timing: opts.Timing, Logger: opts.Logger, Serves: r.hub.Serves,
+			AllowInsecure: opts.AllowInsecure, AllowLocal: opts.AllowLocal,
+			Hub: opts.Hub, Namespace: opts.ClustersNamespace, Timing: opts.Timing, Logger: opts.Logger, Serves: r.hub.Serves,
 			ClusterAPINamespaces: opts.ClusterAPINamespaces, ClusterAPIServers: opts.ClusterAPIServers,
 			Set: r.setRegistration, OnSynced: r.notifyUnread, IsRegistered: func(name string) bool { return r.status(name) != nil },
 		})

@@ -30,9 +30,7 @@ func isReserved(err error) bool {
 func TestRegistry_ServesNothingInANamespaceOfTheOperator(t *testing.T) {
 	inUse := []string{"openstack", "clusters", "system", "account"}
 	r, err := New(Options{
-		Config: Config{
-			Scheme: testScheme, ChildSelector: labels.Everything(), NamespacesInUse: func(context.Context, string) ([]string, error) { return inUse, nil },
-		},
+		Scheme: testScheme, ChildSelector: labels.Everything(), NamespacesInUse: func(context.Context, string) ([]string, error) { return inUse, nil },
 		Hub: hubCluster(t, &rest.Config{BearerToken: accountToken("system:serviceaccount:account:operator")}), Recorder: &fleet{},
 		ClustersNamespace: "clusters", OperatorNamespaces: []string{"system"},
 	})

@@ -10,16 +10,14 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
 func cinderOn(cluster, hubNamespace, targetNamespace string) *v1alpha1.Cinder {
 	return &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Namespace: hubNamespace},
-		Spec:       v1alpha1.CinderSpec{TargetClusterRef: &v1alpha1.TargetClusterRefSpec{Name: cluster}, TargetNamespace: targetNamespace},
+		Namespace: hubNamespace,
+		Spec:      v1alpha1.CinderSpec{TargetClusterRef: &v1alpha1.TargetClusterRefSpec{Name: cluster}, TargetNamespace: targetNamespace},
 	}
 }
 

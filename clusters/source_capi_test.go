@@ -15,11 +15,9 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	kwait "k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -33,7 +31,7 @@ var gvkCluster = schema.GroupVersionKind{Group: "cluster.x-k8s.io", Version: "v1
 func clusterCRD(t *testing.T) {
 	t.Helper()
 	crds := []*apiextensionsv1.CustomResourceDefinition{{
-		ObjectMeta: metav1.ObjectMeta{Name: "clusters." + gvkCluster.Group},
+		Name: "clusters." + gvkCluster.Group,
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: gvkCluster.Group, Scope: apiextensionsv1.NamespaceScoped,
 			Names: apiextensionsv1.CustomResourceDefinitionNames{Plural: "clusters", Singular: "cluster", Kind: "Cluster", ListKind: "ClusterList"},
@@ -41,7 +39,7 @@ func clusterCRD(t *testing.T) {
 				Name: gvkCluster.Version, Served: true, Storage: true,
 				Subresources: &apiextensionsv1.CustomResourceSubresources{Status: &apiextensionsv1.CustomResourceSubresourceStatus{}},
 				Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{
-					Type: "object", XPreserveUnknownFields: ptr.To(true),
+					Type: "object", XPreserveUnknownFields: new(true),
 				}},
 			}},
 		},
@@ -124,7 +122,7 @@ func TestClusterAPI_RegistersOnceTheControlPlaneIsReady(t *testing.T) {
 		t.Errorf("source %s, owners %+v", tc.Status.Source, tc.OwnerReferences)
 	}
 
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "edge-kubeconfig"}}
+	secret := &corev1.Secret{Namespace: f.namespace, Name: "edge-kubeconfig"}
 	if err := hubAdmin.Delete(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
@@ -164,7 +162,7 @@ func TestClusterAPI_WithoutControlPlaneRefWaitsForTheCondition(t *testing.T) {
 func TestClusterAPI_NamesTheMissingKeyOfTheSecret(t *testing.T) {
 	clusterCRD(t)
 	f := newFleet(t)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "edge-kubeconfig"}}
+	secret := &corev1.Secret{Namespace: f.namespace, Name: "edge-kubeconfig"}
 	if err := hubAdmin.Create(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}

@@ -17,11 +17,9 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -33,14 +31,14 @@ import (
 func widgetCRD(t *testing.T, on *rest.Config) (remove func()) {
 	t.Helper()
 	crd := &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: "widgets." + widget.Group},
+		Name: "widgets." + widget.Group,
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: widget.Group, Scope: apiextensionsv1.NamespaceScoped,
 			Names: apiextensionsv1.CustomResourceDefinitionNames{Plural: "widgets", Singular: "widget", Kind: widget.Kind, ListKind: "WidgetList"},
 			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
 				Name: widget.Version, Served: true, Storage: true,
 				Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{
-					Type: "object", XPreserveUnknownFields: ptr.To(true),
+					Type: "object", XPreserveUnknownFields: new(true),
 				}},
 			}},
 		},
@@ -122,7 +120,7 @@ func TestCache_HoldsOnlyOwnObjects(t *testing.T) {
 	f := newFleet(t, longTimeouts)
 	ns := newNamespace(t, targetAdmin)
 	mine := child(t, ns, "mine")
-	foreign := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "foreign", Labels: map[string]string{"a": "b"}}}
+	foreign := &corev1.ConfigMap{Namespace: ns, Name: "foreign", Labels: map[string]string{"a": "b"}}
 	if err := targetAdmin.Create(t.Context(), foreign); err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +193,7 @@ func TestInputs_AreReadAgainOnlyAfterAChange(t *testing.T) {
 			if _, err := on.Inputs().Secret(t.Context(), key); !apierrors.IsNotFound(err) {
 				t.Fatalf("before it exists: %v", err)
 			}
-			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: on.ns, Name: "password"}, StringData: map[string]string{"v": "one"}}
+			secret := &corev1.Secret{Namespace: on.ns, Name: "password", StringData: map[string]string{"v": "one"}}
 			if err := on.admin.Create(t.Context(), secret); err != nil {
 				t.Fatal(err)
 			}
@@ -259,14 +257,14 @@ func (f *fleet) reads(t *testing.T, from Target, key types.NamespacedName, want 
 func TestCache_ForbiddenKindDoesNotBlockOthers(t *testing.T) {
 	f := newFleet(t, longTimeouts)
 	ns := newNamespace(t, targetAdmin)
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "limited-" + ns}, Rules: []rbacv1.PolicyRule{
+	role := &rbacv1.ClusterRole{Name: "limited-" + ns, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{""}, Resources: []string{"configmaps", "secrets"}, Verbs: []string{"get", "list", "watch", "create", "patch", "delete"}},
 	}}
-	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "limited"}}
+	sa := &corev1.ServiceAccount{Namespace: ns, Name: "limited"}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
-		Subjects:   []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}},
+		Name:     role.Name,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
+		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: ns, Name: sa.Name}},
 	}
 	for _, obj := range []client.Object{role, sa, binding} {
 		if err := targetAdmin.Create(t.Context(), obj); err != nil {
@@ -308,7 +306,7 @@ func TestClient_ReportsAMissingNamespace(t *testing.T) {
 	f := newFleet(t, longTimeouts)
 	f.register("edge", kubeconfig(t, targetConfig, ""))
 	target := f.connected("edge")
-	cm := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "nowhere", Name: "a", Labels: ours}}
+	cm := &corev1.ConfigMap{Namespace: "nowhere", Name: "a", Labels: ours}
 	err := target.Client().Create(t.Context(), cm)
 	u, ok := AsUnavailable(err)
 	if !ok || u.Cause != CauseNamespaceAbsent || u.Message != `namespace "nowhere" does not exist on target cluster "edge": create it there` {
@@ -402,7 +400,7 @@ func TestHub_IsATargetLikeAnyOther(t *testing.T) {
 		t.Errorf("it serves widgets: %t, %v", ok, err)
 	}
 	ns := newNamespace(t, hubAdmin)
-	cm := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "local", Labels: ours}}
+	cm := &corev1.ConfigMap{Namespace: ns, Name: "local", Labels: ours}
 	if err := target.Client().Create(t.Context(), cm); err != nil {
 		t.Fatal(err)
 	}
@@ -436,7 +434,7 @@ func TestServiceProxy_DistinguishesAPIServerFromService(t *testing.T) {
 	if err != nil || resp.StatusCode != http.StatusNotFound || !resp.FromProxy {
 		t.Errorf("of a Service that does not exist: %d, from the API server %t, %v", resp.StatusCode, resp.FromProxy, err)
 	}
-	svc := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "cinder-api"}}
+	svc := &corev1.Service{Namespace: ns, Name: "cinder-api"}
 	svc.Spec.Ports = []corev1.ServicePort{{Port: 8776}}
 	// No controller manager runs here, so the test creates the endpoints.
 	endpoints := &unstructured.Unstructured{}

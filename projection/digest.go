@@ -12,8 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 )
 
 // dataDigestKey is the data key of the HMAC key in the Secret that DigestKeyName names.
@@ -41,10 +39,10 @@ func (s *Scope) Digest(ctx context.Context, text []byte) (string, error) {
 			_, _ = rand.Read(key) // never fails
 		}
 		return &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: DigestKeyName(s.owner.Name)},
-			Type:       corev1.SecretTypeOpaque,
+			Name: DigestKeyName(s.owner.Name),
+			Type: corev1.SecretTypeOpaque,
 			// With this the API server rejects every later change of the key, whoever makes it.
-			Immutable: ptr.To(true),
+			Immutable: new(true),
 			Data:      map[string][]byte{dataDigestKey: key},
 		}
 	}

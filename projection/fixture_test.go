@@ -63,7 +63,7 @@ func newFixture(t *testing.T, cluster string) *fixture {
 	if f.admin, err = client.New(apiServer, client.Options{Scheme: scheme, FieldOwner: otherManager}); err != nil {
 		t.Fatal(err)
 	}
-	f.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: f.ns}})
+	f.create(&corev1.Namespace{Name: f.ns})
 	f.owner = f.newOwner("cinder")
 	f.target = newTarget(t, cluster, f.ns, hubA)
 	f.p = projection.New(projection.Options{Scheme: scheme, HubUID: hubA})
@@ -73,7 +73,7 @@ func newFixture(t *testing.T, cluster string) *fixture {
 
 func (f *fixture) newOwner(name string) *corev1.ConfigMap {
 	f.Helper()
-	owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name + "-owner"}}
+	owner := &corev1.ConfigMap{Namespace: f.ns, Name: name + "-owner"}
 	f.create(owner)
 	return owner
 }

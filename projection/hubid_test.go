@@ -64,9 +64,9 @@ func TestHubID_FlagIsUsedWhenKubeSystemIsForbidden(t *testing.T) {
 
 func TestHubID_NeedsOnlyMetadataOfKubeSystem(t *testing.T) {
 	f := onHub(t)
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: f.ns}, Rules: []rbacv1.PolicyRule{{
+	role := &rbacv1.ClusterRole{Name: f.ns, Rules: []rbacv1.PolicyRule{{
 		APIGroups: []string{""}, Resources: []string{"namespaces"}, ResourceNames: []string{"kube-system"}, Verbs: []string{"get"}}}}
-	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: f.ns},
+	binding := &rbacv1.ClusterRoleBinding{Name: f.ns,
 		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: f.ns},
 		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: f.ns}}}
 	f.create(role)

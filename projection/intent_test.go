@@ -27,7 +27,7 @@ func TestPayloadOf_ContainsOnlyFieldsThatAreSet(t *testing.T) {
 		{
 			name: "a Deployment has no status, no null timestamps, no empty strategy or resources",
 			in: &appsv1.Deployment{
-				ObjectMeta: metav1.ObjectMeta{Name: "x", ResourceVersion: "7"},
+				Name: "x", ResourceVersion: "7",
 				Spec: appsv1.DeploymentSpec{Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 					Containers: []corev1.Container{{Name: "c"}},
 				}}},
@@ -40,7 +40,7 @@ func TestPayloadOf_ContainsOnlyFieldsThatAreSet(t *testing.T) {
 			in: &appsv1.Deployment{Spec: appsv1.DeploymentSpec{
 				Selector: &metav1.LabelSelector{},
 				Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{Volumes: []corev1.Volume{{
-					Name: "tmp", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}},
+					Name: "tmp", EmptyDir: &corev1.EmptyDirVolumeSource{},
 				}}}},
 			}},
 			want: `{"spec":{"selector":{},"template":{"spec":{"volumes":[{"emptyDir":{},"name":"tmp"}]}}}}`,

@@ -16,7 +16,6 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -42,7 +41,7 @@ func setUp(suite *testenv.Suite) error {
 	if err != nil {
 		return err
 	}
-	server := &testenv.Server{Environment: envtest.Environment{CRDDirectoryPaths: crds}}
+	server := &testenv.Server{CRDDirectoryPaths: crds}
 	err = suite.Start(server)
 	apiServer = server.Config
 	return err

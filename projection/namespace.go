@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -25,7 +24,7 @@ func (s *Scope) CheckNamespace(ctx context.Context) error {
 	if s.target.IsHub() {
 		return nil // the owner itself is in this namespace
 	}
-	probe := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: probeName, Namespace: s.namespace}}
+	probe := &corev1.ConfigMap{Name: probeName, Namespace: s.namespace}
 	ref := Ref{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("ConfigMap"), Namespace: probe.Namespace, Name: probe.Name}
 	err := s.target.Client().Create(ctx, probe, client.DryRunAll)
 	forbidden := apierrors.IsForbidden(err) && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)

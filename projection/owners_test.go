@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/clusters"
@@ -26,7 +25,7 @@ func TestOwners_AreReadFromLabels(t *testing.T) {
 		return o
 	}
 	controlled := child("openstack", "", false)
-	controlled.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "v1", Kind: "Cinder", Name: "local", UID: "u", Controller: ptr.To(true)}})
+	controlled.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "v1", Kind: "Cinder", Name: "local", UID: "u", Controller: new(true)}})
 	for _, c := range []struct {
 		name string
 		ev   clusters.Event

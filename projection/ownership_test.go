@@ -5,6 +5,7 @@ package projection_test
 
 import (
 	"errors"
+	"maps"
 	"strings"
 	"testing"
 
@@ -12,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/projection"
@@ -24,8 +24,7 @@ func (f *fixture) wantForeignObjectError(s *projection.Scope, obj client.Object,
 	f.Helper()
 	before := f.live(obj)
 	_, err := projection.Apply(f.ctx, s, obj)
-	var foreign *projection.ForeignObjectError
-	if !errors.As(err, &foreign) {
+	if _, ok := errors.AsType[*projection.ForeignObjectError](err); !ok {
 		f.Fatalf("apply %T: got %v, want a ForeignObjectError", obj, err)
 	}
 	for _, w := range append(words, obj.GetName()) {
@@ -127,9 +126,7 @@ func (f *fixture) fromOlderOperator(obj client.Object) client.Object {
 	obj.SetNamespace(f.ns)
 	labels := f.ownershipLabels()
 	delete(labels, projection.LabelOwnerHub)
-	for k, v := range obj.GetLabels() {
-		labels[k] = v
-	}
+	maps.Copy(labels, obj.GetLabels())
 	obj.SetLabels(labels)
 	return obj
 }
@@ -216,7 +213,7 @@ func TestOwnership_ControllerReferenceCountsOnTheHub(t *testing.T) {
 		theirs := f.fromOlderOperator(s.make("child"))
 		setLabel(theirs, projection.LabelOwnerHub, "the-hub-before-it-was-rebuilt")
 		theirs.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: f.owner.Name,
-			UID: f.owner.UID, Controller: ptr.To(true), BlockOwnerDeletion: ptr.To(true)}})
+			UID: f.owner.UID, Controller: new(true), BlockOwnerDeletion: new(true)}})
 		f.create(theirs)
 		f.apply(s.make("child"))
 		if got := f.live(theirs).GetLabels()[projection.LabelOwnerHub]; got != hubA {
@@ -230,7 +227,7 @@ func TestOwnership_ControllerReferenceDoesNotCountOnATarget(t *testing.T) {
 	theirs := secret("child")
 	theirs.Namespace = f.ns
 	theirs.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: f.owner.Name,
-		UID: f.owner.UID, Controller: ptr.To(true)}}
+		UID: f.owner.UID, Controller: new(true)}}
 	f.create(theirs)
 	f.wantForeignObjectError(f.scope, secret("child"), "ConfigMap")
 }
@@ -256,7 +253,7 @@ func TestOwnership_RefusalNamesAForeignController(t *testing.T) {
 	f.apply(secret("child"))
 	f.edit(secret("child"), func(o client.Object) {
 		o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "example.org/v1", Kind: "Other", Name: "boss",
-			UID: "another-uid", Controller: ptr.To(true)}})
+			UID: "another-uid", Controller: new(true)}})
 	})
 	f.wantForeignObjectError(f.scope, secret("child"), "Other boss")
 }
@@ -265,7 +262,7 @@ func TestAdoption_KeepsObjectsOfAForeignController(t *testing.T) {
 	f := onHub(t)
 	theirs := f.fromOlderOperator(secret("child"))
 	theirs.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "example.org/v1", Kind: "Other", Name: "boss",
-		UID: "another-uid", Controller: ptr.To(true)}})
+		UID: "another-uid", Controller: new(true)}})
 	f.create(theirs)
 	f.wantForeignObjectError(f.scope, secret("child"), "Other boss")
 }

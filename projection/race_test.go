@@ -72,8 +72,7 @@ func TestRace_ForeignObjectCreatedDuringTheFirstApply(t *testing.T) {
 		})
 	}}
 	_, err := projection.Apply(f.ctx, f.scopeOf(f.p, target, f.owner), configMap("child"))
-	var foreign *projection.ForeignObjectError
-	if !errors.As(err, &foreign) {
+	if _, ok := errors.AsType[*projection.ForeignObjectError](err); !ok {
 		t.Fatalf("got %v, want a ForeignObjectError", err)
 	}
 	if live := f.live(configMap("child")); data(live)["key"] != "theirs" || len(live.GetLabels()) != 2 {
@@ -86,8 +85,7 @@ func TestRace_TwoOwnersOfOneHubCreateTheSameChild(t *testing.T) {
 	var once sync.Once
 	target := &hookedTarget{testTarget: f.target, afterLive: func() { once.Do(func() { f.apply(configMap("child")) }) }}
 	_, err := projection.Apply(f.ctx, f.scopeOf(f.p, target, f.newOwner("second")), configMap("child"))
-	var foreign *projection.ForeignObjectError
-	if !errors.As(err, &foreign) {
+	if _, ok := errors.AsType[*projection.ForeignObjectError](err); !ok {
 		t.Errorf("got %v, want a ForeignObjectError", err)
 	}
 	if owner := f.live(configMap("child")).GetLabels()[projection.LabelOwnerName]; owner != f.owner.Name {
@@ -112,8 +110,7 @@ func TestRace_ForeignObjectBehindAStaleCache(t *testing.T) {
 			changed := s.make("child")
 			changed.SetAnnotations(map[string]string{"example.org/note": "new"})
 			_, err := projection.Apply(f.ctx, f.scopeOf(f.p, target, f.owner), changed)
-			var foreign *projection.ForeignObjectError
-			if !errors.As(err, &foreign) {
+			if _, ok := errors.AsType[*projection.ForeignObjectError](err); !ok {
 				t.Fatalf("got %v, want a ForeignObjectError", err)
 			}
 			live := f.live(changed)

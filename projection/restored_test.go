@@ -47,12 +47,12 @@ func withExport() *appsv1.Deployment {
 	d.Spec.Template.Annotations = map[string]string{"cinder.c5c3.io/old": "1"}
 	pod := &d.Spec.Template.Spec
 	pod.PriorityClassName = "old"
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "export", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "old"}}})
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "export", Secret: &corev1.SecretVolumeSource{SecretName: "old"}})
 	own := &pod.Containers[0]
 	own.VolumeMounts = append(own.VolumeMounts, corev1.VolumeMount{Name: "export", MountPath: "/export"})
 	own.Env = append(own.Env, corev1.EnvVar{Name: "OLD", Value: "1"})
 	own.Ports = append(own.Ports, corev1.ContainerPort{Name: "old", ContainerPort: 1})
-	own.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"true"}}}}
+	own.ReadinessProbe = &corev1.Probe{Exec: &corev1.ExecAction{Command: []string{"true"}}}
 	return d
 }
 
@@ -61,7 +61,7 @@ func addSidecar(o client.Object) {
 	d.Labels["example.org/team"] = "storage"
 	metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, "kubectl.kubernetes.io/restartedAt", "today")
 	pod := &d.Spec.Template.Spec
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "socket", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "socket", EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	pod.Containers = append(pod.Containers, corev1.Container{
 		Name: "proxy", Image: "registry.example.org/proxy:1", VolumeMounts: []corev1.VolumeMount{{Name: "socket", MountPath: "/socket"}},
 	})

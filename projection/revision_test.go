@@ -140,7 +140,7 @@ func TestRevision_WithWrongContentIsReplaced(t *testing.T) {
 			name := f.applyRevision("base", "content")
 			original := f.live(secret(name)).(*corev1.Secret)
 			f.remove(secret(name))
-			forged := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name, Labels: original.Labels},
+			forged := &corev1.Secret{Namespace: f.ns, Name: name, Labels: original.Labels,
 				Data: map[string][]byte{"backend.conf": []byte("forged"), "more": []byte("forged")}, Immutable: &immutable}
 			f.create(forged)
 			f.awaitCached(forged)
@@ -175,7 +175,7 @@ func TestPruneRevisions_KeepsTheRevisionInUseAfterARollback(t *testing.T) {
 
 func mounting(pod *corev1.PodSpec, name string) {
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "v" + fmt.Sprint(len(pod.Volumes)),
-		VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: name}}})
+		Secret: &corev1.SecretVolumeSource{SecretName: name}})
 }
 
 func TestPruneRevisions_KeepsRevisionsInUse(t *testing.T) {
@@ -187,17 +187,17 @@ func TestPruneRevisions_KeepsRevisionsInUse(t *testing.T) {
 	f.apply(d)
 	c := cronJob("c")
 	c.Spec.JobTemplate.Spec.Template.Spec.Containers[0].EnvFrom = []corev1.EnvFromSource{{
-		SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: names[1]}}}}
+		SecretRef: &corev1.SecretEnvSource{Name: names[1]}}}
 	f.apply(c)
 	j := job("j")
 	j.Spec.Template.Spec.InitContainers = []corev1.Container{{Name: "i", Image: "registry.example.org/i:1", Env: []corev1.EnvVar{{
 		Name: "E", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
-			LocalObjectReference: corev1.LocalObjectReference{Name: names[2]}, Key: "k"}}}}}}
+			Name: names[2], Key: "k"}}}}}}
 	f.apply(j)
 	p := deployment("p")
-	p.Spec.Template.Spec.Volumes = append(p.Spec.Template.Spec.Volumes, corev1.Volume{Name: "p", VolumeSource: corev1.VolumeSource{
+	p.Spec.Template.Spec.Volumes = append(p.Spec.Template.Spec.Volumes, corev1.Volume{Name: "p",
 		Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{{Secret: &corev1.SecretProjection{
-			LocalObjectReference: corev1.LocalObjectReference{Name: names[3]}}}}}}})
+			Name: names[3]}}}}})
 	f.apply(p)
 	f.replicaSet("with-pods", 1, names[4])
 	f.replicaSet("without-pods", 0, names[5])
@@ -209,7 +209,7 @@ func TestPruneRevisions_KeepsRevisionsInUse(t *testing.T) {
 
 func (f *fixture) replicaSet(name string, replicas int32, names string) *appsv1.ReplicaSet {
 	f.Helper()
-	rs := &appsv1.ReplicaSet{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}, Spec: appsv1.ReplicaSetSpec{
+	rs := &appsv1.ReplicaSet{Namespace: f.ns, Name: name, Spec: appsv1.ReplicaSetSpec{
 		Replicas: &replicas, Selector: &metav1.LabelSelector{MatchLabels: selector()}, Template: podTemplate("")}}
 	mounting(&rs.Spec.Template.Spec, names)
 	f.create(rs)
@@ -263,7 +263,7 @@ func TestPruneRevisions_ReadsWorkloadsAgainOnlyAfterOneOfThemChanged(t *testing.
 	if _, err := f.scope.Delete(f.ctx, j, metav1.DeletePropagationBackground); err != nil {
 		t.Fatal(err)
 	}
-	f.awaitCached(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "j"}})
+	f.awaitCached(&batchv1.Job{Name: "j"})
 	f.prune("base", names[4])
 	f.wantRemaining(names, names[1:]...)
 }

@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -33,7 +32,7 @@ func selector() map[string]string { return map[string]string{"app.kubernetes.io/
 
 func podTemplate(restart corev1.RestartPolicy) corev1.PodTemplateSpec {
 	return corev1.PodTemplateSpec{
-		ObjectMeta: metav1.ObjectMeta{Labels: selector()},
+		Labels: selector(),
 		Spec: corev1.PodSpec{
 			RestartPolicy: restart,
 			Containers: []corev1.Container{{
@@ -46,14 +45,14 @@ func podTemplate(restart corev1.RestartPolicy) corev1.PodTemplateSpec {
 				Ports:        []corev1.ContainerPort{{ContainerPort: 8776}},
 				VolumeMounts: []corev1.VolumeMount{{Name: "tmp", MountPath: "/tmp"}},
 			}},
-			Volumes: []corev1.Volume{{Name: "tmp", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}},
+			Volumes: []corev1.Volume{{Name: "tmp", EmptyDir: &corev1.EmptyDirVolumeSource{}}},
 		},
 	}
 }
 
 func deployment(name string) *appsv1.Deployment {
 	return &appsv1.Deployment{ObjectMeta: sampleMeta(name), Spec: appsv1.DeploymentSpec{
-		Replicas: ptr.To[int32](2),
+		Replicas: new(int32(2)),
 		Selector: &metav1.LabelSelector{MatchLabels: selector()},
 		Template: podTemplate(""),
 	}}
@@ -61,7 +60,7 @@ func deployment(name string) *appsv1.Deployment {
 
 func job(name string) *batchv1.Job {
 	return &batchv1.Job{ObjectMeta: sampleMeta(name), Spec: batchv1.JobSpec{
-		BackoffLimit: ptr.To[int32](4),
+		BackoffLimit: new(int32(4)),
 		Template:     podTemplate(corev1.RestartPolicyNever),
 	}}
 }
@@ -92,7 +91,7 @@ func configMap(name string) *corev1.ConfigMap {
 
 func budget(name string) *policyv1.PodDisruptionBudget {
 	return &policyv1.PodDisruptionBudget{ObjectMeta: sampleMeta(name), Spec: policyv1.PodDisruptionBudgetSpec{
-		MinAvailable: ptr.To(intstr.FromInt32(1)),
+		MinAvailable: new(intstr.FromInt32(1)),
 		Selector:     &metav1.LabelSelector{MatchLabels: selector()},
 	}}
 }
@@ -100,7 +99,7 @@ func budget(name string) *policyv1.PodDisruptionBudget {
 func autoscaler(name string) *autoscalingv2.HorizontalPodAutoscaler {
 	return &autoscalingv2.HorizontalPodAutoscaler{ObjectMeta: sampleMeta(name), Spec: autoscalingv2.HorizontalPodAutoscalerSpec{
 		ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: name},
-		MinReplicas:    ptr.To[int32](2),
+		MinReplicas:    new(int32(2)),
 		MaxReplicas:    5,
 	}}
 }
@@ -118,9 +117,8 @@ func route(name string) *gatewayv1.HTTPRoute {
 		CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: "public"}}},
 		Hostnames:       []gatewayv1.Hostname{"volume.example.org"},
 		Rules: []gatewayv1.HTTPRouteRule{{
-			BackendRefs: []gatewayv1.HTTPBackendRef{{BackendRef: gatewayv1.BackendRef{
-				BackendObjectReference: gatewayv1.BackendObjectReference{Name: gatewayv1.ObjectName(name), Port: ptr.To[gatewayv1.PortNumber](8776)},
-			}}},
+			BackendRefs: []gatewayv1.HTTPBackendRef{{
+				Name: gatewayv1.ObjectName(name), Port: new(gatewayv1.PortNumber(8776))}},
 		}},
 	}}
 }
@@ -169,13 +167,13 @@ func samples() []sample {
 			o.(*corev1.Secret).Data["key"] = []byte("other")
 		}},
 		{"Job", func(n string) client.Object { return job(n) }, func(o client.Object) {
-			o.(*batchv1.Job).Spec.BackoffLimit = ptr.To[int32](1)
+			o.(*batchv1.Job).Spec.BackoffLimit = new(int32(1))
 		}},
 		{"CronJob", func(n string) client.Object { return cronJob(n) }, func(o client.Object) {
 			o.(*batchv1.CronJob).Spec.Schedule = "0 2 * * *"
 		}},
 		{"PodDisruptionBudget", func(n string) client.Object { return budget(n) }, func(o client.Object) {
-			o.(*policyv1.PodDisruptionBudget).Spec.MinAvailable = ptr.To(intstr.FromInt32(7))
+			o.(*policyv1.PodDisruptionBudget).Spec.MinAvailable = new(intstr.FromInt32(7))
 		}},
 		{"HorizontalPodAutoscaler", func(n string) client.Object { return autoscaler(n) }, func(o client.Object) {
 			o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.MaxReplicas = 9

@@ -22,7 +22,7 @@ import (
 func TestScope_RefusesAnOwnerNameThatIsNoLabelValue(t *testing.T) {
 	p := projection.New(projection.Options{Scheme: scheme, HubUID: hubA})
 	owner := func(namespace, name, uid string) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID(uid)}}
+		return &corev1.ConfigMap{Namespace: namespace, Name: name, UID: types.UID(uid)}
 	}
 	for name, c := range map[string]struct {
 		owner *corev1.ConfigMap

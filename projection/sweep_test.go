@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/projection"
@@ -56,12 +55,12 @@ func TestSweep_DeletesObjectsWithAControllerReferenceToTheOwner(t *testing.T) {
 	old := secret("old")
 	old.Namespace = f.ns
 	old.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: f.owner.Name,
-		UID: f.owner.UID, Controller: ptr.To(true)}}
+		UID: f.owner.UID, Controller: new(true)}}
 	f.create(old)
 	namesake := secret("namesake")
 	namesake.Namespace = f.ns
 	namesake.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: f.owner.Name,
-		UID: "another-incarnation", Controller: ptr.To(true)}}
+		UID: "another-incarnation", Controller: new(true)}}
 	f.create(namesake)
 	if got := f.sweep(); !slices.Equal(got, []string{"Secret old"}) {
 		t.Errorf("found %v", got)

@@ -42,7 +42,7 @@ func TestUnavailable_NamesAMissingNamespace(t *testing.T) {
 func TestUnavailable_NamesATerminatingNamespace(t *testing.T) {
 	f := onTarget(t)
 	// The test API server has no namespace controller, so the namespace stays Terminating.
-	if err := f.admin.Delete(f.ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: f.ns}}); err != nil {
+	if err := f.admin.Delete(f.ctx, &corev1.Namespace{Name: f.ns}); err != nil {
 		t.Fatal(err)
 	}
 	_, err := projection.Apply(f.ctx, f.scope, secret("child"))
@@ -77,7 +77,7 @@ func TestCheckNamespace_WritesNothing(t *testing.T) {
 		t.Errorf("absent: got %v", err)
 	}
 
-	if err := f.admin.Delete(f.ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: f.ns}}); err != nil {
+	if err := f.admin.Delete(f.ctx, &corev1.Namespace{Name: f.ns}); err != nil {
 		t.Fatal(err)
 	}
 	err = f.scope.CheckNamespace(f.ctx)
@@ -115,8 +115,7 @@ func TestUnavailable_WrapsTheConnectionError(t *testing.T) {
 		"prune":           scope.PruneRevisions(f.ctx, &corev1.Secret{}, "base", ""),
 		"sweep revisions": scope.SweepRevisions(f.ctx, &corev1.Secret{}, "base"),
 	} {
-		var dial *url.Error
-		if !errors.As(err, &dial) {
+		if _, ok := errors.AsType[*url.Error](err); !ok {
 			t.Errorf("%s: got %v, want the connection error in the chain", verb, err)
 			continue
 		}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -125,7 +124,7 @@ func TestTheOptionsOfTheOperatorAreDeniedForEachDriver(t *testing.T) {
 func newNFSBackup() *v1alpha1.CinderBackupBackend {
 	b := newBackup("backup")
 	b.Spec.Type, b.Spec.RBD = v1alpha1.CinderBackupBackendTypeNFS, nil
-	b.Spec.NFS = &v1alpha1.NFSBackupBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs", Path: "/backups"}}
+	b.Spec.NFS = &v1alpha1.NFSBackupBackendSpec{Server: "nfs", Path: "/backups"}
 	return b
 }
 
@@ -196,7 +195,7 @@ func TestImageCache_WarnsWithoutAnInternalTenant(t *testing.T) {
 func TestACinderHasOneBackupTarget(t *testing.T) {
 	const violation = "spec.cinderRef.name: Cinder \"cinder\" already has CinderBackupBackend \"other\""
 	other, terminating, elsewhere := newBackup("other"), newBackup("other"), newBackup("other")
-	terminating.DeletionTimestamp = ptr.To(metav1.NewTime(time.Unix(1, 0)))
+	terminating.DeletionTimestamp = new(metav1.NewTime(time.Unix(1, 0)))
 	elsewhere.Spec.CinderRef.Name = "another"
 	for name, tc := range map[string]struct {
 		siblings []*v1alpha1.CinderBackupBackend

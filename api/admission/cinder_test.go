@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -76,13 +74,13 @@ func TestValidateCinder_RulesBeyondTheSchema(t *testing.T) {
 		"a schedule out of range":                     {new: schedule("61 0 * * *"), want: []string{"spec.dbPurge.schedule: invalid cron expression"}},
 		"a schedule with a time zone":                 {new: schedule("TZ=UTC 1 0 * * *"), want: []string{"spec.dbPurge.schedule: invalid cron expression"}},
 		"a schedule of a time zone alone":             {new: schedule("TZ=0"), want: []string{"spec.dbPurge.schedule: invalid cron expression"}},
-		"a retention that is lowered":                 {new: retention(ptr.To[int32](7)), old: retention(ptr.To[int32](8)), warn: []string{"retentionDays is lowered from 8 to 7"}},
-		"a retention that falls back to the default":  {new: same, old: retention(ptr.To[int32](90)), warn: []string{"retentionDays is lowered from 90 to 30"}},
-		"a retention that is raised":                  {new: retention(ptr.To[int32](40)), old: same},
-		"a low retention from the start":              {new: retention(ptr.To[int32](1))},
+		"a retention that is lowered":                 {new: retention(new(int32(7))), old: retention(new(int32(8))), warn: []string{"retentionDays is lowered from 8 to 7"}},
+		"a retention that falls back to the default":  {new: same, old: retention(new(int32(90))), warn: []string{"retentionDays is lowered from 90 to 30"}},
+		"a retention that is raised":                  {new: retention(new(int32(40))), old: same},
+		"a low retention from the start":              {new: retention(new(int32(1)))},
 		"a priority class that exists":                {new: class("high")},
 		"a priority class that does not":              {new: class("gone"), want: []string{"spec.volume.deployment.priorityClassName: PriorityClass \"gone\" does not exist"}},
-		"a priority class of Jobs that does not":      {new: func(c *C) { c.Spec.Jobs = &v1alpha1.JobSpec{PriorityClassName: ptr.To("gone")} }, want: []string{"spec.jobs.priorityClassName: PriorityClass \"gone\" does not exist"}},
+		"a priority class of Jobs that does not":      {new: func(c *C) { c.Spec.Jobs = &v1alpha1.JobSpec{PriorityClassName: new("gone")} }, want: []string{"spec.jobs.priorityClassName: PriorityClass \"gone\" does not exist"}},
 		"a priority class that went later":            {new: class("gone"), old: class("gone")},
 		"a priority class that is changed to none":    {new: class("gone"), old: class("high"), want: []string{"spec.volume.deployment.priorityClassName: PriorityClass \"gone\" does not exist"}},
 		"a priority class of another cluster":         {new: func(c *C) { class("gone")(c); c.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: "edge-1"} }},
@@ -111,7 +109,7 @@ func TestPriorityClasses_AreReadOnceAndOnlyIfNeeded(t *testing.T) {
 	obj := newCinder()
 	obj.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{PriorityClassName: "b"}}
 	obj.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{PriorityClassName: "b"}}
-	obj.Spec.Jobs = &v1alpha1.JobSpec{PriorityClassName: ptr.To("a")}
+	obj.Spec.Jobs = &v1alpha1.JobSpec{PriorityClassName: new("a")}
 	if got := PriorityClasses(obj, nil); strings.Join(got, " ") != "a b" {
 		t.Errorf("on create %q are asked for", got)
 	}

@@ -5,7 +5,6 @@ package admission
 
 import (
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -35,13 +34,13 @@ func DefaultCinder(obj *v1alpha1.Cinder) {
 
 	ensure(&spec.API.UWSGI)
 	uwsgi := spec.EffectiveUWSGI()
-	spec.API.UWSGI.Processes = ptr.To(uwsgi.Processes)
-	spec.API.UWSGI.Threads = ptr.To(uwsgi.Threads)
-	spec.API.UWSGI.HTTPKeepAlive = ptr.To(uwsgi.HTTPKeepAlive)
+	spec.API.UWSGI.Processes = new(uwsgi.Processes)
+	spec.API.UWSGI.Threads = new(uwsgi.Threads)
+	spec.API.UWSGI.HTTPKeepAlive = new(uwsgi.HTTPKeepAlive)
 
 	ensure(&spec.Logging)
 	logging := spec.EffectiveLogging()
-	spec.Logging.Format, spec.Logging.Level, spec.Logging.Debug = logging.Format, logging.Level, ptr.To(logging.Debug)
+	spec.Logging.Format, spec.Logging.Level, spec.Logging.Debug = logging.Format, logging.Level, new(logging.Debug)
 
 	if user := spec.ServiceUser; user != nil {
 		// A name keeps the white space around it. A GitOps tool would report a trimmed name as drift.
@@ -71,7 +70,7 @@ func DefaultCinderBackend(obj *v1alpha1.CinderBackend) {
 // DefaultCinderBackupBackend sets the defaults of the file size, the compression, and the mount
 // options or the cluster name. The schema of an older chart may not set them.
 func DefaultCinderBackupBackend(obj *v1alpha1.CinderBackupBackend) {
-	obj.Spec.FileSize = ptr.To(obj.Spec.EffectiveFileSize())
+	obj.Spec.FileSize = new(obj.Spec.EffectiveFileSize())
 	obj.Spec.Compression = obj.Spec.EffectiveCompression()
 	if nfs := obj.Spec.NFS; nfs != nil {
 		fill(&nfs.MountOptions, v1alpha1.DefaultNFSMountOptions)
@@ -84,7 +83,7 @@ func DefaultCinderBackupBackend(obj *v1alpha1.CinderBackupBackend) {
 func defaultReplicas(d **v1alpha1.DeploymentSpec, replicas int32) {
 	ensure(d)
 	if (*d).Replicas == nil {
-		(*d).Replicas = ptr.To(replicas)
+		(*d).Replicas = new(replicas)
 	}
 }
 

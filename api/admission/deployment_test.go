@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -87,14 +86,14 @@ func TestValidateDeployment_RulesBeyondTheSchema(t *testing.T) {
 			d.NodeSelector = map[string]string{"a": "b c"}
 		}, want: []string{at + ".nodeSelector: a valid label must be"}},
 		"a toleration of everything":          {change: tolerate(corev1.Toleration{Operator: corev1.TolerationOpExists})},
-		"a toleration of a value":             {change: tolerate(corev1.Toleration{Key: "a", Value: "b", Effect: corev1.TaintEffectNoExecute, TolerationSeconds: ptr.To[int64](5)})},
+		"a toleration of a value":             {change: tolerate(corev1.Toleration{Key: "a", Value: "b", Effect: corev1.TaintEffectNoExecute, TolerationSeconds: new(int64(5))})},
 		"a toleration of a number":            {change: tolerate(corev1.Toleration{Key: "a", Operator: corev1.TolerationOpGt, Value: "5"})},
 		"a toleration of nothing":             {change: tolerate(corev1.Toleration{}), want: []string{at + ".tolerations[0].operator: operator must be Exists when"}},
 		"a toleration of any key by value":    {change: tolerate(corev1.Toleration{Operator: corev1.TolerationOpEqual, Value: "b"}), want: []string{at + ".tolerations[0].operator: operator must be Exists when"}},
 		"a toleration with a broken key":      {change: tolerate(corev1.Toleration{Key: "a b", Operator: corev1.TolerationOpExists}), want: []string{at + ".tolerations[0].key: name part must consist of"}},
 		"a toleration with a broken value":    {change: tolerate(corev1.Toleration{Key: "a", Value: "b c"}), want: []string{at + ".tolerations[0].value: a valid label must be"}},
 		"a toleration of existence and value": {change: tolerate(corev1.Toleration{Key: "a", Operator: corev1.TolerationOpExists, Value: "b"}), want: []string{at + ".tolerations[0].value: value must be empty when"}},
-		"a toleration with seconds alone":     {change: tolerate(corev1.Toleration{Key: "a", Value: "b", TolerationSeconds: ptr.To[int64](5)}), want: []string{at + ".tolerations[0].effect: effect must be 'NoExecute' when"}},
+		"a toleration with seconds alone":     {change: tolerate(corev1.Toleration{Key: "a", Value: "b", TolerationSeconds: new(int64(5))}), want: []string{at + ".tolerations[0].effect: effect must be 'NoExecute' when"}},
 		"a toleration with another operator":  {change: tolerate(corev1.Toleration{Key: "a", Operator: "In"}), want: []string{at + ".tolerations[0].operator: Unsupported value: \"In\": supported values: \"Equal\", \"Exists\""}},
 		"a toleration with another effect":    {change: tolerate(corev1.Toleration{Key: "a", Value: "b", Effect: "Never"}), want: []string{at + ".tolerations[0].effect: Unsupported value: \"Never\""}},
 		"vertical autoscaling within bounds": {change: func(d *D) {
@@ -160,7 +159,7 @@ func TestTimeouts_RequestEndsBeforeItsPod(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := newCinder()
-			obj.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{}, UWSGI: &v1alpha1.UWSGISpec{Harakiri: ptr.To(int32(tc.harakiri))}}
+			obj.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{}, UWSGI: &v1alpha1.UWSGISpec{Harakiri: new(int32(tc.harakiri))}}
 			if tc.grace > 0 {
 				obj.Spec.API.Deployment.TerminationGracePeriodSeconds = &tc.grace
 			}

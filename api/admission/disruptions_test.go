@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -33,7 +32,7 @@ func TestDisruptionBudgets(t *testing.T) {
 		"half of them":                   {budget: least(percent("50%"))},
 		"any number":                     {budget: most(percent("100%"))},
 		"neither":                        {want: []string{path + ": exactly one of minAvailable or maxUnavailable must be set"}},
-		"both":                           {budget: v1alpha1.PodDisruptionBudgetSpec{MinAvailable: ptr.To(number(1)), MaxUnavailable: ptr.To(number(1))}, want: []string{path + ": exactly one of"}},
+		"both":                           {budget: v1alpha1.PodDisruptionBudgetSpec{MinAvailable: new(number(1)), MaxUnavailable: new(number(1))}, want: []string{path + ": exactly one of"}},
 		"all of three":                   {budget: least(number(3)), want: []string{path + ".minAvailable: minAvailable 3 blocks the eviction of all 3 API pods"}},
 		"a share that rounds up to all":  {budget: least(percent("70%")), want: []string{path + ".minAvailable: minAvailable 70% blocks the eviction of all 3 API pods"}},
 		"none may be missing":            {budget: most(number(0)), want: []string{path + ".maxUnavailable: maxUnavailable must be above zero"}},
@@ -48,7 +47,7 @@ func TestDisruptionBudgets(t *testing.T) {
 			c := newCinder()
 			c.Spec.PodDisruptionBudget = &tc.budget
 			if tc.maxReplicas > 0 {
-				c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: tc.maxReplicas, TargetCPUUtilization: ptr.To[int32](80)}
+				c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: tc.maxReplicas, TargetCPUUtilization: new(int32(80))}
 			}
 			warnings, errs := ValidateCinder(c, nil, CinderFacts{})
 			wantErrors(t, errs, tc.want)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -15,7 +14,7 @@ import (
 
 func newCinder() *v1alpha1.Cinder {
 	return &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"},
+		Namespace: "openstack", Name: "cinder",
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/cinder", Tag: "2026.1"},
@@ -30,11 +29,11 @@ func newCinder() *v1alpha1.Cinder {
 
 func newNFSBackend() *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "nfs-a"},
+		Namespace: "openstack", Name: "nfs-a",
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackendTypeNFS,
-			NFS:       &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs", Path: "/volumes"}},
+			NFS:       &v1alpha1.NFSBackendSpec{Server: "nfs", Path: "/volumes"},
 		},
 	}
 }
@@ -55,7 +54,7 @@ func newRBDBackend() *v1alpha1.CinderBackend {
 
 func newBackup(name string) *v1alpha1.CinderBackupBackend {
 	return &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: name},
+		Namespace: "openstack", Name: name,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackupBackendTypeRBD,

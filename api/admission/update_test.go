@@ -10,7 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -36,7 +35,7 @@ func TestUpdate_NeverBlocksADeletion(t *testing.T) {
 			obj.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "a"}}
 		}, true},
 		"the object is being deleted": {func(_, obj *C) {
-			obj.DeletionTimestamp = ptr.To(metav1.NewTime(time.Unix(1, 0)))
+			obj.DeletionTimestamp = new(metav1.NewTime(time.Unix(1, 0)))
 			obj.Annotations = map[string]string{"a": "b"}
 		}, true},
 	} {
@@ -78,14 +77,14 @@ func TestDefaultsOfACinder(t *testing.T) {
 	want.Spec.Database.TLS.Mode = v1alpha1.DatabaseTLSRequire
 	want.Spec.SecretStoreRef.Kind = v1alpha1.SecretStoreKindCluster
 	want.Spec.API = &v1alpha1.APISpec{
-		Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](3)},
-		UWSGI:      &v1alpha1.UWSGISpec{Processes: ptr.To[int32](2), Threads: ptr.To[int32](1), HTTPKeepAlive: ptr.To(true)},
+		Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(3))},
+		UWSGI:      &v1alpha1.UWSGISpec{Processes: new(int32(2)), Threads: new(int32(1)), HTTPKeepAlive: new(true)},
 	}
-	want.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](1)}}
-	one := &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](1), Strategy: &appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}}
+	want.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}}
+	one := &v1alpha1.DeploymentSpec{Replicas: new(int32(1)), Strategy: &appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}}
 	want.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: one}
 	want.Spec.Backup = &v1alpha1.BackupSpec{Deployment: one}
-	want.Spec.Logging = &v1alpha1.LoggingSpec{Format: v1alpha1.LogFormatText, Level: v1alpha1.LogLevelInfo, Debug: ptr.To(false)}
+	want.Spec.Logging = &v1alpha1.LoggingSpec{Format: v1alpha1.LogFormatText, Level: v1alpha1.LogLevelInfo, Debug: new(false)}
 	want.Spec.ServiceUser = &v1alpha1.ServiceUserSpec{
 		Username: "cinder", ProjectName: "service", UserDomainName: "Default", ProjectDomainName: "Default",
 		SecretRef: v1alpha1.SecretRefSpec{Name: "user", Key: "password"},
@@ -102,10 +101,10 @@ func TestDefaultsOfACinder(t *testing.T) {
 func TestDefaults_KeepExplicitValues(t *testing.T) {
 	obj := newCinder()
 	DefaultCinder(obj)
-	obj.Spec.API.Deployment.Replicas = ptr.To[int32](5)
-	obj.Spec.Scheduler.Deployment.Replicas = ptr.To[int32](2)
-	obj.Spec.API.UWSGI = &v1alpha1.UWSGISpec{Processes: ptr.To[int32](7), Threads: ptr.To[int32](3), HTTPKeepAlive: ptr.To(false), Harakiri: ptr.To[int32](9)}
-	obj.Spec.Logging = &v1alpha1.LoggingSpec{Format: v1alpha1.LogFormatJSON, Level: v1alpha1.LogLevelError, Debug: ptr.To(true), PerLoggerLevels: map[string]v1alpha1.LogLevel{"a": "INFO"}}
+	obj.Spec.API.Deployment.Replicas = new(int32(5))
+	obj.Spec.Scheduler.Deployment.Replicas = new(int32(2))
+	obj.Spec.API.UWSGI = &v1alpha1.UWSGISpec{Processes: new(int32(7)), Threads: new(int32(3)), HTTPKeepAlive: new(false), Harakiri: new(int32(9))}
+	obj.Spec.Logging = &v1alpha1.LoggingSpec{Format: v1alpha1.LogFormatJSON, Level: v1alpha1.LogLevelError, Debug: new(true), PerLoggerLevels: map[string]v1alpha1.LogLevel{"a": "INFO"}}
 	obj.Spec.ServiceUser.Username = "other"
 	obj.Spec.Cache.Backend = "dogpile.cache.memcached"
 	obj.Spec.Database.TLS = &v1alpha1.DatabaseTLSSpec{Mode: v1alpha1.DatabaseTLSDisabled}
@@ -135,7 +134,7 @@ func TestDefaultsOfSatellites(t *testing.T) {
 			t.Errorf("chunk %d, compression %q", *b.Spec.FileSize, b.Spec.Compression)
 		}
 	}
-	rbdBackup.Spec.RBD.ClusterName, rbdBackup.Spec.FileSize, rbdBackup.Spec.Compression = "other", ptr.To[int64](1<<20), v1alpha1.BackupCompressionNone
+	rbdBackup.Spec.RBD.ClusterName, rbdBackup.Spec.FileSize, rbdBackup.Spec.Compression = "other", new(int64(1<<20)), v1alpha1.BackupCompressionNone
 	want := rbdBackup.DeepCopy()
 	DefaultCinderBackupBackend(rbdBackup)
 	if diff := cmp.Diff(want, rbdBackup); diff != "" {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/utils/ptr"
 )
 
 // everywhere returns a spec whose four services have the same block.
@@ -28,7 +27,7 @@ func TestUnsetReplicasAreThreeForTheAPIAndOneElsewhere(t *testing.T) {
 }
 
 func TestReplicasOfTheSpecCount(t *testing.T) {
-	spec := CinderSpec{API: &APISpec{Deployment: &DeploymentSpec{Replicas: ptr.To[int32](5)}}}
+	spec := CinderSpec{API: &APISpec{Deployment: &DeploymentSpec{Replicas: new(int32(5))}}}
 	if got := spec.EffectiveReplicas(ComponentAPI); got != 5 {
 		t.Errorf("the API has %d replicas, want 5", got)
 	}
@@ -46,7 +45,7 @@ func TestEffectiveAPIReplicaBounds(t *testing.T) {
 	}{
 		{"without autoscaling both are the replicas", CinderSpec{API: replicas(4)}, 4, 4},
 		{"without anything both are 3", CinderSpec{}, 3, 3},
-		{"an explicit minimum counts", CinderSpec{API: replicas(4), Autoscaling: &AutoscalingSpec{MinReplicas: ptr.To[int32](2), MaxReplicas: 9}}, 2, 9},
+		{"an explicit minimum counts", CinderSpec{API: replicas(4), Autoscaling: &AutoscalingSpec{MinReplicas: new(int32(2)), MaxReplicas: 9}}, 2, 9},
 		{"an unset minimum is the replicas", CinderSpec{API: replicas(4), Autoscaling: &AutoscalingSpec{MaxReplicas: 9}}, 4, 9},
 		{"an unset minimum never exceeds the maximum", CinderSpec{Autoscaling: &AutoscalingSpec{MaxReplicas: 2}}, 2, 2},
 	} {
@@ -86,8 +85,8 @@ func TestStopTimesOfABlock(t *testing.T) {
 	}{
 		{"no block", nil, 30, 5, 25},
 		{"an empty block", &DeploymentSpec{}, 30, 5, 25},
-		{"a grace period", &DeploymentSpec{TerminationGracePeriodSeconds: ptr.To[int64](60)}, 60, 5, 55},
-		{"no sleep", &DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](0)}, 30, 0, 30},
+		{"a grace period", &DeploymentSpec{TerminationGracePeriodSeconds: new(int64(60))}, 60, 5, 55},
+		{"no sleep", &DeploymentSpec{PreStopSleepSeconds: new(int64(0))}, 30, 0, 30},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			grace, preStop, drain := test.block.EffectiveTerminationGracePeriodSeconds(ComponentAPI), test.block.EffectivePreStopSleepSeconds(), test.block.EffectiveDrainSeconds()
@@ -99,7 +98,7 @@ func TestStopTimesOfABlock(t *testing.T) {
 }
 
 func TestTerminationGracePeriod_DependsOnTheComponent(t *testing.T) {
-	set := &DeploymentSpec{TerminationGracePeriodSeconds: ptr.To[int64](60)}
+	set := &DeploymentSpec{TerminationGracePeriodSeconds: new(int64(60))}
 	for component, want := range map[Component]int64{
 		ComponentAPI: 30, ComponentScheduler: 30, ComponentVolume: 900, ComponentBackup: 3600,
 	} {

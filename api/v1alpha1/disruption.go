@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 )
 
 // EffectivePodDisruptionBudget returns the budget of the API's pods, which always has exactly one of its two fields, and
@@ -21,9 +20,9 @@ func (s *CinderSpec) EffectivePodDisruptionBudget() (budget PodDisruptionBudgetS
 		}
 	}
 	if least > 1 {
-		return PodDisruptionBudgetSpec{MinAvailable: ptr.To(intstr.FromInt32(1))}, unused
+		return PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(1))}, unused
 	}
-	return PodDisruptionBudgetSpec{MaxUnavailable: ptr.To(intstr.FromInt32(1))}, unused
+	return PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt32(1))}, unused
 }
 
 // Blocks says why the budget lets none of so many pods be evicted; empty when it lets one. A node that runs such a pod

@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/utils/ptr"
 )
 
 func TestEffectiveUWSGI(t *testing.T) {
@@ -23,8 +22,8 @@ func TestEffectiveUWSGI(t *testing.T) {
 		{"no uwsgi block", &APISpec{}, UWSGISettings{Processes: 2, Threads: 1, HTTPKeepAlive: true}},
 		{"an empty block", &APISpec{UWSGI: &UWSGISpec{}}, UWSGISettings{Processes: 2, Threads: 1, HTTPKeepAlive: true}},
 		{"a full block", &APISpec{UWSGI: &UWSGISpec{
-			Processes: ptr.To[int32](4), Threads: ptr.To[int32](8), HTTPKeepAlive: ptr.To(false), Harakiri: ptr.To[int32](20), HTTPKeepAliveTimeout: ptr.To[int32](7),
-		}}, UWSGISettings{Processes: 4, Threads: 8, Harakiri: ptr.To[int32](20), HTTPKeepAliveTimeout: ptr.To[int32](7)}},
+			Processes: new(int32(4)), Threads: new(int32(8)), HTTPKeepAlive: new(false), Harakiri: new(int32(20)), HTTPKeepAliveTimeout: new(int32(7)),
+		}}, UWSGISettings{Processes: 4, Threads: 8, Harakiri: new(int32(20)), HTTPKeepAliveTimeout: new(int32(7))}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := (&CinderSpec{API: test.api}).EffectiveUWSGI(); !equality.Semantic.DeepEqual(got, test.want) {
@@ -42,7 +41,7 @@ func TestEffectiveLogging(t *testing.T) {
 		}
 	}
 	levels := map[string]LogLevel{"oslo.messaging": LogLevelWarning}
-	got := (&CinderSpec{Logging: &LoggingSpec{Format: LogFormatJSON, Level: LogLevelError, Debug: ptr.To(true), PerLoggerLevels: levels}}).EffectiveLogging()
+	got := (&CinderSpec{Logging: &LoggingSpec{Format: LogFormatJSON, Level: LogLevelError, Debug: new(true), PerLoggerLevels: levels}}).EffectiveLogging()
 	if got.Format != LogFormatJSON || got.Level != LogLevelError || !got.Debug || !maps.Equal(got.PerLoggerLevels, levels) {
 		t.Errorf("the logging is %+v, want what the spec says", got)
 	}
@@ -54,7 +53,7 @@ func TestEffectiveDBPurge(t *testing.T) {
 			t.Errorf("an unset purge is %+v, want %+v", got, want)
 		}
 	}
-	spec := CinderSpec{DBPurge: &DBPurgeSpec{RetentionDays: ptr.To[int32](90), Schedule: "@weekly", Suspend: ptr.To(true)}}
+	spec := CinderSpec{DBPurge: &DBPurgeSpec{RetentionDays: new(int32(90)), Schedule: "@weekly", Suspend: new(true)}}
 	if got, want := spec.EffectiveDBPurge(), (DBPurgeSettings{RetentionDays: 90, Schedule: "@weekly", Suspend: true}); got != want {
 		t.Errorf("the purge is %+v, want %+v", got, want)
 	}
@@ -141,7 +140,7 @@ func TestMountOptions_UnsafeOnesAreRemoved(t *testing.T) {
 }
 
 func TestStorageDefaults(t *testing.T) {
-	nfs := NFSBackendSpec{NFSExportSpec: NFSExportSpec{Server: "nfs", Path: "/volumes"}}
+	nfs := NFSBackendSpec{Server: "nfs", Path: "/volumes"}
 	if got := nfs.EffectiveMountOptions(); got != "nfsvers=4.1,soft,timeo=30,retrans=2" {
 		t.Errorf("unset mount options are %q", got)
 	}
@@ -155,7 +154,7 @@ func TestStorageDefaults(t *testing.T) {
 	if backup.EffectiveFileSize() != 52428800 || backup.EffectiveCompression() != BackupCompressionZlib {
 		t.Errorf("an unset backup target has chunks of %d bytes by %s", backup.EffectiveFileSize(), backup.EffectiveCompression())
 	}
-	backup = &CinderBackupBackendSpec{FileSize: ptr.To[int64](1 << 20), Compression: BackupCompressionNone}
+	backup = &CinderBackupBackendSpec{FileSize: new(int64(1 << 20)), Compression: BackupCompressionNone}
 	if backup.EffectiveFileSize() != 1<<20 || backup.EffectiveCompression() != BackupCompressionNone {
 		t.Errorf("the backup target has chunks of %d bytes by %s, want what the spec says", backup.EffectiveFileSize(), backup.EffectiveCompression())
 	}

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/utils/ptr"
 )
 
 func list(pairs ...string) corev1.ResourceList {
@@ -35,7 +34,7 @@ func TestEffectiveResources(t *testing.T) {
 		},
 		{
 			name: "the API's memory follows its processes and threads", component: ComponentAPI,
-			spec:     CinderSpec{API: &APISpec{UWSGI: &UWSGISpec{Processes: ptr.To[int32](4), Threads: ptr.To[int32](3)}}},
+			spec:     CinderSpec{API: &APISpec{UWSGI: &UWSGISpec{Processes: new(int32(4)), Threads: new(int32(3))}}},
 			requests: list("cpu", "70m", "memory", "1472Mi"), limits: list("memory", "1472Mi"),
 		},
 		{
@@ -107,7 +106,7 @@ func TestEffectiveMemorySaturates(t *testing.T) {
 }
 
 func TestEffectiveMemoryOfAnObjectPastAdmissionIsThatOfOneProcess(t *testing.T) {
-	spec := CinderSpec{API: &APISpec{UWSGI: &UWSGISpec{Processes: ptr.To[int32](0), Threads: ptr.To[int32](-3)}}}
+	spec := CinderSpec{API: &APISpec{UWSGI: &UWSGISpec{Processes: new(int32(0)), Threads: new(int32(-3))}}}
 	if got, want := spec.EffectiveMemory(ComponentAPI), (224+248)*mebibyte; got != want {
 		t.Errorf("the memory is %d, want %d", got, want)
 	}

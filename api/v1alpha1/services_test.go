@@ -6,8 +6,6 @@ package v1alpha1
 import (
 	"slices"
 	"testing"
-
-	"k8s.io/utils/ptr"
 )
 
 func TestImageReference(t *testing.T) {
@@ -35,7 +33,7 @@ func TestDatabaseDefaults(t *testing.T) {
 	if unset.Managed() || unset.EffectivePort() != 3306 || unset.EffectiveCredentialsMode() != CredentialsModeStatic {
 		t.Errorf("unset fields are managed=%t, port %d, mode %s", unset.Managed(), unset.EffectivePort(), unset.EffectiveCredentialsMode())
 	}
-	set := DatabaseSpec{ClusterRef: &ClusterRefSpec{Name: "db"}, Port: ptr.To[int32](13306), CredentialsMode: CredentialsModeDynamic}
+	set := DatabaseSpec{ClusterRef: &ClusterRefSpec{Name: "db"}, Port: new(int32(13306)), CredentialsMode: CredentialsModeDynamic}
 	if !set.Managed() || set.EffectivePort() != 13306 || set.EffectiveCredentialsMode() != CredentialsModeDynamic {
 		t.Errorf("set fields are managed=%t, port %d, mode %s", set.Managed(), set.EffectivePort(), set.EffectiveCredentialsMode())
 	}

@@ -20,7 +20,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -41,9 +40,7 @@ func TestMemory_ContainsNoUnreferencedSecret(t *testing.T) {
 	secretWith(t, inUse, "beside", beside)
 	secretWith(t, elsewhere, "foreign", foreign)
 	registration := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: clusters.DefaultClustersNamespace, Name: "edge", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
-		},
+		Namespace: clusters.DefaultClustersNamespace, Name: "edge", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
 		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: target},
 	}
 	if err := admin.Create(t.Context(), registration); err != nil {
@@ -53,7 +50,7 @@ func TestMemory_ContainsNoUnreferencedSecret(t *testing.T) {
 	p := start(t, "--kubeconfig="+account, "--allow-local-targets")
 	for _, name := range []string{"", "edge"} {
 		cr := &v1alpha1.Cinder{
-			ObjectMeta: metav1.ObjectMeta{Namespace: inUse, Name: "cinder" + name},
+			Namespace: inUse, Name: "cinder" + name,
 			Spec: v1alpha1.CinderSpec{
 				OpenStackRelease: "2026.1",
 				Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/cinder", Tag: "2026.1"},
@@ -110,7 +107,7 @@ func marker(t *testing.T) string {
 func secretWith(t *testing.T, namespace, name, value string) {
 	t.Helper()
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		StringData: map[string]string{"username": value, "password": value},
 	}
 	if err := admin.Create(t.Context(), secret); err != nil {

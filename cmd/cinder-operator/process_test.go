@@ -85,8 +85,7 @@ func start(t *testing.T, args ...string) *process {
 	go func() {
 		defer close(p.exited)
 		err := p.cmd.Wait()
-		var exit *exec.ExitError
-		if errors.As(err, &exit) {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 			p.code = exit.ExitCode()
 		} else if err != nil {
 			p.code = -1

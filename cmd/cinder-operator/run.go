@@ -16,7 +16,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -91,37 +90,33 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	}
 	projector := projection.New(projection.Options{Scheme: scheme, HubUID: hubID, Metrics: crmetrics.Registry})
 	registry, err := clusters.New(clusters.Options{
-		Config: clusters.Config{
-			Scheme:                   scheme,
-			RequireAllowedNamespaces: o.RequireAllowedNamespaces,
-			AllowInsecure:            o.AllowInsecureTargets,
-			AllowLocal:               o.AllowLocalTargets,
-			Timing: clusters.Timing{
-				ConnectGrace:  o.ConnectGrace,
-				ProbeInterval: o.ProbeInterval,
-				ProbeTimeout:  o.ProbeTimeout,
-				ProbeFailures: o.ProbeFailures,
-			},
-			Children:        projection.Kinds(),
-			References:      cinder.References(o.Namespace),
-			ChildSelector:   projection.Selector(hubID),
-			IndexedLabel:    projection.LabelOwnerName,
-			NamespacesInUse: owners.namespaces,
-			Namespace:       o.Namespace,
-			Permissions:     needs,
-			Logger:          log.WithName("clusters"),
-		},
-		Hub:                     local,
-		Recorder:                recorder,
-		ClustersNamespace:       o.ClustersNamespace,
-		ClusterAPINamespaces:    o.ClusterAPINamespaces,
-		ClusterAPIServers:       servers,
-		WithoutHubWorkloads:     !o.HubWorkloads,
-		HubHostAccessNamespaces: o.HubHostAccessNamespaces,
-		OperatorNamespaces:      []string{h.namespace, o.WebhookNamespace},
-		Stored:                  targetcluster.Stored(local.GetCache(), o.ClustersNamespace),
-		OnDeregistered:          projector.ForgetCluster,
-		Metrics:                 crmetrics.Registry,
+		Scheme:                   scheme,
+		RequireAllowedNamespaces: o.RequireAllowedNamespaces,
+		AllowInsecure:            o.AllowInsecureTargets,
+		AllowLocal:               o.AllowLocalTargets,
+		ConnectGrace:             o.ConnectGrace,
+		ProbeInterval:            o.ProbeInterval,
+		ProbeTimeout:             o.ProbeTimeout,
+		ProbeFailures:            o.ProbeFailures,
+		Children:                 projection.Kinds(),
+		References:               cinder.References(o.Namespace),
+		ChildSelector:            projection.Selector(hubID),
+		IndexedLabel:             projection.LabelOwnerName,
+		NamespacesInUse:          owners.namespaces,
+		Namespace:                o.Namespace,
+		Permissions:              needs,
+		Logger:                   log.WithName("clusters"),
+		Hub:                      local,
+		Recorder:                 recorder,
+		ClustersNamespace:        o.ClustersNamespace,
+		ClusterAPINamespaces:     o.ClusterAPINamespaces,
+		ClusterAPIServers:        servers,
+		WithoutHubWorkloads:      !o.HubWorkloads,
+		HubHostAccessNamespaces:  o.HubHostAccessNamespaces,
+		OperatorNamespaces:       []string{h.namespace, o.WebhookNamespace},
+		Stored:                   targetcluster.Stored(local.GetCache(), o.ClustersNamespace),
+		OnDeregistered:           projector.ForgetCluster,
+		Metrics:                  crmetrics.Registry,
 	})
 	if err != nil {
 		return fmt.Errorf("set up the registry of target clusters: %w", err)
@@ -270,7 +265,7 @@ func managerOptions(o options, scheme *runtime.Scheme, log logr.Logger) mcmanage
 		// For the manager, only "0" disables a server.
 		Metrics:                 metricsserver.Options{BindAddress: cmp.Or(o.MetricsBindAddress, "0")},
 		HealthProbeBindAddress:  cmp.Or(o.HealthProbeBindAddress, "0"),
-		GracefulShutdownTimeout: ptr.To(shutdownGrace),
+		GracefulShutdownTimeout: new(shutdownGrace),
 	}
 	if o.Namespace != "" {
 		opts.Cache.DefaultNamespaces = map[string]cache.Config{o.Namespace: {}}

@@ -16,7 +16,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,7 +37,7 @@ func TestRun_ServesAndEndsOnSIGTERM(t *testing.T) {
 	p.awaitResponse("http://"+p.health+"/readyz", isOK)
 
 	cinder := &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cinder"},
+		Namespace: namespace, Name: "cinder",
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/cinder", Tag: "2026.1"},
@@ -144,10 +143,9 @@ func TestRun_ReportsAnUnusableHub(t *testing.T) {
 // register creates a registration and waits until the operator has accepted or refused it.
 func register(t *testing.T, name string) {
 	t.Helper()
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+	secret := &corev1.Secret{
 		Namespace: clusters.DefaultClustersNamespace, Name: name,
-		Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
-	}}
+		Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}
 	if err := admin.Create(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}

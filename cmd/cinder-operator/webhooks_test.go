@@ -63,13 +63,13 @@ func metricsReader(t *testing.T) string {
 	for _, err := range []error{
 		admin.Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: reader}),
 		admin.Create(t.Context(), &rbacv1.ClusterRole{
-			ObjectMeta: metav1.ObjectMeta{Name: reader.Name},
-			Rules:      []rbacv1.PolicyRule{{NonResourceURLs: []string{"/metrics", "/debug/pprof/goroutine"}, Verbs: []string{"get"}}},
+			Name:  reader.Name,
+			Rules: []rbacv1.PolicyRule{{NonResourceURLs: []string{"/metrics", "/debug/pprof/goroutine"}, Verbs: []string{"get"}}},
 		}),
 		admin.Create(t.Context(), &rbacv1.ClusterRoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: reader.Name},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: reader.Name},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: reader.Namespace, Name: reader.Name}},
+			Name:     reader.Name,
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: reader.Name},
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: reader.Namespace, Name: reader.Name}},
 		}),
 		admin.SubResource("token").Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: reader}, token),
 	} {
@@ -85,7 +85,7 @@ func TestMetricsAreProtectedAndCanBeVerified(t *testing.T) {
 	token := metricsReader(t)
 	for name, webhooks := range map[string]string{"with webhooks": freeAddress(t), "without webhooks": "0"} {
 		t.Run(name, func(t *testing.T) {
-			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "c5c3-system", Name: "cinder-operator-webhook-certificate"}}
+			secret := &corev1.Secret{Namespace: "c5c3-system", Name: "cinder-operator-webhook-certificate"}
 			if err := client.IgnoreNotFound(admin.Delete(t.Context(), secret)); err != nil {
 				t.Fatal(err)
 			}

@@ -93,10 +93,9 @@ func TestDetach_IgnoresTheCountOfAnotherOwner(t *testing.T) {
 	b := f.heldBackend("nfs-a")
 	sync := f.endJob("cinder-db-sync", true)
 	f.awaitReady()
-	foreign := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{
+	foreign := &batchv1.Job{
 		Namespace: f.ns, Name: usageJob, Labels: sync.Labels,
-		Annotations: map[string]string{render.AnnotationCountedBackendUID: string(b.UID)},
-	}}
+		Annotations: map[string]string{render.AnnotationCountedBackendUID: string(b.UID)}}
 	foreign.Labels[projection.LabelOwnerName] = "another"
 	foreign.Spec.Template.Spec = sync.Spec.Template.Spec
 	f.create(f.children, foreign)

@@ -67,8 +67,8 @@ func TestCauses_AreReportedDuringAPause(t *testing.T) {
 		t.Error("status.paused is false")
 	}
 	for _, obj := range []client.Object{
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "bus"}},
-		&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-scheduler"}},
+		&corev1.Secret{Namespace: f.ns, Name: "bus"},
+		&appsv1.Deployment{Namespace: f.ns, Name: "cinder-scheduler"},
 	} {
 		if err := f.children.Delete(t.Context(), obj); err != nil {
 			t.Fatal(err)

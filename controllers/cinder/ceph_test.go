@@ -41,7 +41,7 @@ func pool(user, secret string) v1alpha1.RBDPoolSpec {
 func (f *fixture) rbdBackend(name, user, secret string) *v1alpha1.CinderBackend {
 	f.Helper()
 	b := &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
+		Name: name, Namespace: f.ns,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackendTypeRBD,
 			RBD: &v1alpha1.RBDBackendSpec{RBDPoolSpec: pool(user, secret)},
@@ -55,7 +55,7 @@ func (f *fixture) rbdBackend(name, user, secret string) *v1alpha1.CinderBackend 
 func (f *fixture) rbdBackup(name, user, secret string) *v1alpha1.CinderBackupBackend {
 	f.Helper()
 	b := &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
+		Name: name, Namespace: f.ns,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackupBackendTypeRBD,
 			RBD: &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: pool(user, secret)},
@@ -215,7 +215,7 @@ func TestCeph_InvalidKeyStopsOnlyTheBackupService(t *testing.T) {
 	if err := contains(f.awaitEvent("CinderBackendSkipped"), "rbd-a", `"key-a"`, "userKey"); err != nil {
 		t.Error(err)
 	}
-	if err := f.children.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "key-backup", Namespace: f.ns}}); err != nil {
+	if err := f.children.Delete(t.Context(), &corev1.Secret{Name: "key-backup", Namespace: f.ns}); err != nil {
 		t.Fatal(err)
 	}
 	if err := contains(f.awaitEvent("CinderBackupBackendSkipped"), "rbd-backups", `"key-backup"`, "userKey"); err != nil {
@@ -291,7 +291,7 @@ func TestBackup_SeveralReadyTargetsStopTheService(t *testing.T) {
 	f.collect("cinder-backup")
 	f.awaitNoRevision("cinder-backup-nfs-b-")
 
-	if err := suite.hub.Delete(t.Context(), &v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Name: "nfs-b", Namespace: f.ns}}); err != nil {
+	if err := suite.hub.Delete(t.Context(), &v1alpha1.CinderBackupBackend{Name: "nfs-b", Namespace: f.ns}); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitReady()
@@ -363,7 +363,7 @@ func followsUpgradesWithoutItsKey(t *testing.T, deleted bool) {
 	if deleted {
 		f.deleteInUse(b)
 	}
-	if err := f.children.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "key-a", Namespace: f.ns}}); err != nil {
+	if err := f.children.Delete(t.Context(), &corev1.Secret{Name: "key-a", Namespace: f.ns}); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitCondition(v1alpha1.ConditionBackendsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackends)

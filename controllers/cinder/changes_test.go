@@ -333,7 +333,7 @@ func (f *fixture) createdByAnEarlierOperator(deployments ...string) {
 	old.Labels[projection.LabelRevisionBase] = "cinder-scripts"
 	delete(old.Labels, projection.LabelMetadataOnly)
 	old = &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-scripts", Labels: old.Labels}, Data: map[string]string{"start": "old"},
+		Namespace: f.ns, Name: "cinder-scripts", Labels: old.Labels, Data: map[string]string{"start": "old"},
 	}
 	f.create(f.children, old)
 	f.awaitCached(old)

@@ -11,7 +11,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/clusters"
@@ -48,17 +47,17 @@ func TestJobUpdates_StartAPassWhenAConditionCanChange(t *testing.T) {
 	t.Parallel()
 	created := time.Now()
 	job := func(s batchv1.JobStatus) *batchv1.Job {
-		return &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Generation: 1, CreationTimestamp: metav1.NewTime(created)}, Status: s}
+		return &batchv1.Job{Generation: 1, CreationTimestamp: metav1.NewTime(created), Status: s}
 	}
 	condition := func(typ batchv1.JobConditionType) batchv1.JobCondition {
 		return batchv1.JobCondition{Type: typ, Status: corev1.ConditionTrue}
 	}
 	criteria, complete := condition(batchv1.JobSuccessCriteriaMet), condition(batchv1.JobComplete)
-	start, uncounted := ptr.To(metav1.Now()), &batchv1.UncountedTerminatedPods{}
+	start, uncounted := new(metav1.Now()), &batchv1.UncountedTerminatedPods{}
 
 	checkUpdates(t, created, job(batchv1.JobStatus{}), []childUpdate{
-		{"its pod is created", job(batchv1.JobStatus{StartTime: start, Active: 1, Ready: ptr.To[int32](0), UncountedTerminatedPods: uncounted}), false},
-		{"its pod runs", job(batchv1.JobStatus{StartTime: start, Active: 1, Ready: ptr.To[int32](1)}), true},
+		{"its pod is created", job(batchv1.JobStatus{StartTime: start, Active: 1, Ready: new(int32(0)), UncountedTerminatedPods: uncounted}), false},
+		{"its pod runs", job(batchv1.JobStatus{StartTime: start, Active: 1, Ready: new(int32(1))}), true},
 		{"its pod has succeeded", job(batchv1.JobStatus{StartTime: start, Conditions: []batchv1.JobCondition{criteria}}), false},
 		{"the Job is complete", job(batchv1.JobStatus{StartTime: start, Succeeded: 1, Conditions: []batchv1.JobCondition{criteria, complete}}), true},
 	})
@@ -75,10 +74,10 @@ func TestJobUpdates_StartAPassWhenAConditionCanChange(t *testing.T) {
 func TestDeploymentUpdates_StartAPassWhenAConditionCanChange(t *testing.T) {
 	t.Parallel()
 	deployment := func(s appsv1.DeploymentStatus) *appsv1.Deployment {
-		return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Generation: 1}, Spec: appsv1.DeploymentSpec{Replicas: ptr.To[int32](2)}, Status: s}
+		return &appsv1.Deployment{Generation: 1, Spec: appsv1.DeploymentSpec{Replicas: new(int32(2))}, Status: s}
 	}
 	refused := appsv1.DeploymentCondition{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Message: "exceeded quota"}
-	scaled := deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 2, UpdatedReplicas: 2, AvailableReplicas: 2, TerminatingReplicas: ptr.To[int32](0)})
+	scaled := deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 2, UpdatedReplicas: 2, AvailableReplicas: 2, TerminatingReplicas: new(int32(0))})
 	scaled.Generation = 2
 
 	checkUpdates(t, time.Now(), deployment(appsv1.DeploymentStatus{}), []childUpdate{
@@ -86,7 +85,7 @@ func TestDeploymentUpdates_StartAPassWhenAConditionCanChange(t *testing.T) {
 		{"a quota refuses its pods", deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Conditions: []appsv1.DeploymentCondition{refused}}), true},
 		{"its pods are created", deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 2, UpdatedReplicas: 2}), true},
 		{"one pod is available", deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 2, UpdatedReplicas: 2, AvailableReplicas: 1}), false},
-		{"all are available", deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 2, UpdatedReplicas: 2, AvailableReplicas: 2, TerminatingReplicas: ptr.To[int32](0)}), true},
+		{"all are available", deployment(appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 2, UpdatedReplicas: 2, AvailableReplicas: 2, TerminatingReplicas: new(int32(0))}), true},
 		{"somebody scales it", scaled, true},
 	})
 }

@@ -113,7 +113,7 @@ func (f *fixture) freezeSQL() {
 	}
 	rule := admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Update},
-		Rule:       admissionv1.Rule{APIGroups: []string{mariaDBKind.Group}, APIVersions: []string{"*"}, Resources: []string{"databases", "grants", "users"}},
+		APIGroups:  []string{mariaDBKind.Group}, APIVersions: []string{"*"}, Resources: []string{"databases", "grants", "users"},
 	}
 	f.refuseOn(f.children, "immutable field", rule, strings.Join(checks, " && "), func(ctx context.Context) error {
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"host":"%"}}`))

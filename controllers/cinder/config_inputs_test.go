@@ -57,7 +57,7 @@ func TestConfig_CredentialsStayInSecrets(t *testing.T) {
 	f.secret("options", map[string]string{"hmac_keys": ""})
 	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonConfigError, `has no value under "hmac_keys"`)
 	s := &storage{fixture: f}
-	options := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "options"}}
+	options := &corev1.Secret{Namespace: f.ns, Name: "options"}
 	if err := f.children.Patch(t.Context(), options, client.RawPatch(types.MergePatchType, []byte(`{"stringData":{"hmac_keys":"made-up-2"}}`))); err != nil {
 		t.Fatal(err)
 	}
@@ -76,8 +76,8 @@ func TestConfig_CredentialsStayInSecrets(t *testing.T) {
 	// The release f76e17a wrote the credential into its revisions.
 	i := slices.IndexFunc(configMaps.Items, func(cm corev1.ConfigMap) bool { return cm.Data["cinder.conf"] != "" })
 	old := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: "cinder-config-0123456789", Namespace: f.ns, Labels: configMaps.Items[i].Labels},
-		Data:       map[string]string{"cinder.conf": "[glance]\npassword = made-up-1\n"},
+		Name: "cinder-config-0123456789", Namespace: f.ns, Labels: configMaps.Items[i].Labels,
+		Data: map[string]string{"cinder.conf": "[glance]\npassword = made-up-1\n"},
 	}
 	f.create(f.children, old)
 	f.rollUntil(func(*v1alpha1.Cinder) error {
@@ -121,7 +121,7 @@ func TestConfig_CABundleFromAConfigMap(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
 	f.secrets()
-	bundle := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "trust"}, Data: map[string]string{"all.pem": "no PEM"}}
+	bundle := &corev1.ConfigMap{Namespace: f.ns, Name: "trust", Data: map[string]string{"all.pem": "no PEM"}}
 	f.create(f.children, bundle)
 	f.cinder(func(cr *v1alpha1.Cinder) {
 		cr.Spec.CABundle = &v1alpha1.CABundleSpec{ConfigMapRef: &v1alpha1.KeyRefSpec{Name: "trust", Key: "all.pem"}}

@@ -16,7 +16,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/lru"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -163,7 +162,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 			LogConstructor:          pipeline.Logger(mgr.GetLogger(), v1alpha1.KindCinder, r.clusterForKey),
 			MaxConcurrentReconciles: r.MaxConcurrent,
 			NewQueue:                pipeline.FairQueue(r.MaxConcurrent, r.clusterForKey),
-			RecoverPanic:            ptr.To(true),
+			RecoverPanic:            new(true),
 			SkipNameValidation:      local.GetControllerOptions().SkipNameValidation,
 			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[mcreconcile.Request](retryBase, retryMax),
 		}).

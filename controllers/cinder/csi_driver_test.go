@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	storagev1 "k8s.io/api/storage/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -50,7 +49,7 @@ func TestCSIDriver_MissingNFSSupportIsReported(t *testing.T) {
 			"the CSI driver nfs.csi.k8s.io does not support inline volumes on the hub" + remedy},
 		{"with inline volumes", []storagev1.VolumeLifecycleMode{storagev1.VolumeLifecyclePersistent, storagev1.VolumeLifecycleEphemeral}, ""},
 	} {
-		driver := &storagev1.CSIDriver{ObjectMeta: metav1.ObjectMeta{Name: "nfs.csi.k8s.io"}, Spec: storagev1.CSIDriverSpec{VolumeLifecycleModes: c.modes}}
+		driver := &storagev1.CSIDriver{Name: "nfs.csi.k8s.io", Spec: storagev1.CSIDriverSpec{VolumeLifecycleModes: c.modes}}
 		if err := suite.full.Create(t.Context(), driver); err != nil {
 			t.Fatal(err)
 		}

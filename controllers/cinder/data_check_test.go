@@ -335,7 +335,7 @@ func TestDataCheck_AStoppedCinderStartsOnlyOnItsNewStorage(t *testing.T) {
 	f := withClosedWindow(t)
 	withData.Store(f.ns, true)
 	f.stop()
-	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "nfs-a"}}
+	b := &v1alpha1.CinderBackend{Namespace: f.ns, Name: "nfs-a"}
 	f.edit(b, func() { b.Spec.NFS.Path = "/copy" })
 	f.setStopped(false)
 	f.endNextJob(checkJob)

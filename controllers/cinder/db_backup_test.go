@@ -22,7 +22,7 @@ import (
 func (f *fixture) backupCronJob(forCinder string) *batchv1.CronJob {
 	f.Helper()
 	cron := &batchv1.CronJob{
-		ObjectMeta: metav1.ObjectMeta{Name: "dump", Namespace: f.ns, Labels: map[string]string{v1alpha1.LabelDBBackupFor: forCinder}},
+		Name: "dump", Namespace: f.ns, Labels: map[string]string{v1alpha1.LabelDBBackupFor: forCinder},
 		Spec: batchv1.CronJobSpec{Schedule: "@daily", JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{
 			Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 				RestartPolicy: corev1.RestartPolicyNever,

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -47,7 +46,7 @@ func (r *Reconciler) reportDeletionProtection(ctx context.Context, p *pass.Pass)
 	}
 	ctx, cancel := context.WithTimeout(ctx, protectionProbeTimeout)
 	defer cancel()
-	probed := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: cr.Namespace, Name: cr.Name}}
+	probed := &v1alpha1.Cinder{Namespace: cr.Namespace, Name: cr.Name}
 	switch err := r.env.Hub.Patch(ctx, probed, client.RawPatch(types.MergePatchType, []byte("{}")), client.DryRunAll, client.FieldOwner(protectionProbe)); {
 	case apierrors.IsRequestEntityTooLargeError(err):
 		r.protectedAt.Add(cr.UID, r.env.Now())

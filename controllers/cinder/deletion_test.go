@@ -42,10 +42,10 @@ func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &Reconciler{Options: Options{AbandonAfter: 5 * time.Minute}, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return at(c.now) }}}
+			r := &Reconciler{AbandonAfter: 5 * time.Minute, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return at(c.now) }}}
 			r.unregistered.add("edge", at(c.missing))
 			deleted := metav1.NewTime(at(c.deleted))
-			cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &deleted}}
+			cr := &v1alpha1.Cinder{DeletionTimestamp: &deleted}
 			cr.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: "edge"}
 			if c.annotated {
 				cr.Annotations = map[string]string{v1alpha1.AnnotationAbandonChildren: "true"}
@@ -91,7 +91,7 @@ func TestMissingSince_IsTheFirstFailureAfterTheLastSuccess(t *testing.T) {
 
 func TestDeletion_ListsRemainingObjects(t *testing.T) {
 	t.Parallel()
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "block", Namespace: "openstack"}}
+	cr := &v1alpha1.Cinder{Name: "block", Namespace: "openstack"}
 	plain := strings.Join(expectedChildren(cr, []string{"nfs-b"}), ", ")
 	for _, absent := range []string{"volume", "backup", "HTTPRoute", "PodAutoscaler", "NetworkPolicy", "Database", "service-user"} {
 		if strings.Contains(plain, absent) {
@@ -117,7 +117,7 @@ func TestDeletion_ListsRemainingObjects(t *testing.T) {
 
 func TestLostCluster_StepErrorsBecomeOneCondition(t *testing.T) {
 	t.Parallel()
-	r := &Reconciler{Options: Options{Intervals: Intervals{}.withDefaults()}}
+	r := &Reconciler{Intervals: Intervals{}.withDefaults()}
 	lost := &clusters.UnavailableError{Cause: clusters.CauseUnreachable, Message: `target cluster "edge" is unreachable`}
 	p := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, nil)
 	res, handled := r.handleStepError(p, "Scheduler", errors.Join(errors.New("apply Deployment"), lost))
@@ -162,7 +162,7 @@ func TestDeletion_WaitsForTheAnnotationOnAHubWithoutWorkloads(t *testing.T) {
 	if v = decideDeletion(p); !v.release {
 		t.Fatalf("decision is %+v", v)
 	}
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "block", Namespace: "openstack"}}
+	cr := &v1alpha1.Cinder{Name: "block", Namespace: "openstack"}
 	r := &Reconciler{backupTargets: func(context.Context, *v1alpha1.Cinder) []string { return nil }}
 	if note := r.abandonedChildrenNote(t.Context(), cr, v); strings.Contains(note, "delete them there") || !strings.Contains(note, "the garbage collector of Kubernetes deletes them: Deployment block") {
 		t.Errorf("note is %q", note)

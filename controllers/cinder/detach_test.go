@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
@@ -107,7 +106,7 @@ func (f *fixture) collect(name string) {
 func (f *fixture) runPass(replicas int32) {
 	f.Helper()
 	f.update(func(cr *v1alpha1.Cinder) {
-		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To(replicas)}}
+		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(replicas)}}
 	})
 	testenv.Eventually(f, "a pass over the new spec", func(ctx context.Context) error {
 		var d appsv1.Deployment

@@ -96,7 +96,7 @@ func TestDriver_KeepsItsLastConfigurationWithAnUnusableSecret(t *testing.T) {
 	f.awaitChild(&appsv1.Deployment{}, "cinder-volume-array")
 	f.awaitReady()
 	before := f.generations()
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "array"}}
+	secret := &corev1.Secret{Namespace: f.ns, Name: "array"}
 	f.edit(secret, func() { secret.Data["san_password"] = []byte("from echo\n") })
 	f.awaitSays(v1alpha1.ConditionBackendsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackends,
 		`the key "san_password" of Secret "array" is not one line`, "keeps its last configuration")
@@ -113,7 +113,7 @@ func TestBackendImage_FollowsAnUpgrade(t *testing.T) {
 		t.Parallel()
 		f := onHub(t)
 		f.install()
-		b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "nfs-a"}}
+		b := &v1alpha1.CinderBackend{Namespace: f.ns, Name: "nfs-a"}
 		set := func(tag string) { f.edit(b, func() { b.Spec.Image = vendorImage(tag) }) }
 		set("2026.1")
 		f.awaitImage(volume, vendorRepository+":2026.1")

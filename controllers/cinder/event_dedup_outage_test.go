@@ -172,7 +172,7 @@ func TestEventDedup_SkippedSatelliteIsNotRepeatedAfterAFailedRead(t *testing.T) 
 
 			// Another fault causes exactly one new event.
 			deleteKey := func() {
-				key := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "key-a", Namespace: f.ns}}
+				key := &corev1.Secret{Name: "key-a", Namespace: f.ns}
 				if err := f.children.Delete(t.Context(), key); err != nil {
 					t.Fatal(err)
 				}

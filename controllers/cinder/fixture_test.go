@@ -78,7 +78,7 @@ func newFixture(t *testing.T) *fixture {
 }
 
 func namespace(name string) *corev1.Namespace {
-	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	return &corev1.Namespace{Name: name}
 }
 
 func (f *fixture) create(c client.Client, obj client.Object) {
@@ -92,8 +92,8 @@ func (f *fixture) create(c client.Client, obj client.Object) {
 func (f *fixture) register(cluster string, change ...func(*corev1.Secret)) *corev1.Secret {
 	f.Helper()
 	s := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: f.target, Namespace: clustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
-		Data:       map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: suite.kubeconfig[cluster]},
+		Name: f.target, Namespace: clustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: suite.kubeconfig[cluster]},
 	}
 	for _, c := range change {
 		c(s)
@@ -116,7 +116,7 @@ func (f *fixture) secrets() {
 
 func (f *fixture) secret(name string, data map[string]string) {
 	f.Helper()
-	f.create(f.children, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns}, StringData: data})
+	f.create(f.children, &corev1.Secret{Name: name, Namespace: f.ns, StringData: data})
 }
 
 // cinder creates the sample Cinder. It uses existing services and no Keystone.
@@ -133,7 +133,7 @@ func (f *fixture) cinder(change ...func(*v1alpha1.Cinder)) *v1alpha1.Cinder {
 
 func sampleCinder(ns, target string) *v1alpha1.Cinder {
 	cr := &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Name: cinderName, Namespace: ns},
+		Name: cinderName, Namespace: ns,
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/cinder", Tag: "2026.1"},
@@ -153,7 +153,7 @@ func (f *fixture) removeCinder() {
 	f.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: cinderName, Namespace: f.ns}}
+	cr := &v1alpha1.Cinder{Name: cinderName, Namespace: f.ns}
 	if err := f.hub.Delete(ctx, cr); err != nil {
 		if !apierrors.IsNotFound(err) {
 			f.Error(err)
@@ -176,10 +176,10 @@ func (f *fixture) removeCinder() {
 func (f *fixture) backend(name string, change ...func(*v1alpha1.CinderBackend)) *v1alpha1.CinderBackend {
 	f.Helper()
 	b := &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
+		Name: name, Namespace: f.ns,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: f.nfsServer(), Path: "/" + name}},
+			NFS: &v1alpha1.NFSBackendSpec{Server: f.nfsServer(), Path: "/" + name},
 		},
 	}
 	for _, c := range change {
@@ -196,10 +196,10 @@ func (f *fixture) nfsServer() string { return f.ns + ".nfs.example.org" }
 func (f *fixture) backupBackend(name string) *v1alpha1.CinderBackupBackend {
 	f.Helper()
 	b := &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
+		Name: name, Namespace: f.ns,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackupBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackupBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/" + name}},
+			NFS: &v1alpha1.NFSBackupBackendSpec{Server: "nfs.example.org", Path: "/" + name},
 		},
 	}
 	f.create(f.hub, b)

@@ -61,7 +61,7 @@ func TestHostAccess_FollowsTheRegistration(t *testing.T) {
 	f.awaitPrivileged("cinder-volume-nfs-a", false)
 
 	// A tenant cannot keep the pods by making a step wait.
-	if err := f.children.Delete(f.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "db"}}); err != nil {
+	if err := f.children.Delete(f.Context(), &corev1.Secret{Namespace: f.ns, Name: "db"}); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)

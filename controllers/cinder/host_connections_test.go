@@ -22,8 +22,8 @@ func TestHostDatabase_TooFewConnectionsAreReported(t *testing.T) {
 	var job batchv1.Job
 	f.awaitChild(&job, "cinder-db-sync")
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "sync", Namespace: f.ns, Labels: job.Spec.Template.Labels},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: workload.ContainerJob, Image: "registry.example.org/cinder"}}},
+		Name: "sync", Namespace: f.ns, Labels: job.Spec.Template.Labels,
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: workload.ContainerJob, Image: "registry.example.org/cinder"}}},
 	}
 	f.create(f.children, pod)
 	ended := &corev1.ContainerStateTerminated{Message: "max_connections=151 max_user_connections=20\n"}

@@ -103,7 +103,7 @@ func TestImageCheck_KeepsItsJobWhileTheUpgradeIsHeld(t *testing.T) {
 	f, _ := installedWithImages(t)
 	f.bump()
 	job, _ := f.failImageCheck(newImage, "services")
-	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "nfs-a", Namespace: f.ns}}
+	b := &v1alpha1.CinderBackend{Name: "nfs-a", Namespace: f.ns}
 	f.edit(b, func() { b.Spec.Image = vendorImage("2026.1") })
 	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonImageReleaseMismatch)
 	if f.isAbsent(&batchv1.Job{}, job.Name) {
@@ -136,7 +136,7 @@ func TestImageCheck_KeepsItsJobUntilTheResultIsStored(t *testing.T) {
 	const image = oldImage + "-p1"
 	allow := f.refuse("no result is stored", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Update},
-		Rule:       admissionv1.Rule{APIGroups: []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinders/status"}},
+		APIGroups:  []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinders/status"},
 	}, fmt.Sprintf("!(%q in object.status.checkedImages)", image), func(ctx context.Context) error {
 		patch := fmt.Appendf(nil, `{"status":{"checkedImages":{%q:["services"]}}}`, image)
 		return f.hub.Status().Patch(ctx, f.get(), client.RawPatch(types.MergePatchType, patch), client.DryRunAll)
@@ -256,7 +256,7 @@ func TestImageCheck_IsNotSkippedIfASecretArrivesDuringThePass(t *testing.T) {
 
 func TestImageCheck_HoldsOnlyTheBackendsThatNeedMore(t *testing.T) {
 	f, image := installedWithImages(t)
-	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "nfs-a", Namespace: f.ns}}
+	b := &v1alpha1.CinderBackend{Name: "nfs-a", Namespace: f.ns}
 	f.edit(b, func() { b.Spec.Image = vendorImage("2026.1") })
 	own, _ := f.failImageCheck(b.Spec.Image.Reference(), "volume")
 	f.rotatePassword(cinderName)

@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -32,7 +31,7 @@ func TestAutoscaler_FollowsTheSpecDuringARollout(t *testing.T) {
 	f.secrets()
 	bounds := func(least, most int32) func(*v1alpha1.Cinder) {
 		return func(cr *v1alpha1.Cinder) {
-			cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MinReplicas: ptr.To(least), MaxReplicas: most, TargetCPUUtilization: ptr.To[int32](80)}
+			cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MinReplicas: new(least), MaxReplicas: most, TargetCPUUtilization: new(int32(80))}
 		}
 	}
 	f.cinder(bounds(3, 5))
@@ -95,7 +94,7 @@ func TestNetworkPolicy_OpensPortsBeforeAndClosesThemAfterTheRollout(t *testing.T
 
 	// The migration with the new image needs the new port. Running pods need the former one.
 	f.update(func(cr *v1alpha1.Cinder) {
-		cr.Spec.Image.Tag, cr.Spec.Database.Port = "2026.1-p1", ptr.To[int32](3307)
+		cr.Spec.Image.Tag, cr.Spec.Database.Port = "2026.1-p1", new(int32(3307))
 		cr.Spec.NetworkPolicy = allow("clients")
 	})
 	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDBSyncInProgress)
@@ -166,7 +165,7 @@ func TestVolumeService_ErrorDoesNotBlockOtherSteps(t *testing.T) {
 	f.install()
 	// A foreign Deployment occupies the name of the next one.
 	taken := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-volume-nfs-0"},
+		Namespace: f.ns, Name: "cinder-volume-nfs-0",
 		Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "other"}},
 			Template: corev1.PodTemplateSpec{
@@ -203,16 +202,16 @@ func TestBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 	f.awaitReady()
 	was := f.deployment("cinder-volume-nfs-a")
 	secret := func(name string) *corev1.Secret {
-		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}
+		return &corev1.Secret{Namespace: f.ns, Name: name}
 	}
 	allow := f.refuse("no Secret for nfs-a", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Create},
-		Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"*"}, Resources: []string{"secrets"}},
+		APIGroups:  []string{""}, APIVersions: []string{"*"}, Resources: []string{"secrets"},
 	}, "!object.metadata.name.startsWith('cinder-backend-nfs-a-')", func(ctx context.Context) error {
 		return f.children.Create(ctx, secret("cinder-backend-nfs-a-any"), client.DryRunAll)
 	})
 
-	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "nfs-a"}}
+	b := &v1alpha1.CinderBackend{Namespace: f.ns, Name: "nfs-a"}
 	f.edit(b, func() { b.Spec.ExtraOptions = map[string]string{"nfs_used_ratio": "0.9"} })
 	f.awaitSaysUnknown(v1alpha1.ConditionBackendsReady, "CinderBackend nfs-a", "no Secret for nfs-a")
 	f.awaitNewPassword("cinder-volume-nfs-c", "cinder-backup", cinderName)
@@ -243,11 +242,11 @@ func TestBackupBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 	was := f.deployment("cinder-backup")
 	f.refuse("no Secret for nfs-b", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Create},
-		Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"*"}, Resources: []string{"secrets"}},
+		APIGroups:  []string{""}, APIVersions: []string{"*"}, Resources: []string{"secrets"},
 	}, "!object.metadata.name.startsWith('cinder-backup-nfs-b-')", func(ctx context.Context) error {
-		return f.children.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-backup-nfs-b-any"}}, client.DryRunAll)
+		return f.children.Create(ctx, &corev1.Secret{Namespace: f.ns, Name: "cinder-backup-nfs-b-any"}, client.DryRunAll)
 	})
-	b := &v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "nfs-b"}}
+	b := &v1alpha1.CinderBackupBackend{Namespace: f.ns, Name: "nfs-b"}
 	f.edit(b, func() { b.Spec.Compression = "zstd" })
 	f.awaitSaysUnknown(v1alpha1.ConditionBackupBackendReady, "no Secret for nfs-b")
 	f.awaitNewPassword("cinder-volume-nfs-a", cinderName)
@@ -265,9 +264,9 @@ func TestConfiguration_ErrorDoesNotBlockOtherSteps(t *testing.T) {
 	f.install()
 	allow := f.refuse("no new configuration", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Create},
-		Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"*"}, Resources: []string{"configmaps"}},
+		APIGroups:  []string{""}, APIVersions: []string{"*"}, Resources: []string{"configmaps"},
 	}, "!object.metadata.name.startsWith('cinder-config-')", func(ctx context.Context) error {
-		return f.children.Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-config-any"}}, client.DryRunAll)
+		return f.children.Create(ctx, &corev1.ConfigMap{Namespace: f.ns, Name: "cinder-config-any"}, client.DryRunAll)
 	})
 	f.update(func(cr *v1alpha1.Cinder) {
 		cr.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"my_ip": "10.0.0.1"}}

@@ -24,12 +24,12 @@ func TestIndexes_ListReferencedObjects(t *testing.T) {
 	rbd := &v1alpha1.CinderBackend{Spec: v1alpha1.CinderBackendSpec{
 		CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 		Type:      v1alpha1.CinderBackendTypeRBD,
-		RBD:       &v1alpha1.RBDBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}}},
+		RBD:       &v1alpha1.RBDBackendSpec{KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}},
 	}}
 	backup := &v1alpha1.CinderBackupBackend{Spec: v1alpha1.CinderBackupBackendSpec{
 		CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 		Type:      v1alpha1.CinderBackupBackendTypeRBD,
-		RBD:       &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}}},
+		RBD:       &v1alpha1.RBDBackupBackendSpec{KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}},
 	}}
 	for name, c := range map[string]struct {
 		fn   client.IndexerFunc

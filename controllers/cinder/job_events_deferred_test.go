@@ -30,7 +30,7 @@ func (f *fixture) refuseOn(cluster client.Client, what string, rule admissionv1.
 	f.Helper()
 	name := strings.ToLower(strings.ReplaceAll(what, " ", "-")) + "-" + f.ns
 	policy := &admissionv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.ValidatingAdmissionPolicySpec{
 			MatchConstraints: &admissionv1.MatchResources{
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.ns}},
@@ -41,12 +41,12 @@ func (f *fixture) refuseOn(cluster client.Client, what string, rule admissionv1.
 	}
 	f.create(cluster, policy)
 	f.create(cluster, &admissionv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
+		Name: name,
+		Spec: admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
 	})
 	end := func() {
 		for _, obj := range []client.Object{
-			&admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: name}}, policy,
+			&admissionv1.ValidatingAdmissionPolicyBinding{Name: name}, policy,
 		} {
 			if err := client.IgnoreNotFound(cluster.Delete(context.Background(), obj)); err != nil {
 				f.Error(err)
@@ -69,7 +69,7 @@ func (f *fixture) refuseToRemember() func() {
 	f.Helper()
 	return f.refuse("no Job is remembered", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Update},
-		Rule:       admissionv1.Rule{APIGroups: []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinders"}},
+		APIGroups:  []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinders"},
 	}, "!has(object.metadata.annotations) || object.metadata.annotations.all(key, !key.endsWith('-job-uid') || "+
 		"has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations && "+
 		"object.metadata.annotations[key] == oldObject.metadata.annotations[key])",

@@ -13,7 +13,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -35,7 +34,7 @@ func (f *fixture) runWithSidecar(job *batchv1.Job, own corev1.ContainerState) *c
 		{Name: "cinder-manage", State: own}, {Name: "mesh-proxy", State: containerRuns},
 	}}
 	f.setStatus(pod)
-	job.Status.StartTime, job.Status.Active, job.Status.Ready = ptr.To(metav1.Now()), 1, ptr.To[int32](0)
+	job.Status.StartTime, job.Status.Active, job.Status.Ready = new(metav1.Now()), 1, new(int32(0))
 	f.setStatus(job)
 	return pod
 }
@@ -44,7 +43,7 @@ func (f *fixture) runWithSidecar(job *batchv1.Job, own corev1.ContainerState) *c
 func (f *fixture) labelJobs(value string) {
 	f.Helper()
 	f.update(func(cr *v1alpha1.Cinder) {
-		cr.Spec.Jobs = &v1alpha1.JobSpec{PodMetadata: v1alpha1.PodMetadata{PodLabels: map[string]string{"mesh.example.org/inject": value}}}
+		cr.Spec.Jobs = &v1alpha1.JobSpec{PodLabels: map[string]string{"mesh.example.org/inject": value}}
 	})
 }
 
@@ -96,10 +95,9 @@ func TestSidecar_OfAPurgeIsNamed(t *testing.T) {
 	stuckRun := func(name string) (*batchv1.Job, *corev1.Pod) {
 		var cron batchv1.CronJob
 		f.awaitChild(&cron, "cinder-db-purge")
-		job := &batchv1.Job{Spec: cron.Spec.JobTemplate.Spec, ObjectMeta: metav1.ObjectMeta{
+		job := &batchv1.Job{Spec: cron.Spec.JobTemplate.Spec,
 			Name: name, Namespace: f.ns, Labels: cron.Spec.JobTemplate.Labels,
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(&cron, batchv1.SchemeGroupVersion.WithKind("CronJob"))},
-		}}
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(&cron, batchv1.SchemeGroupVersion.WithKind("CronJob"))}}
 		f.create(f.children, job)
 		pod := f.runWithSidecar(job, containerSucceeded)
 		f.awaitSays(typ, metav1.ConditionFalse, failed, "Job "+name+" does not end", "mesh-proxy")
@@ -133,7 +131,7 @@ func TestJobs_WaitForAnEvictedPodThatStillRuns(t *testing.T) {
 	if err := f.children.Delete(t.Context(), pod); err != nil {
 		t.Fatal(err)
 	}
-	job.Status.Active, job.Status.Terminating = 0, ptr.To[int32](1)
+	job.Status.Active, job.Status.Terminating = 0, new(int32(1))
 	f.setStatus(&job)
 	f.awaitSays(typ, metav1.ConditionFalse, reason, "an old pod is terminating")
 	f.labelJobs("no")
@@ -174,7 +172,7 @@ func TestJobs_StayUntilAPodThatMayHaveStartedIsGone(t *testing.T) {
 			c.begin(f)
 			var job, now batchv1.Job
 			f.awaitChild(&job, c.job)
-			job.Status.StartTime, job.Status.Active = ptr.To(metav1.Now()), 1
+			job.Status.StartTime, job.Status.Active = new(metav1.Now()), 1
 			f.setStatus(&job)
 			c.edit(f)
 			f.awaitGone(&now, c.job)
@@ -193,7 +191,7 @@ func TestJobs_AreCreatedAnewAfterAnEviction(t *testing.T) {
 	f.cinder()
 	var job batchv1.Job
 	f.awaitChild(&job, "cinder-db-sync")
-	job.Status.StartTime, job.Status.Active = ptr.To(metav1.NewTime(time.Now().Add(-time.Hour))), 1
+	job.Status.StartTime, job.Status.Active = new(metav1.NewTime(time.Now().Add(-time.Hour))), 1
 	f.setStatus(&job)
 	f.event(&job, "Job", "SuccessfulCreate", "Created pod")
 	job.Status.Active = 0

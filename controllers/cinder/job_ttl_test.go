@@ -27,7 +27,7 @@ func withTimeToLive(t *testing.T, at ...admissionv1.OperationType) *fixture {
 	f := onTarget(t)
 	f.register("edge")
 	rule := admissionv1.RuleWithOperations{
-		Operations: at, Rule: admissionv1.Rule{APIGroups: []string{"batch"}, APIVersions: []string{"v1"}, Resources: []string{"jobs"}},
+		Operations: at, APIGroups: []string{"batch"}, APIVersions: []string{"v1"}, Resources: []string{"jobs"},
 	}
 	f.mutate([]admissionv1.NamedRuleWithOperations{{RuleWithOperations: rule}},
 		func(job *batchv1.Job) bool { return job.Spec.TTLSecondsAfterFinished != nil },

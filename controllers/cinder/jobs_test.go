@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -74,8 +73,8 @@ func (r remembering) Get(ctx context.Context, key client.ObjectKey, obj client.O
 
 func guardedJob(ns, image string) *batchv1.Job {
 	return &batchv1.Job{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "guarded", Annotations: map[string]string{render.AnnotationJobHash: image}},
+		APIVersion: "batch/v1", Kind: "Job",
+		Namespace: ns, Name: "guarded", Annotations: map[string]string{render.AnnotationJobHash: image},
 		Spec: batchv1.JobSpec{Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 			RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "job", Image: image}},
 		}}},
@@ -98,7 +97,7 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 		},
 		"a pod of it has started": {
 			since: func(f *fixture, _ *pass.Pass, job *batchv1.Job) {
-				job.Status.StartTime, job.Status.Active, job.Status.Ready = ptr.To(metav1.Now()), 1, ptr.To[int32](1)
+				job.Status.StartTime, job.Status.Active, job.Status.Ready = new(metav1.Now()), 1, new(int32(1))
 				if err := suite.hub.Status().Update(f.Context(), job); err != nil {
 					f.Fatal(err)
 				}
@@ -167,7 +166,7 @@ func TestEnsureJob_ReadsAnOutdatedJobLiveBeforeReplacingIt(t *testing.T) {
 // passOver returns a pass that reads from the given cache.
 func (f *fixture) passOver(cached client.Client) *pass.Pass {
 	f.Helper()
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: cinderName, UID: types.UID("of-" + f.ns)}}
+	cr := &v1alpha1.Cinder{Namespace: f.ns, Name: cinderName, UID: types.UID("of-" + f.ns)}
 	target := lagging{cached: cached}
 	// The scope belongs to another hub, so the suite's operator does not count the Job as an
 	// orphan.

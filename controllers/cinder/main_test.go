@@ -149,16 +149,14 @@ func startOperator(s *testenv.Suite, cfg *rest.Config) error {
 	}
 	registry, err := clusters.New(clusters.Options{
 		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
-		Config: clusters.Config{
-			Scheme:        suite.scheme,
-			AllowLocal:    true,
-			Timing:        clusters.Timing{ConnectGrace: 2 * time.Second, ProbeInterval: time.Second, DiscoverEvery: 1},
-			Children:      projection.Kinds(),
-			References:    cinder.References(""),
-			ChildSelector: projection.Selector(hubID),
-			IndexedLabel:  projection.LabelOwnerName,
-			Logger:        ctrl.Log.WithName("clusters"),
-		},
+		Scheme:       suite.scheme,
+		AllowLocal:   true,
+		ConnectGrace: 2 * time.Second, ProbeInterval: time.Second, DiscoverEvery: 1,
+		Children:          projection.Kinds(),
+		References:        cinder.References(""),
+		ChildSelector:     projection.Selector(hubID),
+		IndexedLabel:      projection.LabelOwnerName,
+		Logger:            ctrl.Log.WithName("clusters"),
 		ClustersNamespace: clustersNamespace,
 	})
 	if err != nil {

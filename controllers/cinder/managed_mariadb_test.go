@@ -17,7 +17,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -101,14 +100,14 @@ func TestManagedDatabase_IsProvisionedOnceItsServerIsReady(t *testing.T) {
 		f.awaitGone(&appsv1.Deployment{}, "cinder-volume-nfs-b")
 		f.release(&appsv1.Deployment{}, "cinder-volume-nfs-b")
 		limit(49)
-		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.BurstConnections = ptr.To[int32](0) })
+		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.BurstConnections = new(int32(0)) })
 		limit(25)
 		f.update(func(cr *v1alpha1.Cinder) {
-			cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+			cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 		})
 		limit(33)
 		f.update(func(cr *v1alpha1.Cinder) {
-			cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](3)}}
+			cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(3))}}
 		})
 		limit(37)
 		f.awaitReady()

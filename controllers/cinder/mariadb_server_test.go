@@ -14,7 +14,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -68,7 +67,7 @@ func TestMariaDB_PortOfTheSpecWins(t *testing.T) {
 	f := onHub(t)
 	f.secrets()
 	f.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}, "port": int64(3307)})
-	f.cinder(managedDatabase, func(cr *v1alpha1.Cinder) { cr.Spec.Database.Port = ptr.To[int32](3308) })
+	f.cinder(managedDatabase, func(cr *v1alpha1.Cinder) { cr.Spec.Database.Port = new(int32(3308)) })
 	f.awaitConnection("@mariadb." + f.ns + ".svc:3308/")
 }
 
@@ -155,12 +154,12 @@ func TestMariaDB_TooFewConnectionsAreReported(t *testing.T) {
 
 	second := sampleCinder(f.ns, "")
 	managedDatabase(second)
-	second.Name, second.Spec.Database.Database, second.Spec.Database.BurstConnections = "second", "second", ptr.To[int32](100)
+	second.Name, second.Spec.Database.Database, second.Spec.Database.BurstConnections = "second", "second", new(int32(100))
 	f.create(f.hub, second)
 	says("MariaDB "+f.ns+"/mariadb", "allows 151 connections", "its 2 Cinders may open 172", "max_connections")
 	f.awaitReady()
 
-	f.create(f.children, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "tuning", Namespace: f.ns}, Data: map[string]string{"my.cnf": "[mariadb]\nmax_connections=30"}})
+	f.create(f.children, &corev1.ConfigMap{Name: "tuning", Namespace: f.ns, Data: map[string]string{"my.cnf": "[mariadb]\nmax_connections=30"}})
 	f.patchObject(mariaDBKind, "mariadb", `{"spec":{"myCnfConfigMapKeyRef":{"name":"tuning","key":"my.cnf"}}}`)
 	says("allows 30 connections")
 	if err := f.hub.Delete(t.Context(), second); err != nil {

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -48,7 +47,7 @@ func TestMigration_SourceFollowsOnlyWhatItNeedsOfTheDestination(t *testing.T) {
 		f.rollUntil(done)
 		// After one more complete pass all restarts are visible.
 		days++
-		(&storage{fixture: f}).changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(days)} })
+		(&storage{fixture: f}).changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(days)} })
 		var got []string
 		for deployment, generation := range f.generations() {
 			if generation != before[deployment] {

@@ -130,7 +130,7 @@ func ago(ticks int8) time.Time { return modelNow.Add(-time.Duration(ticks) * tic
 
 // cinder returns the stored Cinder of this state.
 func (w *world) cinder() *v1alpha1.Cinder {
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "cinder", Namespace: "openstack", Annotations: map[string]string{}}}
+	cr := &v1alpha1.Cinder{Name: "cinder", Namespace: "openstack", Annotations: map[string]string{}}
 	cr.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: modelName}
 	if w.deleted {
 		at := metav1.NewTime(ago(w.deletedFor))
@@ -156,7 +156,7 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 	}
 	cr := w.cinder()
 	r := &Reconciler{
-		Options: Options{Registry: registryOf{w: w}, AbandonAfter: window}, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return modelNow }},
+		Registry: registryOf{w: w}, AbandonAfter: window, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return modelNow }},
 		backupTargets: func(context.Context, *v1alpha1.Cinder) []string { return nil },
 	}
 	if w.missingFor != never {

@@ -33,9 +33,8 @@ const (
 func (f *fixture) mutateWorkloads() {
 	f.Helper()
 	rule := func(group, resource string, operations ...admissionv1.OperationType) admissionv1.NamedRuleWithOperations {
-		return admissionv1.NamedRuleWithOperations{RuleWithOperations: admissionv1.RuleWithOperations{
-			Operations: operations, Rule: admissionv1.Rule{APIGroups: []string{group}, APIVersions: []string{"v1"}, Resources: []string{resource}},
-		}}
+		return admissionv1.NamedRuleWithOperations{
+			Operations: operations, APIGroups: []string{group}, APIVersions: []string{"v1"}, Resources: []string{resource}}
 	}
 	rules := []admissionv1.NamedRuleWithOperations{rule("apps", "deployments", admissionv1.Create, admissionv1.Update), rule("batch", "jobs", admissionv1.Create)}
 	f.mutate(rules, func(job *batchv1.Job) bool {
@@ -47,7 +46,7 @@ func (f *fixture) mutateWorkloads() {
 // mutate gives the namespace a mutating policy, and waits until a new Job shows it.
 func (f *fixture) mutate(rules []admissionv1.NamedRuleWithOperations, isMutated func(*batchv1.Job) bool, patches ...string) {
 	f.Helper()
-	policy := &admissionv1.MutatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: f.ns}, Spec: admissionv1.MutatingAdmissionPolicySpec{
+	policy := &admissionv1.MutatingAdmissionPolicy{Name: f.ns, Spec: admissionv1.MutatingAdmissionPolicySpec{
 		MatchConstraints: &admissionv1.MatchResources{
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.ns}},
 			ResourceRules:     rules,
@@ -59,10 +58,10 @@ func (f *fixture) mutate(rules []admissionv1.NamedRuleWithOperations, isMutated 
 	}
 	f.create(f.children, policy)
 	f.create(f.children, &admissionv1.MutatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: f.ns}, Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{PolicyName: f.ns},
+		Name: f.ns, Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{PolicyName: f.ns},
 	})
 	testenv.Eventually(f, "the policy to act", func(ctx context.Context) error {
-		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "probe"}}
+		job := &batchv1.Job{Namespace: f.ns, Name: "probe"}
 		job.Spec.Template.Spec = corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "c", Image: oldImage}}}
 		if err := f.children.Create(ctx, job, client.DryRunAll); err != nil {
 			return err

@@ -10,7 +10,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -40,14 +39,12 @@ func serveNamespace(t *testing.T, ns string) {
 		NewCache:   hubcache.New,
 		Cache:      cache.Options{DefaultNamespaces: map[string]cache.Config{ns: {}}},
 		Metrics:    metricsserver.Options{BindAddress: "0"},
-		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
+		Controller: config.Controller{SkipNameValidation: new(true)},
 	})
 	must(err)
 	registry, err := clusters.New(clusters.Options{
 		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
-		Config: clusters.Config{
-			Namespace: ns, Scheme: suite.scheme, Children: projection.Kinds(), References: cinder.References(ns), ChildSelector: projection.Selector(hubID), IndexedLabel: projection.LabelOwnerName,
-		},
+		Namespace: ns, Scheme: suite.scheme, Children: projection.Kinds(), References: cinder.References(ns), ChildSelector: projection.Selector(hubID), IndexedLabel: projection.LabelOwnerName,
 	})
 	must(err)
 	mgr, err := mcmanager.WithMultiCluster(local, registry)

@@ -21,10 +21,10 @@ import (
 func (f *fixture) exporting(name, options string) {
 	f.Helper()
 	b := &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns},
+		Name: name, Namespace: f.ns,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: f.nfsServer(), Path: "/shared", MountOptions: options}},
+			NFS: &v1alpha1.NFSBackendSpec{Server: f.nfsServer(), Path: "/shared", MountOptions: options},
 		},
 	}
 	f.create(suite.hub, b)

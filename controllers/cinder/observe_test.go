@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
@@ -73,7 +72,7 @@ func TestConditions_NameMissingChildrenWhileThePassEndsEarly(t *testing.T) {
 	f.install()
 	f.update(func(cr *v1alpha1.Cinder) {
 		cr.Spec.NetworkPolicy = allow("clients")
-		cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+		cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingOff)}
 	})
 	f.awaitReady()
@@ -93,7 +92,7 @@ func TestConditions_NameMissingChildrenWhileThePassEndsEarly(t *testing.T) {
 	f.deleteChild(&autoscalingv2.HorizontalPodAutoscaler{}, cinderName)
 	f.deleteChild(&networkingv1.NetworkPolicy{}, cinderName)
 	backup := f.deployment("cinder-backup")
-	f.edit(backup, func() { backup.Spec.Replicas = ptr.To[int32](0) })
+	f.edit(backup, func() { backup.Spec.Replicas = new(int32(0)) })
 	f.setRollout(backup.Name, 0)
 
 	f.awaitSays(v1alpha1.ConditionSchedulerReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForScheduler, "cinder-scheduler does not exist")

@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -70,7 +69,7 @@ func TestVerticalPodAutoscalers_FollowTheirDeployments(t *testing.T) {
 		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingInitial)}
 		cr.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingRecreate)}
 		cr.Spec.Backup = &v1alpha1.BackupSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingRecreate)}
-		cr.Spec.Volume.Deployment.VerticalAutoscaling.MinReplicas = ptr.To[int32](1)
+		cr.Spec.Volume.Deployment.VerticalAutoscaling.MinReplicas = new(int32(1))
 		cr.Spec.Volume.Deployment.VerticalAutoscaling.MinAllowed = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("368Mi")}
 	})
 	f.awaitVerticals("cinder", "cinder-backup", "cinder-scheduler", "cinder-volume-nfs-a")
@@ -83,12 +82,12 @@ func TestVerticalPodAutoscalers_FollowTheirDeployments(t *testing.T) {
 		t.Errorf("minReplicas is %v (%v)", got, err)
 	}
 
-	backup := &v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Name: "nfs-b", Namespace: f.ns}}
+	backup := &v1alpha1.CinderBackupBackend{Name: "nfs-b", Namespace: f.ns}
 	if err := suite.hub.Delete(t.Context(), backup); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitVerticals("cinder", "cinder-scheduler", "cinder-volume-nfs-a")
-	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "nfs-a", Namespace: f.ns}}
+	b := &v1alpha1.CinderBackend{Name: "nfs-a", Namespace: f.ns}
 	if err := suite.hub.Delete(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
@@ -238,7 +237,7 @@ func TestHTTPRoute_IsPublishedAndWithdrawn(t *testing.T) {
 		testenv.Eventually(f, "answer to the route", func(ctx context.Context) error {
 			f.awaitChild(&route, "cinder")
 			route.Status.Parents = []gatewayv1.RouteParentStatus{{
-				ParentRef:      gatewayv1.ParentReference{Name: gatewayv1.ObjectName(parent), Namespace: ptr.To[gatewayv1.Namespace]("gateways")},
+				ParentRef:      gatewayv1.ParentReference{Name: gatewayv1.ObjectName(parent), Namespace: new(gatewayv1.Namespace("gateways"))},
 				ControllerName: "example.org/gateway",
 				Conditions: []metav1.Condition{{
 					Type: string(gatewayv1.RouteConditionAccepted), Status: status, Reason: "ByTheTest", ObservedGeneration: generation, LastTransitionTime: metav1.Now(),
@@ -270,12 +269,12 @@ func TestAutoscaler_ReplicasStayWithinTheBounds(t *testing.T) {
 	f := onHub(t)
 	f.install()
 	f.update(func(cr *v1alpha1.Cinder) {
-		cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MinReplicas: ptr.To[int32](2), MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+		cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MinReplicas: new(int32(2)), MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 	})
 	scale := func(n int32) {
 		t.Helper()
 		patch := client.RawPatch("application/merge-patch+json", fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, n))
-		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder"}}
+		d := &appsv1.Deployment{Namespace: f.ns, Name: "cinder"}
 		if err := suite.hub.SubResource("scale").Patch(t.Context(), d, patch); err != nil {
 			t.Fatal(err)
 		}

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -57,10 +56,10 @@ func TestOrphans_AreCountedOnConnectAndNeverDeleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	child := func(name, owner, kind string) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns, Labels: map[string]string{
+		return &corev1.ConfigMap{Name: name, Namespace: f.ns, Labels: map[string]string{
 			projection.LabelOwnerKind: kind, projection.LabelOwnerName: owner, projection.LabelOwnerNamespace: f.ns,
 			projection.LabelOwnerHub: hubID,
-		}}}
+		}}
 	}
 	left := []*corev1.ConfigMap{child("left-1", "gone", v1alpha1.KindCinder), child("left-2", "gone", v1alpha1.KindCinder)}
 	for _, c := range left {

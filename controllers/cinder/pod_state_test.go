@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -115,9 +114,9 @@ func (f *fixture) awaitMessage(typ, want string) {
 func (f *fixture) podOf(name string, labels map[string]string) *corev1.Pod {
 	f.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name, Labels: labels},
+		Namespace: f.ns, Name: name, Labels: labels,
 		Spec: corev1.PodSpec{
-			NodeName: "node-1", TerminationGracePeriodSeconds: ptr.To[int64](3600),
+			NodeName: "node-1", TerminationGracePeriodSeconds: new(int64(3600)),
 			Containers: []corev1.Container{{Name: "cinder", Image: "registry.example.org/cinder:2026.1"}},
 		},
 	}
@@ -141,7 +140,7 @@ func (f *fixture) setStatus(obj client.Object) {
 func (f *fixture) event(about client.Object, kind, reason, message string) {
 	f.Helper()
 	f.create(f.children, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: f.ns, GenerateName: "event-"},
+		Namespace: f.ns, GenerateName: "event-",
 		InvolvedObject: corev1.ObjectReference{Kind: kind, Namespace: f.ns, Name: about.GetName(), UID: about.GetUID()},
 		Reason:         reason, Message: message, Type: corev1.EventTypeWarning, LastTimestamp: metav1.Now(),
 	})

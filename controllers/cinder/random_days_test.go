@@ -127,7 +127,7 @@ func (d *days) stopNow() {
 	d.update(stoppedAtOnce)
 	d.rollUntil(func(cr *v1alpha1.Cinder) error {
 		// A new password repeats a failed migration, and the stop deletes that Job. No garbage collector runs here.
-		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: d.ns, Name: "cinder-db-expand"}}
+		job := &batchv1.Job{Namespace: d.ns, Name: "cinder-db-expand"}
 		err := d.children.Patch(d.Context(), job, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
 		return errors.Join(client.IgnoreNotFound(err), contains(cr.Status.Reason, v1alpha1.ReasonStopped))
 	})

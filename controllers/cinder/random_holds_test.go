@@ -48,7 +48,7 @@ func toTag(tag string) func(*fixture, bool) {
 
 func (f *fixture) editBackend(change func(*v1alpha1.CinderBackendSpec)) {
 	f.Helper()
-	b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "nfs-a"}}
+	b := &v1alpha1.CinderBackend{Namespace: f.ns, Name: "nfs-a"}
 	f.edit(b, func() { change(&b.Spec) })
 }
 
@@ -65,7 +65,7 @@ func (f *fixture) refuseJob(name string) func() {
 	f.Helper()
 	rule := admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Create},
-		Rule:       admissionv1.Rule{APIGroups: []string{"batch"}, APIVersions: []string{"*"}, Resources: []string{"jobs"}},
+		APIGroups:  []string{"batch"}, APIVersions: []string{"*"}, Resources: []string{"jobs"},
 	}
 	return f.refuseOn(f.children, "no such Job", rule, fmt.Sprintf("!(object.metadata.name in ['probe', %q])", name), func(ctx context.Context) error {
 		probe := guardedJob(f.ns, oldImage)
@@ -113,7 +113,7 @@ func (h *holds) day(fate string) {
 	h.awaitUpToDate()
 	h.update(openWindow)
 	var job batchv1.Job
-	if err := client.IgnoreNotFound(h.children.Delete(h.Context(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: h.ns, Name: h.job}},
+	if err := client.IgnoreNotFound(h.children.Delete(h.Context(), &batchv1.Job{Namespace: h.ns, Name: h.job},
 		client.PropagationPolicy(metav1.DeletePropagationBackground))); err != nil {
 		h.Fatal(err)
 	}

@@ -158,8 +158,8 @@ func TestChildren_DriftIsRepairedAndForeignObjectsAreRefused(t *testing.T) {
 	f := onTarget(t)
 	f.register("edge")
 	f.create(f.children, &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: "cinder", Namespace: f.ns},
-		Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}},
+		Name: "cinder", Namespace: f.ns,
+		Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}},
 	})
 	f.secrets()
 	f.cinder()

@@ -4,6 +4,8 @@
 package cinder
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -32,12 +34,7 @@ func refersTo(cr *v1alpha1.Cinder, gvk schema.GroupVersionKind, name string) boo
 	case inputs.RabbitMQKind:
 		return spec.Messaging.ClusterRef != nil && spec.Messaging.ClusterRef.Name == name
 	case inputs.ExternalSecretKind:
-		for _, secret := range secretsOfCinder(cr) {
-			if secret == name {
-				return true
-			}
-		}
-		return false
+		return slices.Contains(secretsOfCinder(cr), name)
 	case inputs.SecretStoreKind, inputs.ClusterSecretStoreKind:
 		store, _ := spec.EffectiveSecretStore()
 		return string(store.Kind) == gvk.Kind && store.Name == name

@@ -184,7 +184,7 @@ func TestReleaseRecord_IsRepairedAndPrecedesAnUpgrade(t *testing.T) {
 
 	allow := f.refuse("no new record", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Update},
-		Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"*"}, Resources: []string{"configmaps"}},
+		APIGroups:  []string{""}, APIVersions: []string{"*"}, Resources: []string{"configmaps"},
 	}, "object.metadata.name != '"+releaseRecord+"' || !object.data['state.json'].contains('Expanding')", func(ctx context.Context) error {
 		return damage(ctx, client.DryRunAll)
 	})

@@ -167,8 +167,8 @@ func TestLostNode_IsNamedWithoutAReport(t *testing.T) {
 	f.install()
 	for _, name := range []string{"cinder-reporter", "cinder-scheduler", "cinder-volume-nfs-a"} {
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns, Labels: f.deployment(name).Spec.Template.Labels},
-			Spec:       corev1.PodSpec{NodeName: "node-7", Containers: []corev1.Container{{Name: "main", Image: "image"}}},
+			Name: name, Namespace: f.ns, Labels: f.deployment(name).Spec.Template.Labels,
+			Spec: corev1.PodSpec{NodeName: "node-7", Containers: []corev1.Container{{Name: "main", Image: "image"}}},
 		}
 		f.create(f.children, pod)
 		pod.Status.Phase = corev1.PodRunning

@@ -159,7 +159,7 @@ func TestReporter_ItsFailureHoldsNeitherReadyNorAnUpgrade(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
 	f.create(f.children, &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: "cinder-reporter", Namespace: f.ns}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
+		Name: "cinder-reporter", Namespace: f.ns, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
 	})
 	f.install()
 	if err := contains(f.awaitCondition(v1alpha1.ConditionServicesUp, metav1.ConditionUnknown, v1alpha1.ReasonReportUnavailable), "Service", "cinder-reporter"); err != nil {

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
@@ -43,7 +42,7 @@ func TestRestarts_OfObjectStorage(t *testing.T) {
 			return nil
 		})
 		days++
-		s.changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(days)} })
+		s.changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(days)} })
 	}
 	for _, c := range []struct {
 		spec v1alpha1.CinderBackupBackendSpec
@@ -61,7 +60,7 @@ func TestRestarts_OfObjectStorage(t *testing.T) {
 		}
 		s.collect("cinder-backup")
 		c.spec.CinderRef = s.target.Spec.CinderRef
-		s.target = &v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: s.ns, Name: strings.ToLower(string(c.spec.Type))}, Spec: c.spec}
+		s.target = &v1alpha1.CinderBackupBackend{Namespace: s.ns, Name: strings.ToLower(string(c.spec.Type)), Spec: c.spec}
 		s.create(s.hub, s.target)
 		s.sayCredentials(s.target, &s.target.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsAvailable)
 		settle(func(template string) bool { return strings.Contains(template, "cinder-backup-"+s.target.Name+"-") })

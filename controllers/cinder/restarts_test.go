@@ -24,7 +24,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/admission"
@@ -68,18 +67,18 @@ var cinderRestarts = []restart{
 	{"spec.podLabels, .podAnnotations", "asvb", "", func(c *v1alpha1.Cinder) { c.Spec.PodLabels = map[string]string{"team": "storage"} }, nil},
 	{"spec.database.host", "asvb", "and all other settings of the connection", func(c *v1alpha1.Cinder) { c.Spec.Database.Host = "other.openstack.svc" }, nil},
 	{"spec.database.replicas, .burstConnections, .deletionPolicy, spec.deletionProtection", "", "", func(c *v1alpha1.Cinder) {
-		c.Spec.Database.Replicas, c.Spec.Database.BurstConnections = ptr.To[int32](3), ptr.To[int32](0)
-		c.Spec.Database.DeletionPolicy, c.Spec.DeletionProtection = v1alpha1.DatabaseDeletionPolicyRetain, ptr.To(false)
+		c.Spec.Database.Replicas, c.Spec.Database.BurstConnections = new(int32(3)), new(int32(0))
+		c.Spec.Database.DeletionPolicy, c.Spec.DeletionProtection = v1alpha1.DatabaseDeletionPolicyRetain, new(false)
 	}, nil},
 	{"spec.messaging.tls", "asvb", "", func(c *v1alpha1.Cinder) {
 		c.Spec.Messaging.TLS = &v1alpha1.MessagingTLSSpec{CABundleSecretRef: v1alpha1.SecretRefSpec{Name: "ca"}}
 	}, nil},
 	{"spec.cache", "a", "the API keeps checked tokens there", func(c *v1alpha1.Cinder) { c.Spec.Cache.Servers = []string{"other:11211"} }, nil},
 	{"spec.api.deployment.replicas", "", "pods come or go", func(c *v1alpha1.Cinder) {
-		c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](2)}}
+		c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(2))}}
 	}, nil},
-	{"spec.api.deployment", "a", "except for replicas", func(c *v1alpha1.Cinder) { c.Spec.API.Deployment.PreStopSleepSeconds = ptr.To[int64](7) }, nil},
-	{"spec.api.uwsgi", "a", "", func(c *v1alpha1.Cinder) { c.Spec.API.UWSGI = &v1alpha1.UWSGISpec{Threads: ptr.To[int32](4)} }, nil},
+	{"spec.api.deployment", "a", "except for replicas", func(c *v1alpha1.Cinder) { c.Spec.API.Deployment.PreStopSleepSeconds = new(int64(7)) }, nil},
+	{"spec.api.uwsgi", "a", "", func(c *v1alpha1.Cinder) { c.Spec.API.UWSGI = &v1alpha1.UWSGISpec{Threads: new(int32(4))} }, nil},
 	{"spec.scheduler.deployment", "s", "except for replicas", func(c *v1alpha1.Cinder) { c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: selected()} }, nil},
 	{"spec.volume.deployment", "v", "", func(c *v1alpha1.Cinder) { c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: selected()} }, nil},
 	{"spec.volume.imageConversion", "v", "", func(c *v1alpha1.Cinder) {
@@ -112,7 +111,7 @@ var cinderRestarts = []restart{
 	{"spec.api.auditLog", "a", "also spec.api.tls, its certificate, and spec.defaultVolumeType", func(c *v1alpha1.Cinder) {
 		c.Spec.API.AuditLog = v1alpha1.AuditToLog
 	}, nil},
-	{"spec.dbPurge", "", "", func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](90)} }, nil},
+	{"spec.dbPurge", "", "", func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(int32(90))} }, nil},
 	{"spec.volumeTest", "", "", func(c *v1alpha1.Cinder) { c.Spec.VolumeTest = &v1alpha1.VolumeTestSpec{} }, nil},
 	{"spec.dbBackup, spec.stopped", "", "a stop ends all services", func(c *v1alpha1.Cinder) {
 		c.Spec.DBBackup, c.Spec.Stopped = &v1alpha1.DBBackupSpec{CronJobName: "dump"}, new(false)
@@ -126,12 +125,12 @@ var cinderRestarts = []restart{
 		c.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{}}}
 	}, nil},
 	{"spec.podDisruptionBudget", "", "", func(c *v1alpha1.Cinder) {
-		c.Spec.PodDisruptionBudget = &v1alpha1.PodDisruptionBudgetSpec{MaxUnavailable: ptr.To(intstr.FromInt32(1))}
+		c.Spec.PodDisruptionBudget = &v1alpha1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt32(1))}
 	}, nil},
 	{"spec.autoscaling", "", "pods come or go", func(c *v1alpha1.Cinder) {
-		c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+		c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 	}, nil},
-	{"spec.logging", "asvb", "", func(c *v1alpha1.Cinder) { c.Spec.Logging = &v1alpha1.LoggingSpec{Debug: ptr.To(true)} }, nil},
+	{"spec.logging", "asvb", "", func(c *v1alpha1.Cinder) { c.Spec.Logging = &v1alpha1.LoggingSpec{Debug: new(true)} }, nil},
 	{"spec.corrections.disabled", "asvb", "only the services that run the changed [correction](corrections.md)", func(c *v1alpha1.Cinder) {
 		c.Spec.Corrections = &v1alpha1.CorrectionsSpec{}
 		for _, correction := range v1alpha1.Corrections() {
@@ -294,7 +293,7 @@ func (s *storage) check(rows []restart, volumes func(restart) []string) {
 		}
 		// After one more complete pass all restarts are visible.
 		s.changeAndWait(func(c *v1alpha1.Cinder) {
-			c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(int32(100 + i))}
+			c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(int32(100 + i))}
 		})
 		own := volumes(line)
 		s.wantRestarts(line, before, own...)
@@ -332,7 +331,7 @@ func withStorage(t *testing.T) *storage {
 		}
 		return err
 	})
-	s.changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](99)} })
+	s.changeAndWait(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(int32(99))} })
 	return s
 }
 
@@ -377,7 +376,7 @@ func (s *storage) endJobs() {
 
 func (s *storage) setKey(secret, key, value string) {
 	s.Helper()
-	obj := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.ns, Name: secret}}
+	obj := &corev1.Secret{Namespace: s.ns, Name: secret}
 	s.edit(obj, func() { obj.Data[key] = []byte(value) })
 }
 

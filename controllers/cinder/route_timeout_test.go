@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -65,7 +63,7 @@ func TestHTTPRoute_OnAGatewayWithoutTimeouts(t *testing.T) {
 		t.Errorf("the route that works was changed to %+v", after.Spec)
 	}
 
-	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Gateway.RequestTimeoutSeconds = ptr.To[int32](60) })
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Gateway.RequestTimeoutSeconds = new(int32(60)) })
 	f.playGateway(true, routeIsUnsupported)
 	f.awaitSays(v1alpha1.ConditionHTTPRouteReady, metav1.ConditionFalse, v1alpha1.ReasonHTTPRouteNotAccepted, "remove spec.gateway.requestTimeoutSeconds")
 }
@@ -79,7 +77,7 @@ func TestHTTPRoute_OnAGatewayAPIWithoutTimeouts(t *testing.T) {
 	for _, version := range crds[0].Spec.Versions {
 		delete(version.Schema.OpenAPIV3Schema.Properties["spec"].Properties["rules"].Items.Schema.Properties, "timeouts")
 	}
-	server := testenv.Start(t, &testenv.Server{Environment: envtest.Environment{CRDs: crds}})
+	server := testenv.Start(t, &testenv.Server{CRDs: crds})
 	// addAccounts writes to the suite, so no other test may run yet.
 	if err := addAccounts("old-gateway-api", server); err != nil {
 		t.Fatal(err)
@@ -94,6 +92,6 @@ func TestHTTPRoute_OnAGatewayAPIWithoutTimeouts(t *testing.T) {
 	f.playGateway(false, routeIsAccepted)
 	f.awaitSays(v1alpha1.ConditionHTTPRouteReady, metav1.ConditionTrue, v1alpha1.ReasonHTTPRouteAccepted, "the route has no timeout")
 
-	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Gateway.RequestTimeoutSeconds = ptr.To[int32](60) })
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Gateway.RequestTimeoutSeconds = new(int32(60)) })
 	f.awaitSaysUnknown(v1alpha1.ConditionHTTPRouteReady, "update its Gateway API to 1.2 or later")
 }

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -32,7 +31,7 @@ func (f *fixture) jobUID(name string) types.UID {
 
 func (f *fixture) deleteJob(name string) {
 	f.Helper()
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}
+	job := &batchv1.Job{Namespace: f.ns, Name: name}
 	if err := f.children.Delete(f.Context(), job, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
 		f.Fatal(err)
 	}
@@ -66,7 +65,7 @@ func TestDBSync_RepeatsOnlyForAnotherImageOrDatabase(t *testing.T) {
 	}{
 		{"image", func(cr *v1alpha1.Cinder) { cr.Spec.Image.Tag = "2026.1-p1" }, ""},
 		{"host", func(cr *v1alpha1.Cinder) { cr.Spec.Database.Host = "other" }, "other:3306/cinder"},
-		{"port", func(cr *v1alpha1.Cinder) { cr.Spec.Database.Port = ptr.To[int32](3307) }, "other:3307/cinder"},
+		{"port", func(cr *v1alpha1.Cinder) { cr.Spec.Database.Port = new(int32(3307)) }, "other:3307/cinder"},
 		{"database name", func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "volumes" }, "other:3307/volumes"},
 	} {
 		used := f.secretValue("cinder-db-connection", "connection")

@@ -165,7 +165,7 @@ func TestConfig_MergesPoliciesAndFollowsTheirConfigMap(t *testing.T) {
 		typ := v1alpha1.ConditionSecretsReady
 		f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonConfigError, "ConfigMap "+f.ns+"/policies", "does not exist")
 		f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForConfig)
-		policies := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "policies"}, Data: map[string]string{"other": ""}}
+		policies := &corev1.ConfigMap{Namespace: f.ns, Name: "policies", Data: map[string]string{"other": ""}}
 		f.create(f.children, policies)
 		f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonConfigError, `no key "policy.yaml"`)
 		set := func(text string) {

@@ -24,11 +24,9 @@ func (f *fixture) purge(name string, ok bool, at time.Time) *batchv1.Job {
 	var cron batchv1.CronJob
 	f.awaitChild(&cron, "cinder-db-purge")
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name, Namespace: f.ns, Labels: cron.Spec.JobTemplate.Labels,
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(&cron, batchv1.SchemeGroupVersion.WithKind("CronJob"))},
-		},
-		Spec: cron.Spec.JobTemplate.Spec,
+		Name: name, Namespace: f.ns, Labels: cron.Spec.JobTemplate.Labels,
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(&cron, batchv1.SchemeGroupVersion.WithKind("CronJob"))},
+		Spec:            cron.Spec.JobTemplate.Spec,
 	}
 	f.create(f.children, job)
 	f.endJobAt(name, ok, metav1.NewTime(at))

@@ -81,7 +81,7 @@ func TestAPI_KeepsAuthenticationUntilTheRouteIsGone(t *testing.T) {
 
 	allow := f.refuse("no route goes", admissionv1.RuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.Delete},
-		Rule:       admissionv1.Rule{APIGroups: []string{gatewayv1.GroupName}, APIVersions: []string{"*"}, Resources: []string{"httproutes"}},
+		APIGroups:  []string{gatewayv1.GroupName}, APIVersions: []string{"*"}, Resources: []string{"httproutes"},
 	}, "false", func(ctx context.Context) error { return f.children.Delete(ctx, &route, client.DryRunAll) })
 	f.update(func(cr *v1alpha1.Cinder) {
 		cr.Spec.KeystoneEndpoint, cr.Spec.ServiceUser, cr.Spec.Gateway = "", nil, nil

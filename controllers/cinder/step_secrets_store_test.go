@@ -134,12 +134,12 @@ func TestSecretStore_ForbiddenReadIsReported(t *testing.T) {
 // limit gives only these rules to the limited account on the cluster of the children.
 func (f *fixture) limit(rules []rbacv1.PolicyRule) *rbacv1.ClusterRole {
 	f.Helper()
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: f.target}, Rules: rules}
+	role := &rbacv1.ClusterRole{Name: f.target, Rules: rules}
 	f.create(f.children, role)
 	f.create(f.children, &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: f.target},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: f.target},
-		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: limitedAccount}},
+		Name:     f.target,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: f.target},
+		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: limitedAccount}},
 	})
 	return role
 }

@@ -121,8 +121,8 @@ func TestStop_EndsTheServicesInOrderWithoutAWindow(t *testing.T) {
 
 	// A terminating pod is in no status of its Deployment.
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "last", Namespace: f.ns, Labels: f.deployment("cinder-backup").Spec.Selector.MatchLabels},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "cinder-backup", Image: oldImage}}},
+		Name: "last", Namespace: f.ns, Labels: f.deployment("cinder-backup").Spec.Selector.MatchLabels,
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "cinder-backup", Image: oldImage}}},
 	}
 	// The stop must not wait for another workload with the same labels.
 	foreign := pod.DeepCopy()

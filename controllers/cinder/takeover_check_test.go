@@ -167,7 +167,7 @@ func TestTakeover_AResultOutlivesItsPod(t *testing.T) {
 	f.pod("drained", job.UID, corev1.PodSucceeded, "Found 3 \nSharedHost 2 node@old\n")
 	f.endJob(backendNamesJob, true)
 	f.awaitChild(&job, namesJob)
-	if err := f.children.Delete(f.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "drained", Namespace: f.ns}}); err != nil {
+	if err := f.children.Delete(f.Context(), &corev1.Pod{Name: "drained", Namespace: f.ns}); err != nil {
 		t.Fatal(err)
 	}
 	f.endJob(namesJob, true)

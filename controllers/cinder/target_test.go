@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -61,7 +60,7 @@ func TestTarget_IsIdentifiedByUIDNotByName(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Annotations: c.annotations}}
+			cr := &v1alpha1.Cinder{Annotations: c.annotations}
 			cr.Status.TargetCluster = c.known
 			err := checkClusterIdentity(cr, c.target)
 			u, ok := clusters.AsUnavailable(err)

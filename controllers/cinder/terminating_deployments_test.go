@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -30,7 +29,7 @@ func (f *fixture) hold(name string) func() {
 		return f.children.Update(ctx, &d)
 	}
 	testenv.Eventually(f, "hold Deployment "+name, func(ctx context.Context) error { return finalize(ctx, []string{"example.org/held"}) })
-	if err := f.children.Delete(f.Context(), &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}); err != nil {
+	if err := f.children.Delete(f.Context(), &appsv1.Deployment{Namespace: f.ns, Name: name}); err != nil {
 		f.Fatal(err)
 	}
 	return func() {
@@ -42,7 +41,7 @@ func (f *fixture) hold(name string) func() {
 func (f *fixture) scaleAPI(replicas int32) {
 	f.Helper()
 	f.update(func(cr *v1alpha1.Cinder) {
-		cr.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To(replicas)}}
+		cr.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(replicas)}}
 	})
 	testenv.Eventually(f, "the API to be scaled", func(context.Context) error {
 		if got := *f.deployment(cinderName).Spec.Replicas; got != replicas {

@@ -117,7 +117,7 @@ func (f *fixture) setRollout(name string, former int32) {
 func (f *fixture) pod(name string, job types.UID, phase corev1.PodPhase, message string) {
 	f.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: f.ns, Labels: map[string]string{batchv1.ControllerUidLabel: string(job)}},
+		Name: name, Namespace: f.ns, Labels: map[string]string{batchv1.ControllerUidLabel: string(job)},
 		Spec: corev1.PodSpec{
 			RestartPolicy: corev1.RestartPolicyNever,
 			Containers:    []corev1.Container{{Name: "cinder-manage", Image: newImage}},

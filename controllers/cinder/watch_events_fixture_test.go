@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
@@ -68,8 +67,8 @@ func newWatchFixture(t *testing.T, target string, everywhere bool) *watchFixture
 func (s *watchFixture) registerTarget() {
 	s.Helper()
 	s.create(s.hub, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: s.target, Namespace: s.registrations, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
-		Data:       map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: suite.kubeconfig["hub"]},
+		Name: s.target, Namespace: s.registrations, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: suite.kubeconfig["hub"]},
 	})
 }
 
@@ -97,20 +96,18 @@ func (s *watchFixture) serve() {
 		NewCache:   hubcache.New,
 		Cache:      caches,
 		Metrics:    metricsserver.Options{BindAddress: "0"},
-		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
+		Controller: config.Controller{SkipNameValidation: new(true)},
 	})
 	must(err)
 	registry, err := clusters.New(clusters.Options{
 		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
-		Config: clusters.Config{
-			Scheme:        suite.scheme,
-			AllowLocal:    true,
-			Namespace:     scope,
-			Children:      projection.Kinds(),
-			References:    cinder.References(scope),
-			ChildSelector: projection.Selector(hubID),
-			IndexedLabel:  projection.LabelOwnerName,
-		},
+		Scheme:            suite.scheme,
+		AllowLocal:        true,
+		Namespace:         scope,
+		Children:          projection.Kinds(),
+		References:        cinder.References(scope),
+		ChildSelector:     projection.Selector(hubID),
+		IndexedLabel:      projection.LabelOwnerName,
 		ClustersNamespace: s.registrations,
 	})
 	must(err)
@@ -151,7 +148,7 @@ func (s *watchFixture) everything() {
 	s.defaultUser(brokerSecret, s.ns)
 	s.secret(brokerSecret, map[string]string{"username": "u", "password": "secret", "host": "rabbit." + s.ns + ".svc", "port": "5671"})
 	s.create(s.children, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.ns, Name: "policies"}, Data: map[string]string{"policy.yaml": "volume:create: role:member\n"},
+		Namespace: s.ns, Name: "policies", Data: map[string]string{"policy.yaml": "volume:create: role:member\n"},
 	})
 	store := s.store()
 	if store != nil {
@@ -164,20 +161,20 @@ func (s *watchFixture) everything() {
 	s.cinder(managedDatabase, managedBus, managedMemcached, withKeystone, func(cr *v1alpha1.Cinder) {
 		cr.Spec.PolicyOverrides = &v1alpha1.PolicySpec{ConfigMapRef: &v1alpha1.ConfigMapRefSpec{Name: "policies"}}
 		cr.Spec.Gateway = &v1alpha1.GatewaySpec{Hostname: "volume.example.org", ParentRef: v1alpha1.GatewayParentRefSpec{Name: "gw"}}
-		cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+		cr.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 		cr.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{}}}
 		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingOff)}
 		cr.Spec.SecretStoreRef = store
 	})
 	backend := &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: "rbd-a", Namespace: s.ns},
+		Name: "rbd-a", Namespace: s.ns,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackendTypeRBD,
 			RBD: &v1alpha1.RBDBackendSpec{RBDPoolSpec: pool("volume", "key-volume")},
 		},
 	}
 	backup := &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: "rbd-b", Namespace: s.ns},
+		Name: "rbd-b", Namespace: s.ns,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackupBackendTypeRBD,
 			RBD: &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: pool("backup", "key-backup")},

@@ -57,8 +57,8 @@ func (s *watchFixture) watchCases() []watchCase {
 			happens: func() { s.sayReady(gvk, cinderName, "False", "Failed", "by the test") },
 			undone:  func() { s.sayReady(gvk, cinderName, "True", "Created", "Created") }}
 	}
-	backend := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "rbd-a", Namespace: s.ns}}
-	backup := &v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Name: "rbd-b", Namespace: s.ns}}
+	backend := &v1alpha1.CinderBackend{Name: "rbd-a", Namespace: s.ns}
+	backup := &v1alpha1.CinderBackupBackend{Name: "rbd-b", Namespace: s.ns}
 	watchCases := []watchCase{
 		badSecret("db", "password", "secret", "", v1alpha1.ReasonWaitingForDBCredentials),
 		badSecret("user", "pw", "secret", "", v1alpha1.ReasonWaitingForServiceUserCredentials),
@@ -131,7 +131,7 @@ func (s *watchFixture) watchCases() []watchCase {
 
 		{kind: "Cluster", what: "registration", not: "hub", condition: v1alpha1.ConditionSecretsReady, reason: v1alpha1.ReasonTargetClusterUnavailable,
 			happens: func() {
-				s.remove(s.hub, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: s.target, Namespace: s.registrations}})
+				s.remove(s.hub, &corev1.Secret{Name: s.target, Namespace: s.registrations})
 			},
 			undone: s.registerTarget},
 	}
@@ -208,7 +208,7 @@ func (s *watchFixture) rotated(secret, deployment string) watchCase {
 func (s *watchFixture) externalSecretCase() watchCase {
 	return watchCase{kind: "ExternalSecret", not: "target",
 		first: func() {
-			s.remove(s.children, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.ns, Name: "db"}})
+			s.remove(s.children, &corev1.Secret{Namespace: s.ns, Name: "db"})
 			s.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials, "does not exist")
 		},
 		happens: func() { s.object(externalSecretKind, "db", externalSecretOf("db")) },

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
@@ -38,7 +37,7 @@ import (
 
 // request returns the request for a Cinder, which always lives on the hub.
 func request(namespace, name string) reconcile.Request {
-	return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}
+	return reconcile.Request{Namespace: namespace, Name: name}
 }
 
 // mapToParents enqueues the Cinder of a backend.
@@ -216,7 +215,7 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 	add := func(q queue, keys []client.ObjectKey) {
 		for _, key := range keys {
 			q.(priorityqueue.PriorityQueue[mcreconcile.Request]).AddWithOpts(
-				priorityqueue.AddOpts{Priority: ptr.To(handler.LowPriority)},
+				priorityqueue.AddOpts{Priority: new(handler.LowPriority)},
 				mcreconcile.Request{Request: request(key.Namespace, key.Name)})
 		}
 	}

@@ -18,7 +18,6 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -97,7 +96,7 @@ func TestTargetEvents_EnqueueOnlyCindersOfThatTarget(t *testing.T) {
 		return nil
 	})
 	input := func(kind, name string) client.Object {
-		o := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}
+		o := &metav1.PartialObjectMetadata{Namespace: f.ns, Name: name}
 		o.SetGroupVersionKind(schema.GroupVersionKind{Version: "v1", Kind: kind})
 		return o
 	}
@@ -149,9 +148,9 @@ func TestCindersThatShareAConnectionWaitForChangedOnes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	gone := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "gone"}}
+	gone := &v1alpha1.Cinder{Namespace: f.ns, Name: "gone"}
 	gone.Status.Connections = []string{"vhost-of-" + f.ns}
-	changed := mcreconcile.Request{Request: reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "another", Name: "changed"}}}
+	changed := mcreconcile.Request{Namespace: "another", Name: "changed"}
 
 	testenv.Eventually(f, "the cache shows the Cinders", func(context.Context) error {
 		queue := pipeline.FairQueue(1, func(types.NamespacedName) (string, bool) { return "", true })(f.ns, workqueue.DefaultTypedControllerRateLimiter[mcreconcile.Request]())
@@ -191,7 +190,7 @@ func TestSharedConnections_AreCheckedAgainAfterTheyAreStored(t *testing.T) {
 		"nobody shares":                    {after: own},
 		"only the message changed":         {before: shared, after: shared, warning: v1alpha1.EventSharedBrokerVhost},
 	} {
-		was := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "self"}}
+		was := &v1alpha1.Cinder{Namespace: f.ns, Name: "self"}
 		is := was.DeepCopy()
 		was.Status.Connections, is.Status.Connections = strings.Fields(c.before), strings.Fields(c.after)
 		is.Status.Warnings = []v1alpha1.WarningStatus{{Reason: c.warning}}

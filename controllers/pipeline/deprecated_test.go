@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	policyv1 "k8s.io/api/policy/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/test/testutil/testenv"
@@ -16,7 +15,7 @@ import (
 
 func TestDeprecated_WritesConditions(t *testing.T) {
 	c := testenv.Start(t, &testenv.Server{}).Client
-	pdb := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Name: "deprecated", Namespace: "default"}}
+	pdb := &policyv1.PodDisruptionBudget{Name: "deprecated", Namespace: "default"}
 	if err := c.Create(t.Context(), pdb); err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,7 @@ type testPass struct {
 
 func newPass() *testPass {
 	return &testPass{
-		pdb: &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Name: "a", Namespace: "b", Generation: 7}},
+		pdb: &policyv1.PodDisruptionBudget{Name: "a", Namespace: "b", Generation: 7},
 		mu:  &sync.Mutex{}, ran: &[]string{},
 	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 )
@@ -56,7 +55,7 @@ func TestFairQueue_LeavesWorkersForOtherClusters(t *testing.T) {
 		t.Run(fmt.Sprintf("%d workers", c.workers), func(t *testing.T) {
 			q := newFairQueue(t, c.workers)
 			for i := range 2 * c.workers {
-				q.AddWithOpts(priorityqueue.AddOpts{Priority: ptr.To(100 - i)}, requestOf("slow", fmt.Sprint(i)))
+				q.AddWithOpts(priorityqueue.AddOpts{Priority: new(100 - i)}, requestOf("slow", fmt.Sprint(i)))
 			}
 			for i := range c.taken {
 				if got, want := next(t, q), requestOf("slow", fmt.Sprint(i)); got != want {

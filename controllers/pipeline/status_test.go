@@ -28,8 +28,8 @@ func TestStatus_OnARealAPIServer(t *testing.T) {
 	one := intstr.FromInt32(1)
 	newPDB := func(t *testing.T, name string) *policyv1.PodDisruptionBudget {
 		pdb := &policyv1.PodDisruptionBudget{
-			ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "default"},
-			Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: &one},
+			Name: name, Namespace: "default",
+			Spec: policyv1.PodDisruptionBudgetSpec{MinAvailable: &one},
 		}
 		if err := c.Create(t.Context(), pdb); err != nil {
 			t.Fatal(err)

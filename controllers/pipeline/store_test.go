@@ -10,7 +10,6 @@ import (
 
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -35,7 +34,7 @@ type storeFixture struct {
 func newStoreFixture(t *testing.T, api client.WithWatch) *storeFixture {
 	t.Helper()
 	f := &storeFixture{T: t, api: api}
-	f.cached = &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{GenerateName: "store-", Namespace: "default"}}
+	f.cached = &policyv1.PodDisruptionBudget{GenerateName: "store-", Namespace: "default"}
 	f.must(api.Create(t.Context(), f.cached))
 	f.key = client.ObjectKeyFromObject(f.cached)
 	cache := interceptor.NewClient(api, interceptor.Funcs{

@@ -17,7 +17,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/events"
@@ -248,7 +247,7 @@ func (c *controller) ensureOperatorUpdate(ctx context.Context, have *stored) err
 		c.update = have.CinderRollout
 		return nil
 	}
-	r := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: v1alpha1.OperatorUpdateRollout}, Spec: operatorUpdateSpec()}
+	r := &v1alpha1.CinderRollout{Namespace: c.Namespace, Name: v1alpha1.OperatorUpdateRollout, Spec: operatorUpdateSpec()}
 	if c.update != nil && placement.IsSuspended(c.update) {
 		r.Annotations = map[string]string{v1alpha1.AnnotationSuspended: "true"}
 	}

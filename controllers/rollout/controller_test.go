@@ -86,8 +86,8 @@ func (h *hub) start() {
 
 func (h *hub) bind(role string) {
 	h.must(h.admin.Create(h.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{{Kind: "User", Name: "operator"}},
+		Name:    role,
+		RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{{Kind: "User", Name: "operator"}},
 	}))
 }
 
@@ -117,12 +117,12 @@ func (h *hub) drain() (names string) {
 
 func newHub(t *testing.T) (*hub, *testenv.Server) {
 	h := &hub{T: t}
-	env := testenv.Start(t, &testenv.Server{Environment: envtest.Environment{CRDDirectoryPaths: []string{crdPrefix + "cinders.yaml"}}})
+	env := testenv.Start(t, &testenv.Server{CRDDirectoryPaths: []string{crdPrefix + "cinders.yaml"}})
 	h.admin = env.Client
 	user, err := env.AddUser(envtest.User{Name: "operator"}, nil)
 	h.must(err)
 	h.operator = user.Config()
-	h.must(h.admin.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: hubNamespace}}))
+	h.must(h.admin.Create(t.Context(), &corev1.Namespace{Name: hubNamespace}))
 	roles, err := os.Open("../../config/rbac/role.yaml")
 	h.must(err)
 	defer roles.Close()
@@ -205,7 +205,7 @@ func TestController(t *testing.T) {
 
 	t.Log("an approval releases one Cinder, and enqueues it")
 	h.must(h.admin.Create(ctx, &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: hubNamespace, Name: "production"},
+		Namespace: hubNamespace, Name: "production",
 		Spec: v1alpha1.CinderRolloutSpec{
 			Namespaces: []string{"default"}, SettleTime: "0s", Waves: []v1alpha1.RolloutWave{{Name: "all", Approval: v1alpha1.ApprovalRequired}},
 		},

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -46,7 +45,7 @@ func tell(t *testing.T, stories []story) {
 	}
 }
 
-func atOnce(n string) *intstr.IntOrString { return ptr.To(intstr.Parse(n)) }
+func atOnce(n string) *intstr.IntOrString { return new(intstr.Parse(n)) }
 
 func TestDecide_Order(t *testing.T) {
 	tell(t, []story{
@@ -274,7 +273,7 @@ func TestDecide_Failures(t *testing.T) {
 			f.wait(settle)
 			f.set("a1", v1alpha1.ChangeApplied)
 			c := f.cinder("a1")
-			c.Generation, c.Spec.Reporter = 2, &v1alpha1.ReporterSpec{Enabled: ptr.To(false)}
+			c.Generation, c.Spec.Reporter = 2, &v1alpha1.ReporterSpec{Enabled: new(false)}
 			f.want(progressing, "")
 			f.health("a1", isTrue, isUnknown)
 			f.want(idle, "")

@@ -50,7 +50,7 @@ func newFleet(t *testing.T, names string) *fleet {
 	f.now, f.clusters = f.started.Add(time.Hour), map[string]labels.Set{}
 	f.rollout = f.addRollout("production", v1alpha1.CinderRolloutSpec{Namespaces: []string{"openstack"}, Waves: []v1alpha1.RolloutWave{selecting("a"), selecting("b")}})
 	for name := range strings.FieldsSeq(names) {
-		c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: name, UID: types.UID(name), Generation: 1, CreationTimestamp: metav1.NewTime(f.started)}}
+		c := &v1alpha1.Cinder{Namespace: "openstack", Name: name, UID: types.UID(name), Generation: 1, CreationTimestamp: metav1.NewTime(f.started)}
 		c.Spec.Image.Tag, c.Spec.TargetClusterRef, c.Status.InstalledRelease = "old", &v1alpha1.TargetClusterRefSpec{Name: name}, "2026.1"
 		c.Spec.Image.Repository = "registry.example.org/cinder"
 		setHealth(c, isTrue, isTrue, f.started)

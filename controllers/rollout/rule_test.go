@@ -23,7 +23,7 @@ func TestPlace_KeepsClustersOfOneNameApart(t *testing.T) {
 	}
 	known := map[string]labels.Set{"workload": canary, "workload.region-1": nil, "workload.region-2": nil}
 	for namespace, want := range map[string]string{"region-1": v1alpha1.RestWave, "region-2": "second"} {
-		cinder := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}}
+		cinder := &v1alpha1.Cinder{Namespace: namespace}
 		cinder.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: "workload", Namespaced: true}
 		if got, placed := place(waves, cinder, known); got.Name != want || !placed {
 			t.Errorf("the Cinder of %s is in wave %s (%t), want %s", namespace, got.Name, placed, want)

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
@@ -122,7 +121,7 @@ func (c *controller) publish(ctx context.Context, next *snapshot) {
 	}
 	for _, cr := range cinders {
 		if old == nil || verdictsDiffer(old, next, cr) {
-			(*queue).Add(mcreconcile.Request{Request: reconcile.Request{NamespacedName: client.ObjectKeyFromObject(cr)}})
+			(*queue).Add(mcreconcile.Request{NamespacedName: client.ObjectKeyFromObject(cr)})
 		}
 	}
 }

@@ -19,8 +19,8 @@ const cephKey = "AQBzm0VoQ2x9JBAAeT1n6hV4cRk8yL2oWq5dXg=="
 
 func cephSecret(namespace string) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "ceph"},
-		Data:       map[string][]byte{"userKey": []byte(cephKey)},
+		Namespace: namespace, Name: "ceph",
+		Data: map[string][]byte{"userKey": []byte(cephKey)},
 	}
 }
 
@@ -31,7 +31,7 @@ func TestCredentials_RBDBackendNeedsItsKeySecret(t *testing.T) {
 
 	waiting := "False/" + v1alpha1.ReasonWaitingForCredentials
 	missing := "RBD key Secret " + f.namespace + "/ceph does not exist"
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "ceph"}}
+	secret := &corev1.Secret{Namespace: f.namespace, Name: "ceph"}
 	for _, step := range []struct {
 		name    string
 		data    map[string][]byte

@@ -162,7 +162,7 @@ func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {
 
 	t.Log("a key Secret that appears")
 	must(t, api.Create(f.ctx, cephSecret(f.namespace)))
-	input := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "ceph"}}
+	input := &metav1.PartialObjectMetadata{Namespace: f.namespace, Name: "ceph"}
 	input.APIVersion, input.Kind = "v1", "Secret"
 	f.registry.happened(clusters.Event{Cluster: "edge-1", Object: input})
 	f.awaitCondition(rbd, v1alpha1.ConditionCredentialsReady, "True/"+v1alpha1.ReasonCredentialsAvailable)
@@ -222,7 +222,7 @@ func TestBackend_IsReconciledWhenItsConfigurationMayHaveChanged(t *testing.T) {
 	changed, podsChanged := service.DeepCopy(), service.DeepCopy()
 	changed.Generation++
 	podsChanged.Status.Replicas++
-	configuration := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: r.kind.revisionBase(cinderName, backend.Name) + "-1234567890", Labels: service.Labels}}
+	configuration := &corev1.Secret{Namespace: f.namespace, Name: r.kind.revisionBase(cinderName, backend.Name) + "-1234567890", Labels: service.Labels}
 	other := configuration.DeepCopy()
 	other.Name = "cinder-db-connection"
 	for name, c := range map[string]struct {

@@ -7,9 +7,7 @@ import (
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
@@ -18,7 +16,7 @@ import (
 func serveExternalSecrets(t *testing.T) {
 	t.Helper()
 	crd := &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: "externalsecrets." + externalSecretKind.Group},
+		Name: "externalsecrets." + externalSecretKind.Group,
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: externalSecretKind.Group,
 			Scope: apiextensionsv1.NamespaceScoped,
@@ -28,7 +26,7 @@ func serveExternalSecrets(t *testing.T) {
 			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
 				Name: externalSecretKind.Version, Served: true, Storage: true,
 				Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{
-					Type: "object", XPreserveUnknownFields: ptr.To(true),
+					Type: "object", XPreserveUnknownFields: new(true),
 				}},
 			}},
 		},

@@ -16,7 +16,7 @@ func TestSatellite_ShowsOnlyItsOwnService(t *testing.T) {
 		{Type: v1alpha1.ServiceVolume, Backend: "a", State: v1alpha1.ServiceFull, Capacity: &v1alpha1.CapacityStatus{}},
 		{Type: v1alpha1.ServiceBackup, State: v1alpha1.ServiceUp},
 	}}
-	a, b := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "a"}}, &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: "b"}}
+	a, b := &v1alpha1.CinderBackend{Name: "a"}, &v1alpha1.CinderBackend{Name: "b"}
 	used, unused := &v1alpha1.CinderBackupBackend{}, &v1alpha1.CinderBackupBackend{}
 	used.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionConfigProjected, Status: metav1.ConditionTrue}}
 	b.Status.Service, unused.Status.Service = v1alpha1.ServiceUp, v1alpha1.ServiceUp

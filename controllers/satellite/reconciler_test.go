@@ -45,7 +45,7 @@ func (f *fixture) project(obj client.Object) {
 	must(f.t, err)
 	files, err := satelliteOf(obj).files(f.cinder, rendertest.Values(satelliteOf(obj).driver, cephKey))
 	must(f.t, err)
-	intent := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace}, Data: map[string][]byte{}}
+	intent := &corev1.Secret{Namespace: f.namespace, Data: map[string][]byte{}}
 	for key, text := range files {
 		intent.Data[key] = []byte(text)
 	}
@@ -58,16 +58,15 @@ func (f *fixture) project(obj client.Object) {
 func deployment(namespace, name, secret string) *appsv1.Deployment {
 	labels := map[string]string{"app": name}
 	return &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: labels},
 			Template: corev1.PodTemplateSpec{
 				ObjectMeta: metav1.ObjectMeta{Labels: labels},
 				Spec: corev1.PodSpec{
 					Containers: []corev1.Container{{Name: "cinder", Image: "registry.example.org/cinder:2026.1"}},
-					Volumes: []corev1.Volume{{Name: "projection", VolumeSource: corev1.VolumeSource{
-						Secret: &corev1.SecretVolumeSource{SecretName: secret, Items: []corev1.KeyToPath{{Key: "a.conf", Path: "a.conf"}}},
-					}}},
+					Volumes: []corev1.Volume{{Name: "projection",
+						Secret: &corev1.SecretVolumeSource{SecretName: secret, Items: []corev1.KeyToPath{{Key: "a.conf", Path: "a.conf"}}}}},
 				},
 			},
 		},

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -104,11 +103,11 @@ func setup(mgr mcmanager.Manager, r *reconciler) error {
 			LogConstructor:          pipeline.Logger(mgr.GetLogger(), r.kind.name, r.clusterForKey),
 			MaxConcurrentReconciles: workers,
 			NewQueue:                pipeline.FairQueue(workers, r.clusterForKey),
-			RecoverPanic:            ptr.To(true),
+			RecoverPanic:            new(true),
 			// The default limiter waits up to a quarter of an hour. After a failed read, retry as
 			// often as after any other wait.
 			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[mcreconcile.Request](retryBase, requeueSecretPolling),
-			SkipNameValidation: ptr.To(r.SkipNameValidation),
+			SkipNameValidation: new(r.SkipNameValidation),
 		}).
 		Complete(r)
 }
@@ -147,7 +146,7 @@ func readOfCinder(c *v1alpha1.Cinder) string {
 func (r *reconciler) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) handler.TypedEventHandler[client.Object, mcreconcile.Request] {
 	return handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) (out []mcreconcile.Request) {
 		for _, s := range r.satellitesOfCinder(ctx, o.GetNamespace(), o.GetName()) {
-			out = append(out, mcreconcile.Request{Request: reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s)}})
+			out = append(out, mcreconcile.Request{NamespacedName: client.ObjectKeyFromObject(s)})
 		}
 		return out
 	})

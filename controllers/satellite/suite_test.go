@@ -11,11 +11,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -59,7 +57,7 @@ func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	t.Cleanup(cancel)
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "satellite-"}}
+	ns := &corev1.Namespace{GenerateName: "satellite-"}
 	must(t, api.Create(ctx, ns))
 	f := &fixture{t: t, ctx: ctx, namespace: ns.Name, target: newTarget("edge-1"), recorder: &recorder{}}
 	f.registry = &registry{target: f.target}
@@ -73,7 +71,7 @@ func newFixture(t *testing.T) *fixture {
 
 func newCinder(namespace string) *v1alpha1.Cinder {
 	return &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cinderName},
+		Namespace: namespace, Name: cinderName,
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/cinder", Tag: "2026.1"},
@@ -91,7 +89,7 @@ func export() v1alpha1.NFSExportSpec {
 
 func nfsBackend(namespace string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nfs-a"},
+		Namespace: namespace, Name: "nfs-a",
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName},
 			Type:      v1alpha1.CinderBackendTypeNFS, NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: export()},
@@ -101,7 +99,7 @@ func nfsBackend(namespace string) *v1alpha1.CinderBackend {
 
 func nfsBackup(namespace string) *v1alpha1.CinderBackupBackend {
 	return &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nfs-backups"},
+		Namespace: namespace, Name: "nfs-backups",
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName},
 			Type:      v1alpha1.CinderBackupBackendTypeNFS, NFS: &v1alpha1.NFSBackupBackendSpec{NFSExportSpec: export()},
@@ -111,14 +109,13 @@ func nfsBackup(namespace string) *v1alpha1.CinderBackupBackend {
 
 func rbdBackend(namespace string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "rbd-a"},
+		Namespace: namespace, Name: "rbd-a",
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName},
 			Type:      v1alpha1.CinderBackendTypeRBD,
-			RBD: &v1alpha1.RBDBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{
+			RBD: &v1alpha1.RBDBackendSpec{
 				Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"mon"}, Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"},
-				KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"},
-			}},
+				KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}},
 		},
 	}
 }
@@ -127,7 +124,7 @@ func rbdBackend(namespace string) *v1alpha1.CinderBackend {
 func (f *fixture) pass(obj client.Object) (ctrl.Result, error) {
 	f.t.Helper()
 	r := newReconciler(f.options, kindOf(obj))
-	result, err := r.Reconcile(f.ctx, mcreconcile.Request{Request: reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)}})
+	result, err := r.Reconcile(f.ctx, mcreconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 	if getErr := api.Get(f.ctx, client.ObjectKeyFromObject(obj), obj); client.IgnoreNotFound(getErr) != nil {
 		f.t.Fatal(getErr)
 	}

@@ -14,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
@@ -73,7 +72,7 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 			if cluster == "" { // the hub
 				return nil
 			}
-			return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: opts.Namespace, Name: cluster}}}
+			return []reconcile.Request{{Namespace: opts.Namespace, Name: cluster}}
 		})).
 		Watches(&v1alpha1.Cinder{}, opts.enqueueForCinder, mcbuilder.WithEngageWithLocalCluster(true), mcbuilder.WithEngageWithProviderClusters(false),
 			mcbuilder.WithPredicates(predicate.GenerationChangedPredicate{})).
@@ -81,8 +80,8 @@ func SetupWithManager(mgr mcmanager.Manager, opts Options) error {
 		WithClusterNotFoundWrapper(false).
 		WithOptions(controller.TypedOptions[mcreconcile.Request]{
 			LogConstructor:     pipeline.Logger(mgr.GetLogger(), "TargetCluster", func(key types.NamespacedName) (string, bool) { return key.Name, true }),
-			RecoverPanic:       ptr.To(true),
-			SkipNameValidation: ptr.To(opts.SkipNameValidation),
+			RecoverPanic:       new(true),
+			SkipNameValidation: new(opts.SkipNameValidation),
 		}).
 		Complete(&reconciler{opts})
 	if err != nil {
@@ -98,7 +97,7 @@ func (o Options) enqueueForCinder(multicluster.ClusterName, cluster.Cluster) han
 		if name == "" {
 			return nil
 		}
-		return []mcreconcile.Request{{Request: reconcile.Request{NamespacedName: types.NamespacedName{Namespace: o.Namespace, Name: name}}}}
+		return []mcreconcile.Request{{Namespace: o.Namespace, Name: name}}
 	})
 }
 

@@ -18,7 +18,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -57,7 +56,7 @@ func TestMain(m *testing.M) {
 			return err
 		}
 		api = environment.Client
-		return api.Create(context.Background(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+		return api.Create(context.Background(), &corev1.Namespace{Name: namespace})
 	})
 }
 
@@ -71,9 +70,7 @@ func startOperator(t *testing.T, change ...func(*targetcluster.Options)) *cluste
 	}
 	registry, err := clusters.New(clusters.Options{
 		Hub: local, Recorder: local.GetEventRecorder("cinder-operator"),
-		Config: clusters.Config{
-			Scheme: scheme, AllowLocal: true, ChildSelector: selector, Timing: clusters.Timing{ProbeInterval: refresh, RetryMin: refresh, RetryMax: refresh},
-		},
+		Scheme: scheme, AllowLocal: true, ChildSelector: selector, ProbeInterval: refresh, RetryMin: refresh, RetryMax: refresh,
 		ClustersNamespace: namespace,
 	})
 	if err != nil {
@@ -137,10 +134,10 @@ func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
 		t.Fatal(err)
 	}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "edge", Labels: map[string]string{
+		Namespace: namespace, Name: "edge", Labels: map[string]string{
 			v1alpha1.LabelKubeconfig: "true", "stage": "canary", "example.org/region": "eu",
 			"kustomize.toolkit.fluxcd.io/name": "fleet", "app.kubernetes.io/instance": "fleet", "app.kubernetes.io/managed-by": "Helm",
-		}},
+		},
 		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig},
 	}
 	if err := api.Create(t.Context(), secret); err != nil {
@@ -193,7 +190,7 @@ func TestTargetCluster_FollowsTheRegistration(t *testing.T) {
 	}
 	await(t, "edge", func(tc *v1alpha1.TargetCluster, err error) bool { return ready(tc, err) && tc.UID != first.UID })
 
-	forged := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "forged"}}
+	forged := &v1alpha1.TargetCluster{Namespace: namespace, Name: "forged"}
 	if err := api.Create(t.Context(), forged); err != nil {
 		t.Fatal(err)
 	}
@@ -213,7 +210,7 @@ func TestTargetCluster_CountsItsCindersWithoutARefresh(t *testing.T) {
 			return len(list.Items), err
 		}
 	})
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "counted", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}}
+	secret := &corev1.Secret{Namespace: namespace, Name: "counted", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}
 	if err := api.Create(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
@@ -237,7 +234,7 @@ func TestTargetCluster_CountsItsCindersWithoutARefresh(t *testing.T) {
 }
 
 func TestStored_WaitsForTheCache(t *testing.T) {
-	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "stored"}}
+	tc := &v1alpha1.TargetCluster{Namespace: "default", Name: "stored"}
 	if err := api.Create(t.Context(), tc); err != nil {
 		t.Fatal(err)
 	}
@@ -280,7 +277,7 @@ func TestStored_WaitsForTheCache(t *testing.T) {
 func TestTargetCluster_GetsItsLabelsWithAnOlderCRD(t *testing.T) {
 	const path = "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/"
 	rename := func(from, to string) {
-		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "targetclusters." + v1alpha1.GroupName}}
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: "targetclusters." + v1alpha1.GroupName}
 		patch := `[{"op":"move","from":"` + path + from + `","path":"` + path + to + `"}]`
 		if err := api.Patch(context.WithoutCancel(t.Context()), crd, client.RawPatch(types.JSONPatchType, []byte(patch))); err != nil {
 			t.Fatal(err)
@@ -289,7 +286,7 @@ func TestTargetCluster_GetsItsLabelsWithAnOlderCRD(t *testing.T) {
 	rename("cinders", "unused")
 	t.Cleanup(func() { rename("unused", "cinders") })
 	startOperator(t)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "older", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}}
+	secret := &corev1.Secret{Namespace: namespace, Name: "older", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}}
 	if err := api.Create(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}

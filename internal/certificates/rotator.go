@@ -16,7 +16,6 @@ import (
 	certcontroller "github.com/open-policy-agent/cert-controller/pkg/rotator"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -109,11 +108,9 @@ func (r *rotator) secret(ctx context.Context) (*corev1.Secret, error) {
 	switch {
 	case apierrors.IsNotFound(err):
 		secret = &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: key.Namespace, Name: key.Name,
-				Labels: map[string]string{"app.kubernetes.io/name": "cinder-operator", "app.kubernetes.io/managed-by": "cinder-operator"},
-			},
-			Type: corev1.SecretTypeTLS,
+			Namespace: key.Namespace, Name: key.Name,
+			Labels: map[string]string{"app.kubernetes.io/name": "cinder-operator", "app.kubernetes.io/managed-by": "cinder-operator"},
+			Type:   corev1.SecretTypeTLS,
 		}
 	case err != nil:
 		return nil, fmt.Errorf("get Secret %s: %w", key, err)

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -25,8 +23,8 @@ var (
 // moveBackend attaches a backend, and then edits its export.
 func (s *site) moveBackend(check Check) {
 	at := func(path string) []v1alpha1.CinderBackend {
-		return []v1alpha1.CinderBackend{{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: v1alpha1.CinderBackendSpec{
-			Type: v1alpha1.CinderBackendTypeNFS, NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nas.example.org", Path: path}},
+		return []v1alpha1.CinderBackend{{Name: "a", Spec: v1alpha1.CinderBackendSpec{
+			Type: v1alpha1.CinderBackendTypeNFS, NFS: &v1alpha1.NFSBackendSpec{Server: "nas.example.org", Path: path},
 		}}}
 	}
 	s.Backends = at("/former")

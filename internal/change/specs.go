@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -48,11 +47,11 @@ func (s Specs) Objects(c *v1alpha1.Cinder) admission.Specs {
 	objects := admission.Specs{Cinder: &v1alpha1.Cinder{ObjectMeta: c.ObjectMeta, Spec: s.Cinder, Status: c.Status}}
 	for _, name := range slices.Sorted(maps.Keys(s.Backends)) {
 		objects.Backends = append(objects.Backends,
-			v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: name}, Spec: s.Backends[name]})
+			v1alpha1.CinderBackend{Namespace: c.Namespace, Name: name, Spec: s.Backends[name]})
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.BackupBackends)) {
 		objects.BackupBackends = append(objects.BackupBackends,
-			v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: name}, Spec: s.BackupBackends[name]})
+			v1alpha1.CinderBackupBackend{Namespace: c.Namespace, Name: name, Spec: s.BackupBackends[name]})
 	}
 	return objects
 }

@@ -41,8 +41,7 @@ func (s *schema) missing(t reflect.Type, path string) []string {
 
 func (s *schema) missingOfStruct(t reflect.Type, path string) []string {
 	var out []string
-	for i := range t.NumField() {
-		field := t.Field(i)
+	for field := range t.Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		switch {
 		case name == "-":

@@ -29,7 +29,7 @@ func TestCandidates(t *testing.T) {
 		"no wave matches":                      {"shop", "plain", v1alpha1.RestWave},
 		"an unknown cluster can be in several": {"shop", "unknown", "early " + v1alpha1.RestWave},
 	} {
-		cinder := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace}}
+		cinder := &v1alpha1.Cinder{Namespace: c.namespace}
 		cinder.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: c.cluster}
 		var names []string
 		for _, w := range Candidates(waves, cinder, clusters) {

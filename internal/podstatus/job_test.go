@@ -12,9 +12,8 @@ import (
 )
 
 func attempt(name string, minute int, phase corev1.PodPhase, message string) corev1.Pod {
-	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{
-		Name: name, CreationTimestamp: metav1.NewTime(time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC)),
-	}}
+	pod := corev1.Pod{
+		Name: name, CreationTimestamp: metav1.NewTime(time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC))}
 	pod.Status.Phase = phase
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{
 		{Name: "injected", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: "bye"}}},

@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 )
 
 var noon = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
@@ -83,7 +82,7 @@ func TestPodReason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "d-5b5cf8fb7c-x2x9z"}}
+			pod := &corev1.Pod{Name: "d-5b5cf8fb7c-x2x9z"}
 			pod.Status.PodIPs = []corev1.PodIP{{IP: "10.1.2.3"}}
 			if c.scheduler != "" {
 				pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable", Message: c.scheduler}}
@@ -127,8 +126,8 @@ func TestPodReason_NamesTheLikelyCauseOfAKill(t *testing.T) {
 
 func TestPodReason_NamesTheFieldForAMissingUserID(t *testing.T) {
 	t.Parallel()
-	for _, id := range []*int64{nil, ptr.To[int64](42424)} {
-		pod := &corev1.Pod{Spec: corev1.PodSpec{SecurityContext: &corev1.PodSecurityContext{RunAsNonRoot: ptr.To(true), RunAsUser: id}}}
+	for _, id := range []*int64{nil, new(int64(42424))} {
+		pod := &corev1.Pod{Spec: corev1.PodSpec{SecurityContext: &corev1.PodSecurityContext{RunAsNonRoot: new(true), RunAsUser: id}}}
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{State: waiting("CreateContainerConfigError", "container has runAsNonRoot and image will run as root")}}
 		if got := podReason(pod, noon).Message; strings.Contains(got, "spec.userAndGroupIDs") != (id == nil) {
 			t.Errorf("with a user ID: %t; the reason is %q", id != nil, got)
@@ -209,7 +208,7 @@ func TestEventReason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "d-5b5cf8fb7c-x2x9z"}, Status: corev1.PodStatus{PodIPs: []corev1.PodIP{{IP: "10.1.2.3"}}}}
+			pod := &corev1.Pod{Name: "d-5b5cf8fb7c-x2x9z", Status: corev1.PodStatus{PodIPs: []corev1.PodIP{{IP: "10.1.2.3"}}}}
 			if c.running {
 				pod.Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
 				pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.NewTime(noon)}}
@@ -225,11 +224,9 @@ func TestPodReason_ReportsTheTimesOfATerminatingPod(t *testing.T) {
 	t.Parallel()
 	stopping := func(askedAgo time.Duration, grace int64) corev1.Pod {
 		return corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{
-				DeletionTimestamp:          ptr.To(metav1.NewTime(noon.Add(time.Duration(grace)*time.Second - askedAgo))),
-				DeletionGracePeriodSeconds: ptr.To(grace),
-			},
-			Spec: corev1.PodSpec{NodeName: "node-7"},
+			DeletionTimestamp:          new(metav1.NewTime(noon.Add(time.Duration(grace)*time.Second - askedAgo))),
+			DeletionGracePeriodSeconds: new(grace),
+			Spec:                       corev1.PodSpec{NodeName: "node-7"},
 		}
 	}
 	for name, c := range map[string]struct {

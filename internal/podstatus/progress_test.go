@@ -11,7 +11,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 )
 
 // progressed returns the condition of a rollout whose last progress was ago.
@@ -36,13 +35,13 @@ func TestProgressOf(t *testing.T) {
 		"old pods still serve": {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 1, AvailableReplicas: 3, Replicas: 4}, false, false, "available yet"},
 		"a new pod crashes":    {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 3, AvailableReplicas: 3, Replicas: 4}, false, false, "available yet"},
 		"old pods are left":    {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 3, AvailableReplicas: 4, Replicas: 4}, true, false, ""},
-		"an old pod is going":  {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 3, AvailableReplicas: 3, Replicas: 3, TerminatingReplicas: ptr.To[int32](1)}, true, false, ""},
+		"an old pod is going":  {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 3, AvailableReplicas: 3, Replicas: 3, TerminatingReplicas: new(int32(1))}, true, false, ""},
 		"all is rolled":        {appsv1.DeploymentStatus{ObservedGeneration: 2, UpdatedReplicas: 3, AvailableReplicas: 3, Replicas: 3}, true, true, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			d := &appsv1.Deployment{
-				ObjectMeta: metav1.ObjectMeta{Name: "d", Generation: 2}, Spec: appsv1.DeploymentSpec{Replicas: ptr.To[int32](3)}, Status: c.status,
+				Name: "d", Generation: 2, Spec: appsv1.DeploymentSpec{Replicas: new(int32(3))}, Status: c.status,
 			}
 			got := ProgressOf(d, now)
 			if got.Available != c.available || got.Complete != c.complete || !strings.Contains(got.Message, c.says) || (got.Message == "") != c.complete {
@@ -55,7 +54,7 @@ func TestProgressOf(t *testing.T) {
 func TestProgressOf_NamesAPauseThatHoldsTheRollout(t *testing.T) {
 	t.Parallel()
 	d := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Name: "d", Namespace: "n"}, Spec: appsv1.DeploymentSpec{Paused: true},
+		Name: "d", Namespace: "n", Spec: appsv1.DeploymentSpec{Paused: true},
 		Status: appsv1.DeploymentStatus{Replicas: 1, AvailableReplicas: 1},
 	}
 	if got := ProgressOf(d, time.Now()); got.Complete || !strings.Contains(got.Message, "kubectl rollout resume deployment/d -n n") {
@@ -81,17 +80,17 @@ func TestProgress_WaitsForTerminatingPodsForALimitedTime(t *testing.T) {
 		"the last pod began to terminate just now": {progressed(now, 0), nil, nil, "", false},
 		"they may still take as long as any":       {progressed(now, 30*time.Second), nil, nil, "", false},
 		"they have had as long as any":             {progressed(now, 31*time.Second), nil, nil, "", true},
-		"they may take longer":                     {progressed(now, 31*time.Second), ptr.To[int64](60), nil, "", false},
-		"they have had longer":                     {progressed(now, 61*time.Second), ptr.To[int64](60), nil, "", true},
-		"they are counted, and none is left":       {progressed(now, 0), nil, ptr.To[int32](0), "", true},
-		"they are counted, and one takes too long": {progressed(now, time.Hour), nil, ptr.To[int32](1), "", false},
+		"they may take longer":                     {progressed(now, 31*time.Second), new(int64(60)), nil, "", false},
+		"they have had longer":                     {progressed(now, 61*time.Second), new(int64(60)), nil, "", true},
+		"they are counted, and none is left":       {progressed(now, 0), nil, new(int32(0)), "", true},
+		"they are counted, and one takes too long": {progressed(now, time.Hour), nil, new(int32(1)), "", false},
 		"the time of the last progress is unknown": {nil, nil, nil, "", true},
-		"the new one started when they were gone":  {progressed(now, 0), ptr.To[int64](3600), nil, appsv1.RecreateDeploymentStrategyType, true},
-		"a drained pod is counted all the same":    {progressed(now, 0), ptr.To[int64](3600), ptr.To[int32](1), appsv1.RecreateDeploymentStrategyType, false},
+		"the new one started when they were gone":  {progressed(now, 0), new(int64(3600)), nil, appsv1.RecreateDeploymentStrategyType, true},
+		"a drained pod is counted all the same":    {progressed(now, 0), new(int64(3600)), new(int32(1)), appsv1.RecreateDeploymentStrategyType, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "d"}}
+			d := &appsv1.Deployment{Name: "d"}
 			d.Spec.Strategy.Type = c.strategy
 			d.Spec.Template.Spec.TerminationGracePeriodSeconds = c.grace
 			d.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1, TerminatingReplicas: c.terminating, Conditions: c.conditions}

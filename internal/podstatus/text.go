@@ -5,6 +5,7 @@ package podstatus
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -50,8 +51,8 @@ func errorLine(pod *corev1.Pod, message string) string {
 		return purgeBlockedByVolumes
 	}
 	lines := strings.Split(message, "\n")
-	for i := len(lines) - 1; i >= 0; i-- {
-		line := strings.TrimSpace(lines[i])
+	for _, line := range slices.Backward(lines) {
+		line := strings.TrimSpace(line)
 		if found := jsonField.FindAllStringSubmatch(line, -1); len(found) > 0 {
 			line = strings.ReplaceAll(found[len(found)-1][1], `\"`, `"`)
 		}

@@ -83,7 +83,7 @@ func inField(field string, in any) []string {
 			}
 			// People paste user:password@host into the address of a server.
 			if address := field + "." + key; address == "database.host" || address == "cache.servers" {
-				for _, server := range strings.Fields(strings.Trim(fmt.Sprint(item), "[]")) {
+				for server := range strings.FieldsSeq(strings.Trim(fmt.Sprint(item), "[]")) {
 					out = append(out, passwordsOf("tcp://"+server)...)
 				}
 			}
@@ -112,7 +112,7 @@ func passwordsOf(text string) []string {
 	var out []string
 	for _, part := range strings.Split(text, "://")[1:] {
 		authority, _, _ := strings.Cut(part, "/")
-		for _, host := range strings.Split(authority, ",") {
+		for host := range strings.SplitSeq(authority, ",") {
 			end := strings.LastIndex(host, "@")
 			if end < 0 {
 				continue
@@ -140,7 +140,7 @@ func fieldsOf(text string) []string {
 	if err := yaml.Unmarshal([]byte(text), &document); err == nil {
 		out = leaves("", document)
 	}
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if option := assignment.FindStringSubmatch(line); len(option) > 2 && Sensitive(option[1], option[2]) {
 			out = append(out, strings.Trim(option[2], `"' `))
 		}

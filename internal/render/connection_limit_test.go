@@ -7,8 +7,6 @@ import (
 	"math"
 	"testing"
 
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
@@ -21,12 +19,12 @@ func TestMaxUserConnections_AddsRoomForBursts(t *testing.T) {
 		want  int32
 	}{
 		"by default, three services fill their pools": {want: 49},
-		"no room":                          {burst: ptr.To[int32](0), want: 25},
-		"the room of the spec":             {burst: ptr.To[int32](7), want: 32},
-		"the largest room":                 {burst: ptr.To[int32](math.MaxInt32), want: math.MaxInt32},
+		"no room":                          {burst: new(int32(0)), want: 25},
+		"the room of the spec":             {burst: new(int32(7)), want: 32},
+		"the largest room":                 {burst: new(int32(math.MaxInt32)), want: math.MaxInt32},
 		"another option is no pool":        {extra: sections{"database": {"pool_timeout": "5"}}, want: 49},
-		"a user's pool counts at rest":     {burst: ptr.To[int32](0), extra: sections{"database": {"max_overflow": "50"}}, want: 184},
-		"the room adds to a user's pool":   {burst: ptr.To[int32](7), extra: sections{"database": {"max_overflow": "50"}}, want: 191},
+		"a user's pool counts at rest":     {burst: new(int32(0)), extra: sections{"database": {"max_overflow": "50"}}, want: 184},
+		"the room adds to a user's pool":   {burst: new(int32(7)), extra: sections{"database": {"max_overflow": "50"}}, want: 191},
 		"the overflow of oslo.db stays":    {extra: sections{"database": {"max_pool_size": "10"}}, want: 199},
 		"another spelling":                 {extra: sections{"Database": {"max_overflow": ` "20" `}}, want: 94},
 		"a second spelling lowers nothing": {extra: sections{"Database": {"max_overflow": "1"}, "database": {"max_pool_size": "5"}}, want: 184},

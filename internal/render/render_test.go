@@ -11,7 +11,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -88,13 +87,13 @@ func TestBrokerPorts(t *testing.T) {
 
 func TestConnectionLimit_CoversTheWholeTopology(t *testing.T) {
 	c := rendertest.Cinder()
-	c.Spec.Database.BurstConnections = ptr.To[int32](0)
-	c.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: ptr.To(false)}
+	c.Spec.Database.BurstConnections = new(int32(0))
+	c.Spec.Reporter = &v1alpha1.ReporterSpec{Enabled: new(false)}
 	// (3+1) x 2 x 1 x 2 + 2 x (1+2+1) + 2
 	if got := render.MaxUserConnections(c, 2); got != 26 {
 		t.Errorf("the default topology with two backends gets %d", got)
 	}
-	rolling := &appsv1.RollingUpdateDeployment{MaxSurge: ptr.To(intstr.FromString("100%"))}
+	rolling := &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromString("100%"))}
 	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Strategy: &appsv1.DeploymentStrategy{RollingUpdate: rolling}}}
 	// (3+3) x 2 x 1 x 2 + 2 x (1+2+1) + 2
 	if got := render.MaxUserConnections(c, 2); got != 34 {
@@ -105,8 +104,8 @@ func TestConnectionLimit_CoversTheWholeTopology(t *testing.T) {
 		t.Errorf("the surge of Kubernetes gets %d", got)
 	}
 	c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 10}
-	c.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Processes: ptr.To[int32](4), Threads: ptr.To[int32](2)}}
-	c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](2)}}
+	c.Spec.API = &v1alpha1.APISpec{UWSGI: &v1alpha1.UWSGISpec{Processes: new(int32(4)), Threads: new(int32(2))}}
+	c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(2))}}
 	// (10+1) x 4 x 2 x 2 + 2 x (2+0+1) + 2
 	if got := render.MaxUserConnections(c, 0); got != 184 {
 		t.Errorf("ten autoscaled pods get %d", got)

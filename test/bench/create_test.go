@@ -37,7 +37,7 @@ func BenchmarkCreate(b *testing.B) {
 			for _, p := range programs(b) {
 				ns := lab.Namespace(b, fmt.Sprintf("create-%d-%s", cinders, p.name), edge)
 				op := p.start(b)
-				lab.WaitReady(b, harness.ReadyTimeout, &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "edge-1", Namespace: harness.ClustersNamespace}})
+				lab.WaitReady(b, harness.ReadyTimeout, &v1alpha1.TargetCluster{Name: "edge-1", Namespace: harness.ClustersNamespace})
 				var crs []*v1alpha1.Cinder
 				for i := range cinders {
 					crs = append(crs, newCinder(b, ns, i))
@@ -84,7 +84,7 @@ func deleteAll(b *testing.B, cinders []*v1alpha1.Cinder) {
 	}
 	for _, c := range cinders {
 		lab.Hub.WaitGone(b, fleetTimeout, c)
-		backend := &v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: c.Name + "-nfs", Namespace: c.Namespace}}
+		backend := &v1alpha1.CinderBackend{Name: c.Name + "-nfs", Namespace: c.Namespace}
 		lab.Hub.Delete(b, backend)
 		lab.Hub.WaitGone(b, fleetTimeout, backend)
 	}

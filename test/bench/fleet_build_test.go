@@ -44,8 +44,8 @@ func newFleet(b *testing.B, largest size) *fleet {
 		f.servers = append(f.servers, lab.Targets[fmt.Sprint("edge-", i+1)])
 	}
 	lab.Hub.Create(b, &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Name: "fleet", Namespace: harness.ClustersNamespace},
-		Spec:       v1alpha1.CinderRolloutSpec{Namespaces: []string{"*"}},
+		Name: "fleet", Namespace: harness.ClustersNamespace,
+		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{"*"}},
 	})
 	return f
 }
@@ -66,13 +66,13 @@ func (f *fleet) grow(b *testing.B, op *harness.Operator, to size) map[string]flo
 		}
 		lab.Namespace(b, name, server)
 		lab.Hub.Create(b, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: harness.ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
-			Data:       map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig, v1alpha1.RegistrationKeyNamespaces: []byte(name)},
+			Name: name, Namespace: harness.ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
+			Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig, v1alpha1.RegistrationKeyNamespaces: []byte(name)},
 		})
 	}
 	for i := range f.targets {
 		name, _ := f.target(i)
-		lab.WaitReady(b, fleetTimeout, &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: harness.ClustersNamespace}})
+		lab.WaitReady(b, fleetTimeout, &v1alpha1.TargetCluster{Name: name, Namespace: harness.ClustersNamespace})
 	}
 	before, first := reconciles(b, op), len(f.cinders)
 	for i := first; i < to.cinders; i++ {

@@ -9,9 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -85,10 +83,10 @@ func newCinder(b *testing.B, namespace string, number int) *v1alpha1.Cinder {
 func newCinderOn(b *testing.B, server *harness.Cluster, target, namespace string, number int) *v1alpha1.Cinder {
 	b.Helper()
 	c := harness.Cinder(namespace, fmt.Sprintf("cinder-%d", number), target)
-	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](1)}}
+	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}}
 	c.Spec.Messaging.SecretRef.Name = c.Name + "-rabbit"
 	server.Create(b, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: c.Name + "-rabbit", Namespace: namespace},
+		Name: c.Name + "-rabbit", Namespace: namespace,
 		StringData: map[string]string{"transport_url": "rabbit://cinder:secret@rabbitmq.openstack.svc:5672/" + namespace + "-" + c.Name},
 	})
 	return c

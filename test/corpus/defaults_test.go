@@ -4,6 +4,7 @@
 package corpus
 
 import (
+	"maps"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -94,9 +95,7 @@ func flatten(in map[string]any, prefix string) map[string]any {
 	out := map[string]any{}
 	for name, value := range in {
 		if nested, ok := value.(map[string]any); ok && len(nested) > 0 {
-			for path, leaf := range flatten(nested, join(prefix, name)) {
-				out[path] = leaf
-			}
+			maps.Copy(out, flatten(nested, join(prefix, name)))
 			continue
 		}
 		out[join(prefix, name)] = value

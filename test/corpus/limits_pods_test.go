@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/harness"
@@ -45,7 +44,7 @@ func TestLimits_OfPodsPermitNothingByDefault(t *testing.T) {
 		}
 	})
 	plain := harness.Cinder(limited, "cinder", "")
-	plain.Spec.ServiceAccountName, plain.Spec.DeletionProtection = "default", ptr.To(true)
+	plain.Spec.ServiceAccountName, plain.Spec.DeletionProtection = "default", new(true)
 	permits(t, plain)
 	older := harness.Cinder(free, "cinder", "")
 	for _, set := range fields {

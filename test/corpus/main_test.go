@@ -111,7 +111,7 @@ func createPolicies(ctx context.Context) error {
 		return err
 	}
 	policy.Spec.MatchConstraints.NamespaceSelector = withPolicies.selector()
-	system := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: harness.SystemNamespace}}
+	system := &corev1.Namespace{Name: harness.SystemNamespace}
 	// The tests wait for the binding of creates, so it comes last.
 	for _, obj := range []client.Object{system, policy, updates, creates} {
 		if err := hub.Client.Create(ctx, obj); err != nil {
@@ -159,7 +159,7 @@ func read(file string, into ...client.Object) error {
 // newNamespace creates a namespace in which the checks apply, and returns its name.
 func newNamespace(t *testing.T, c checks) string {
 	t.Helper()
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: string(c) + "-", Labels: c.selector().MatchLabels}}
+	namespace := &corev1.Namespace{GenerateName: string(c) + "-", Labels: c.selector().MatchLabels}
 	hub.Create(t, namespace)
 	if c == withWebhooks {
 		// The server of the webhooks may still be starting.

@@ -35,7 +35,7 @@ func TestOutages(t *testing.T) {
 	const cluster = "edge-2"
 	client := shared.client(t, cluster)
 	configMaps := client.CoreV1().ConfigMaps(metav1.NamespaceDefault)
-	if _, err := configMaps.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "kept"}}, metav1.CreateOptions{}); err != nil {
+	if _, err := configMaps.Create(t.Context(), &corev1.ConfigMap{Name: "kept"}, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	state := func() controlplane.State { return shared.status(t).Clusters[2].State }

@@ -97,7 +97,7 @@ func runJobs(t *testing.T, client kubernetes.Interface, names ...string) {
 	for _, name := range names {
 		noRetry := int32(0)
 		job := &batchv1.Job{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
+			Name: name,
 			Spec: batchv1.JobSpec{BackoffLimit: &noRetry, Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 				RestartPolicy: corev1.RestartPolicyNever,
 				Containers:    []corev1.Container{{Name: "main", Image: "registry.example.org/none"}},
@@ -235,7 +235,7 @@ func TestWebhook_OfTheHostIsReachedThroughItsService(t *testing.T) {
 	shared.must(t, "webhook", "hub", "--service", "default/webhook", "--to", listener.Addr().String())
 	limits := shared.client(t, "hub").CoreV1().LimitRanges(metav1.NamespaceDefault)
 	eventually(t, "the API server calls the webhook", func() (bool, string) {
-		_, err := limits.Create(t.Context(), &corev1.LimitRange{ObjectMeta: metav1.ObjectMeta{Name: "x"}},
+		_, err := limits.Create(t.Context(), &corev1.LimitRange{Name: "x"},
 			metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 		select {
 		case first := <-reached:

@@ -9,9 +9,7 @@ import (
 	"testing"
 
 	schedulingv1 "k8s.io/api/scheduling/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -76,7 +74,7 @@ func TestWebhook_DefaultsKeepExistingFields(t *testing.T) {
 	obj.Spec.Database.TLS = &v1alpha1.DatabaseTLSSpec{}
 	obj.Spec.KeystoneEndpoint = "https://keystone.example.org"
 	obj.Spec.ServiceUser = &v1alpha1.ServiceUserSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "user"}}
-	obj.Spec.Jobs = &v1alpha1.JobSpec{NodeSelector: map[string]string{}, PriorityClassName: ptr.To("")}
+	obj.Spec.Jobs = &v1alpha1.JobSpec{NodeSelector: map[string]string{}, PriorityClassName: new("")}
 	if err := admin.Create(t.Context(), obj); err != nil {
 		t.Fatal(err)
 	}
@@ -149,7 +147,7 @@ func TestWebhook_NeverBlocksRemovingAFinalizer(t *testing.T) {
 }
 
 func TestWebhook_ReadsPriorityClassesOfTheTarget(t *testing.T) {
-	class := &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "webhooks-high"}, Value: 1000}
+	class := &schedulingv1.PriorityClass{Name: "webhooks-high", Value: 1000}
 	if err := admin.Create(t.Context(), class); err != nil {
 		t.Fatal(err)
 	}
@@ -204,7 +202,7 @@ func TestWebhook_WarningsReachTheClient(t *testing.T) {
 	}
 	// A manifest has no status, so the webhook must read the stored one.
 	obj.Status = v1alpha1.CinderStatus{}
-	obj.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](7)}
+	obj.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(int32(7))}
 	if err := caller.Update(t.Context(), obj); err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	admissionv1 "k8s.io/api/admission/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
@@ -24,7 +23,7 @@ func patchOf(t *testing.T, document, old string) []string {
 		fill:  admission.DefaultCinder,
 		spec:  func(obj *v1alpha1.Cinder) any { return obj.Spec },
 	}
-	req := crwebhook.Request{AdmissionRequest: admissionv1.AdmissionRequest{Object: runtime.RawExtension{Raw: []byte(document)}}}
+	req := crwebhook.Request{Object: runtime.RawExtension{Raw: []byte(document)}}
 	if old != "" {
 		req.OldObject.Raw = []byte(old)
 	}

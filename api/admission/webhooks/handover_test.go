@@ -18,7 +18,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -171,7 +170,7 @@ func forbidValidating(t *testing.T) (giveBack func()) {
 	}
 	allowed := func(ctx context.Context, want bool) error {
 		return wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, limit, true, func(ctx context.Context) (bool, error) {
-			config := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: installation}}
+			config := &admissionregistrationv1.ValidatingWebhookConfiguration{Name: installation}
 			err := account.Patch(ctx, config, client.RawPatch(types.MergePatchType, []byte("{}")), client.DryRunAll)
 			if err != nil && !apierrors.IsForbidden(err) {
 				return false, err

@@ -24,7 +24,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -119,7 +118,7 @@ func start(ctx context.Context, environment *testenv.Server) (ended chan error, 
 	mgr, err := ctrl.NewManager(limited.Config(), ctrl.Options{
 		Scheme:                  scheme,
 		Metrics:                 metricsserver.Options{BindAddress: "0"},
-		GracefulShutdownTimeout: ptr.To(10 * time.Second),
+		GracefulShutdownTimeout: new(10 * time.Second),
 		WebhookServer: crwebhook.NewServer(crwebhook.Options{
 			Host: "127.0.0.1", Port: port, TLSOpts: []func(*tls.Config){certificate.Configure},
 		}),
@@ -199,7 +198,7 @@ func configure(ctx context.Context, port int) error {
 		return err
 	}
 	address := func(c *admissionregistrationv1.WebhookClientConfig) {
-		c.URL = ptr.To(fmt.Sprintf("https://localhost:%d%s", port, *c.Service.Path))
+		c.URL = new(fmt.Sprintf("https://localhost:%d%s", port, *c.Service.Path))
 		c.Service = nil
 	}
 	documents := yaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content)))

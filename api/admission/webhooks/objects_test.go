@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -27,7 +26,7 @@ func newNamespace(t *testing.T) string {
 
 func newCinder(namespace string) *v1alpha1.Cinder {
 	return &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cinder"},
+		Namespace: namespace, Name: "cinder",
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/cinder", Tag: "2026.1"},
@@ -40,25 +39,24 @@ func newCinder(namespace string) *v1alpha1.Cinder {
 
 func newBackend(namespace, name string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackendTypeNFS,
-			NFS:       &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs", Path: "/volumes"}},
+			NFS:       &v1alpha1.NFSBackendSpec{Server: "nfs", Path: "/volumes"},
 		},
 	}
 }
 
 func newBackupBackend(namespace, name string) *v1alpha1.CinderBackupBackend {
 	return &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackupBackendTypeRBD,
-			RBD: &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{
+			RBD: &v1alpha1.RBDBackupBackendSpec{
 				Pool: "backups", User: "cinder-backup", Monitors: []v1alpha1.CephHost{"mon-a:6789"},
-				Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"},
-			}},
+				Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}},
 		},
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"unsafe"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"c5c3.io/cinder-operator/clusters/target"
@@ -33,7 +32,7 @@ func TestWeight_FollowsTheStoredObjects(t *testing.T) {
 	c := &Cache{opts: Options{Connection: conn, MaxObjects: 12}, all: sets.New[*informer]()}
 	i := c.newInformer(gvkConfigMap, &corev1.ConfigMap{}, "", roleChild)
 	sized := func(namespace string, weight int) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "x", ResourceVersion: strconv.Itoa(weight)}, Data: map[string]string{"x": strings.Repeat("x", (weight-1)*weightUnit)}}
+		return &corev1.ConfigMap{Namespace: namespace, Name: "x", ResourceVersion: strconv.Itoa(weight), Data: map[string]string{"x": strings.Repeat("x", (weight-1)*weightUnit)}}
 	}
 	for n, step := range []struct {
 		obj                    any
@@ -128,7 +127,7 @@ func TestStore_ReportsWhatANewListChanges(t *testing.T) {
 	c := &Cache{opts: Options{Connection: conn}, all: sets.New[*informer]()}
 	i := c.newInformer(gvkConfigMap, &corev1.ConfigMap{}, "", roleChild)
 	object := func(name, version string) any {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name, ResourceVersion: version}}
+		return &corev1.ConfigMap{Name: name, ResourceVersion: version}
 	}
 	for _, list := range [][]any{
 		{object("same", "1"), object("changed", "1"), object("deleted", "1")},

@@ -14,7 +14,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -27,7 +26,7 @@ const HubTokenLifetime = 15 * time.Minute
 
 // RequestHubToken asks the hub for a new token. namespace is the namespace of the registrations.
 func RequestHubToken(ctx context.Context, hub client.Client, namespace, audience string) (string, error) {
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: v1alpha1.HubServiceAccount}}
+	account := &corev1.ServiceAccount{Namespace: namespace, Name: v1alpha1.HubServiceAccount}
 	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{
 		Audiences:         []string{audience},
 		ExpirationSeconds: new(int64(HubTokenLifetime.Seconds())),

@@ -6,6 +6,7 @@ package registration
 import (
 	"encoding/base64"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -28,12 +29,8 @@ func document(t *testing.T, cluster, user fields) []byte {
 	t.Helper()
 	c := fields{"server": "https://api.example.org:6443", "certificate-authority-data": encode(servertest.CA(t).CertPEM)}
 	u := fields{"token": secretValue}
-	for k, v := range cluster {
-		c[k] = v
-	}
-	for k, v := range user {
-		u[k] = v
-	}
+	maps.Copy(c, cluster)
+	maps.Copy(u, user)
 	return marshal(t, fields{
 		"apiVersion": "v1", "kind": "Config", "current-context": "main", "preferences": fields{},
 		"contexts": []any{fields{"name": "main", "context": fields{"cluster": "c", "user": "u", "namespace": "default"}}},
@@ -134,10 +131,10 @@ func TestParseKubeconfig_Refuses(t *testing.T) {
 			reason: v1alpha1.ReasonKubeconfigInvalid, field: "users[].user.client-certificate-data",
 		},
 
-		{name: "a namespace that is no label", data: func(d *rawRegistration) { d.Namespaces = ptrTo("a,Hunter2") }, reason: v1alpha1.ReasonNamespacesInvalid, field: "namespaces"},
-		{name: "a wildcard among namespaces", data: func(d *rawRegistration) { d.Namespaces = ptrTo("*") }, reason: v1alpha1.ReasonNamespacesInvalid, field: "namespaces"},
-		{name: "an allowed namespace that is no label", data: func(d *rawRegistration) { d.AllowedNamespaces = ptrTo("hunter2_") }, reason: v1alpha1.ReasonNamespacesInvalid, field: "allowedNamespaces"},
-		{name: "a network that is none", data: func(d *rawRegistration) { d.APIServerCIDRs = ptrTo("hunter2") }, reason: v1alpha1.ReasonKubeconfigInvalid, field: "apiServerCIDRs"},
+		{name: "a namespace that is no label", data: func(d *rawRegistration) { d.Namespaces = new("a,Hunter2") }, reason: v1alpha1.ReasonNamespacesInvalid, field: "namespaces"},
+		{name: "a wildcard among namespaces", data: func(d *rawRegistration) { d.Namespaces = new("*") }, reason: v1alpha1.ReasonNamespacesInvalid, field: "namespaces"},
+		{name: "an allowed namespace that is no label", data: func(d *rawRegistration) { d.AllowedNamespaces = new("hunter2_") }, reason: v1alpha1.ReasonNamespacesInvalid, field: "allowedNamespaces"},
+		{name: "a network that is none", data: func(d *rawRegistration) { d.APIServerCIDRs = new("hunter2") }, reason: v1alpha1.ReasonKubeconfigInvalid, field: "apiServerCIDRs"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -206,9 +203,9 @@ func TestParseKubeconfig_TakesWhatTheListAllows(t *testing.T) {
 		Kubeconfig: document(t,
 			fields{"tls-server-name": "kubernetes", "proxy-url": "socks5://proxy.example.org:1080", "insecure-skip-tls-verify": false, "certificate-authority": ""},
 			fields{"client-certificate-data": encode(pair.CertPEM), "client-key-data": encode(pair.KeyPEM), "exec": nil, "as-groups": []any{}}),
-		Namespaces:        ptrTo("b, a,b"),
-		AllowedNamespaces: ptrTo("team, *"),
-		APIServerCIDRs:    ptrTo("192.0.2.7/24, 2001:db8::/32"),
+		Namespaces:        new("b, a,b"),
+		AllowedNamespaces: new("team, *"),
+		APIServerCIDRs:    new("192.0.2.7/24, 2001:db8::/32"),
 	}
 	reg, refusal := parseKubeconfig(data, ParseOptions{})
 	if refusal != nil {
@@ -310,5 +307,3 @@ func TestRegistrationAllows(t *testing.T) {
 		})
 	}
 }
-
-func ptrTo(s string) *string { return &s }

@@ -45,8 +45,8 @@ func TestAPIServerCIDRs_HaveOneNetworkPerAddress(t *testing.T) {
 }
 
 func TestAPIServerCIDRs_StayInMemoryUntilTheyExpire(t *testing.T) {
-	reg := &registration.Registration{Endpoint: transport.Endpoint{Server: &url.URL{Host: "edge-1"}}}
-	c := newConnection(t.Context(), "edge-1", reg, &Options{Config: Config{Scheme: scheme.Scheme, ChildSelector: labels.Everything()}})
+	reg := &registration.Registration{Server: &url.URL{Host: "edge-1"}}
+	c := newConnection(t.Context(), "edge-1", reg, &Options{Scheme: scheme.Scheme, ChildSelector: labels.Everything()})
 	c.httpClient = &http.Client{}
 	if err := c.newCache("edge-1", &rest.Config{}, 0, nil); err != nil {
 		t.Fatal(err)

@@ -379,7 +379,7 @@ func NewHub(cfg *rest.Config, httpClient *http.Client, opts *Options) (*Connecti
 	if err != nil {
 		return nil, fmt.Errorf("address of the hub: %w", err)
 	}
-	c := newConnection(context.Background(), "", &registration.Registration{Endpoint: transport.Endpoint{Server: server, CA: cfg.CAData}}, opts)
+	c := newConnection(context.Background(), "", &registration.Registration{Server: server, CA: cfg.CAData}, opts)
 	c.httpClient = httpClient
 	err = c.newCache("", cfg, 0, func(string) bool { return true })
 	return c, err

@@ -14,7 +14,7 @@ import (
 func TestIsStatus_AcceptsOnlyAnswersOfTheAPIServer(t *testing.T) {
 	status := func(code int32) string {
 		raw, err := json.Marshal(metav1.Status{
-			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusFailure, Code: code,
+			APIVersion: "v1", Kind: "Status", Status: metav1.StatusFailure, Code: code,
 		})
 		if err != nil {
 			t.Fatal(err)

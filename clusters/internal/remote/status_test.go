@@ -17,8 +17,8 @@ import (
 
 // startingStatus returns the status of a cluster before the first attempt to connect.
 func startingStatus(t *testing.T, accountNamespace string) *Status {
-	reg := &registration.Registration{Endpoint: transport.Endpoint{Server: &url.URL{Host: "edge-1"}}}
-	opts := &Options{Config: Config{Timing: transport.Timing{ConnectGrace: time.Hour}}}
+	reg := &registration.Registration{Server: &url.URL{Host: "edge-1"}}
+	opts := &Options{ConnectGrace: time.Hour}
 	return NewAccessor(t.Context(), "edge-1", &registration.Parsed{Reg: reg, AccountNamespace: accountNamespace}, opts).Status()
 }
 

@@ -33,7 +33,7 @@ func estimate(t *testing.T, content string) int64 {
 
 // honest returns a list of ordinary Deployments.
 func honest(n int) *appsv1.DeploymentList {
-	list := &appsv1.DeploymentList{ListMeta: metav1.ListMeta{ResourceVersion: "1"}}
+	list := &appsv1.DeploymentList{ResourceVersion: "1"}
 	written := metav1.Now()
 	fields := map[string]any{}
 	for i := range 40 {
@@ -54,7 +54,7 @@ func honest(n int) *appsv1.DeploymentList {
 		name := fmt.Sprintf("volume-%d", i)
 		container.Env = append(container.Env, corev1.EnvVar{Name: strings.ToUpper(name), Value: "value"})
 		container.VolumeMounts = append(container.VolumeMounts, corev1.VolumeMount{Name: name, MountPath: "/etc/" + name, ReadOnly: true})
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: name}}})
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, Secret: &corev1.SecretVolumeSource{SecretName: name}})
 	}
 	for i := range 3 {
 		container.Name = fmt.Sprintf("container-%d", i)
@@ -62,12 +62,10 @@ func honest(n int) *appsv1.DeploymentList {
 	}
 	for i := range n {
 		list.Items = append(list.Items, appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: "openstack", Name: fmt.Sprintf("cinder-%d", i), UID: types.UID(fmt.Sprint(i)), Labels: labels, CreationTimestamp: written,
-				ManagedFields: []metav1.ManagedFieldsEntry{
-					{Manager: "cinder-operator", Operation: metav1.ManagedFieldsOperationApply, Time: &written, FieldsV1: metav1.NewFieldsV1(string(raw))},
-					{Manager: "kube-controller-manager", Operation: metav1.ManagedFieldsOperationUpdate, Time: &written, FieldsV1: metav1.NewFieldsV1(string(raw))},
-				},
+			Namespace: "openstack", Name: fmt.Sprintf("cinder-%d", i), UID: types.UID(fmt.Sprint(i)), Labels: labels, CreationTimestamp: written,
+			ManagedFields: []metav1.ManagedFieldsEntry{
+				{Manager: "cinder-operator", Operation: metav1.ManagedFieldsOperationApply, Time: &written, FieldsV1: metav1.NewFieldsV1(string(raw))},
+				{Manager: "kube-controller-manager", Operation: metav1.ManagedFieldsOperationUpdate, Time: &written, FieldsV1: metav1.NewFieldsV1(string(raw))},
 			},
 			Spec:   appsv1.DeploymentSpec{Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: pod}},
 			Status: appsv1.DeploymentStatus{Conditions: []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable}, {Type: appsv1.DeploymentProgressing}}},

@@ -32,7 +32,7 @@ func TestACredentialStaysWithItsServer(t *testing.T) {
 		}
 	})
 	target, _, _ := clientFor(t, reg, true)
-	cfg := &rest.Config{Host: s.URL, BearerToken: secretValue, TLSClientConfig: rest.TLSClientConfig{CAData: servertest.CA(t).CertPEM}}
+	cfg := &rest.Config{Host: s.URL, BearerToken: secretValue, CAData: servertest.CA(t).CertPEM}
 	if err := WrapHubTransport(cfg, Timing{}); err != nil {
 		t.Fatal(err)
 	}

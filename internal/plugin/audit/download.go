@@ -58,7 +58,7 @@ func download(ctx context.Context, on *cli.Cluster, job *tempjob.Job, token stri
 func expose(ctx context.Context, job *tempjob.Job) error {
 	pod, port := map[string]string{labelRun: job.Name}, intstr.FromInt32(render.APIPort)
 	if err := job.Add(ctx, "NetworkPolicy", &networkingv1.NetworkPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: job.Name},
+		Name: job.Name,
 		Spec: networkingv1.NetworkPolicySpec{
 			PodSelector: metav1.LabelSelector{MatchLabels: pod}, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
 			Ingress: []networkingv1.NetworkPolicyIngressRule{{Ports: []networkingv1.NetworkPolicyPort{{Port: &port}}}},
@@ -67,8 +67,8 @@ func expose(ctx context.Context, job *tempjob.Job) error {
 		return err
 	}
 	return job.Add(ctx, "Service", &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: job.Name},
-		Spec:       corev1.ServiceSpec{Selector: pod, Ports: []corev1.ServicePort{{Port: render.APIPort, TargetPort: port}}},
+		Name: job.Name,
+		Spec: corev1.ServiceSpec{Selector: pod, Ports: []corev1.ServicePort{{Port: render.APIPort, TargetPort: port}}},
 	})
 }
 

@@ -63,7 +63,7 @@ func (c IgnoredCluster) String() string {
 // IgnoredClusters searches all namespaces, which the operator may not do. It finds nothing on a hub
 // without Cluster API, or for a user who may not list Clusters.
 func (e *Env) IgnoredClusters(ctx context.Context, hub *Cluster, registered []v1alpha1.TargetCluster) ([]IgnoredCluster, error) {
-	list := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: ClusterAPIVersion, Kind: "ClusterList"}}
+	list := &metav1.PartialObjectMetadataList{APIVersion: ClusterAPIVersion, Kind: "ClusterList"}
 	switch err := hub.List(ctx, list, client.MatchingLabels{v1alpha1.LabelTarget: "true"}); {
 	case meta.IsNoMatchError(err), apierrors.IsNotFound(err), apierrors.IsForbidden(err):
 		return nil, nil

@@ -74,7 +74,7 @@ func New(streams genericiooptions.IOStreams) *Env {
 	flags := genericclioptions.NewConfigFlags(true)
 	// The plugin reads credentials from the kubeconfig only, so it drops the flags for credentials
 	// and for rare connection settings.
-	flags.CacheDir, flags.ClusterName, flags.AuthInfoName, flags.APIServer = nil, nil, nil, nil
+	flags.CacheDir, flags.ClusterName, flags.AuthInfoName, flags.APIServer, flags.ProxyURL = nil, nil, nil, nil, nil
 	flags.TLSServerName, flags.Insecure, flags.CertFile, flags.KeyFile, flags.CAFile = nil, nil, nil, nil, nil
 	flags.BearerToken, flags.DisableCompression, flags.ImpersonateUID, flags.ImpersonateUserExtra = nil, nil, nil, nil
 	filter := output.NewFilter()

@@ -83,9 +83,7 @@ func RESTConfig(r *clusters.Registration) *rest.Config {
 		Host:        r.Server.String(),
 		BearerToken: r.Token,
 		Impersonate: rest.ImpersonationConfig{UserName: r.Impersonate},
-		TLSClientConfig: rest.TLSClientConfig{
-			ServerName: r.ServerName, CAData: r.CA, Insecure: r.Insecure, CertData: r.Cert, KeyData: r.Key,
-		},
+		ServerName:  r.ServerName, CAData: r.CA, Insecure: r.Insecure, CertData: r.Cert, KeyData: r.Key,
 	}
 	if r.Proxy != nil {
 		cfg.Proxy = http.ProxyURL(r.Proxy)

@@ -17,7 +17,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/clusters"
 )
@@ -89,7 +88,7 @@ func TestRenewed(t *testing.T) {
 	} {
 		t.Run(one.name, func(t *testing.T) {
 			lease := &coordinationv1.Lease{Spec: coordinationv1.LeaseSpec{
-				HolderIdentity: &one.holder, LeaseDurationSeconds: ptr.To[int32](15), RenewTime: &metav1.MicroTime{Time: now.Add(-one.since)}}}
+				HolderIdentity: &one.holder, LeaseDurationSeconds: new(int32(15)), RenewTime: &metav1.MicroTime{Time: now.Add(-one.since)}}}
 			if got := c.renewed(lease); got != one.want {
 				t.Errorf("got %t", got)
 			}

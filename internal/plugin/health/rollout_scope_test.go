@@ -17,8 +17,8 @@ func TestCheckRollout_NamesTheCindersThatItMisses(t *testing.T) {
 	now := time.Now()
 	rollout := func(namespace, name string, phase v1alpha1.RolloutPhase, namespaces ...string) v1alpha1.CinderRollout {
 		return v1alpha1.CinderRollout{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, CreationTimestamp: metav1.NewTime(now.Add(-time.Hour))},
-			Spec:       v1alpha1.CinderRolloutSpec{Namespaces: namespaces}, Status: v1alpha1.CinderRolloutStatus{Phase: phase},
+			Namespace: namespace, Name: name, CreationTimestamp: metav1.NewTime(now.Add(-time.Hour)),
+			Spec: v1alpha1.CinderRolloutSpec{Namespaces: namespaces}, Status: v1alpha1.CinderRolloutStatus{Phase: phase},
 		}
 	}
 	read := func(name string, namespaces ...string) v1alpha1.CinderRollout {

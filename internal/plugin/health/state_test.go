@@ -128,7 +128,7 @@ func TestCheckCinder_ReportsEachProblemOnce(t *testing.T) {
 }
 
 func TestCheckState_ReportsOnlyMissingGuardsOfTheCorrections(t *testing.T) {
-	cinder := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}}
+	cinder := &v1alpha1.Cinder{Namespace: "openstack", Name: "cinder"}
 	cinder.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: "edge-1"}
 	cinder.Status.Corrections = []v1alpha1.CorrectionsStatus{
 		{Services: []string{"backup"}, Missing: []string{"convenience"}, Disabled: []string{"unwanted"}},

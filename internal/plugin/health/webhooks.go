@@ -95,7 +95,7 @@ func (c *checker) dryRun(ctx context.Context) error {
 	}
 	backend := &v1alpha1.CinderBackend{Spec: v1alpha1.CinderBackendSpec{
 		CinderRef: v1alpha1.CinderRefSpec{Name: "health"}, Type: v1alpha1.CinderBackendTypeNFS,
-		NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/health"}},
+		NFS: &v1alpha1.NFSBackendSpec{Server: "nfs.example.org", Path: "/health"},
 	}}
 	backend.Namespace, backend.GenerateName = namespace, "health-"
 	return hub.Create(ctx, backend, client.DryRunAll)

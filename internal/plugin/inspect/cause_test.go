@@ -15,7 +15,7 @@ import (
 func cinder(reason string, ready metav1.Condition) *v1alpha1.Cinder {
 	ready.Type = v1alpha1.ConditionReady
 	return &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder", Generation: 2},
+		Namespace: "openstack", Name: "cinder", Generation: 2,
 		Spec: v1alpha1.CinderSpec{
 			TargetClusterRef: &v1alpha1.TargetClusterRefSpec{Name: "edge-1"},
 			Database:         v1alpha1.DatabaseSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "cinder-db"}},

@@ -31,7 +31,7 @@ func TestPodTrouble(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			s := &Subject{Cinder: &v1alpha1.Cinder{}, PodEvents: tc.events, credentials: []string{password}}
-			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{UID: "uid-1"}, Status: corev1.PodStatus{Phase: corev1.PodPending}}
+			pod := &corev1.Pod{UID: "uid-1", Status: corev1.PodStatus{Phase: corev1.PodPending}}
 			if got := s.PodTrouble(pod); !strings.HasSuffix(got, tc.want) {
 				t.Errorf("got %q, want the end %q", got, tc.want)
 			}

@@ -201,8 +201,7 @@ func answered(err error) bool { return apierrors.ReasonForError(err) != "" }
 
 // Short returns an error on one line, without the URL of a failed request.
 func Short(err error) string {
-	var failed *url.Error
-	if errors.As(err, &failed) {
+	if failed, ok := errors.AsType[*url.Error](err); ok {
 		err = fmt.Errorf("no answer: %w", failed.Err)
 	}
 	return strings.Join(strings.Fields(err.Error()), " ")

@@ -34,7 +34,7 @@ type deletion struct {
 }
 
 func newDeleteCommand(env *cli.Env) *cobra.Command {
-	d := &deletion{command: command{env: env}}
+	d := &deletion{env: env}
 	cmd := &cobra.Command{
 		Use:   "delete CLUSTER",
 		Short: "Delete the orphans on one cluster",

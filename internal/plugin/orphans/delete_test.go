@@ -14,8 +14,8 @@ import (
 func TestChoose(t *testing.T) {
 	var found []projection.Orphan
 	for _, name := range []string{"a/Deployment", "a/Secret", "a/Database", "b/ConfigMap", "b/PersistentVolumeClaim"} {
-		o := projection.Orphan{OwnerNamespace: "openstack"}
-		o.Name = name
+		o := projection.Orphan{OwnerNamespace: "openstack",
+			Name: name}
 		o.OwnerName, o.GroupVersionKind.Kind, _ = strings.Cut(name, "/")
 		found = append(found, o)
 	}

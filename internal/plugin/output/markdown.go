@@ -42,7 +42,7 @@ func (d *Document) Text(text string) *Document {
 		parts[len(parts)-1] += span(strings.Join(code, " ")) + punctuation
 		code = nil
 	}
-	for _, w := range strings.Fields(d.stream.filter.Clean(text)) {
+	for w := range strings.FieldsSeq(d.stream.filter.Clean(text)) {
 		m := word.FindStringSubmatch(w)
 		if strings.Contains(m[2], "(") || m[2] == "" {
 			m = []string{w, "", w, ""}

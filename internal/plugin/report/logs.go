@@ -16,7 +16,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/inspect"
@@ -105,7 +104,7 @@ func (c *collector) logsOf(ctx context.Context, on *cli.Cluster, folder string, 
 // readLog returns the end of a container's log.
 func readLog(ctx context.Context, clients corev1client.CoreV1Interface, pod *corev1.Pod, container string, previous bool) (string, error) {
 	body, err := clients.Pods(pod.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{
-		Container: container, Previous: previous, Timestamps: true, TailLines: ptr.To[int64](maxLogLines),
+		Container: container, Previous: previous, Timestamps: true, TailLines: new(int64(maxLogLines)),
 	}).Stream(ctx)
 	if err != nil {
 		return "", err

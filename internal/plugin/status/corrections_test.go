@@ -18,7 +18,7 @@ import (
 )
 
 func TestStatus_NamesTheCorrections(t *testing.T) {
-	c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}, Status: v1alpha1.CinderStatus{
+	c := &v1alpha1.Cinder{Namespace: "openstack", Name: "cinder", Status: v1alpha1.CinderStatus{
 		Conditions: []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}},
 		Corrections: []v1alpha1.CorrectionsStatus{
 			{Services: []string{"api", "scheduler"}, Active: []string{"one", "two"}, UntestedVersion: "30.0.0"},

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
@@ -23,12 +22,12 @@ func TestStatus_ShowsServicesAndCapacityOfReadyCinders(t *testing.T) {
 	backend := func(name string, state v1alpha1.ServiceState, full *int32) v1alpha1.ServiceStatus {
 		s := v1alpha1.ServiceStatus{Type: v1alpha1.ServiceVolume, Backend: name, State: state}
 		if full != nil {
-			s.Capacity = &v1alpha1.CapacityStatus{Size: ptr.To(resource.MustParse("2Ti")), FullPercent: full}
+			s.Capacity = &v1alpha1.CapacityStatus{Size: new(resource.MustParse("2Ti")), FullPercent: full}
 		}
 		return s
 	}
 	cinder := func(name string, conditions []metav1.Condition, services ...v1alpha1.ServiceStatus) v1alpha1.Cinder {
-		return v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: name}, Status: v1alpha1.CinderStatus{
+		return v1alpha1.Cinder{Namespace: "openstack", Name: name, Status: v1alpha1.CinderStatus{
 			Conditions: append(conditions, metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}), Services: services,
 		}}
 	}
@@ -42,8 +41,8 @@ func TestStatus_ShowsServicesAndCapacityOfReadyCinders(t *testing.T) {
 		{Type: v1alpha1.ConditionServicesUp, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonServiceDisabled, Message: "nfs-c is disabled"},
 		{Type: v1alpha1.ConditionUpgradeable, Status: metav1.ConditionTrue},
 	}, v1alpha1.ServiceStatus{Type: v1alpha1.ServiceScheduler, State: v1alpha1.ServiceUp},
-		backend("nfs-a", v1alpha1.ServiceFull, ptr.To[int32](100)), backend("nfs-b", v1alpha1.ServiceUp, ptr.To[int32](40)), backend("nfs-c", v1alpha1.ServiceDisabled, nil))
-	empty := cinder("empty", nil, backend("nfs-a", v1alpha1.ServiceUp, ptr.To[int32](0)))
+		backend("nfs-a", v1alpha1.ServiceFull, new(int32(100))), backend("nfs-b", v1alpha1.ServiceUp, new(int32(40))), backend("nfs-c", v1alpha1.ServiceDisabled, nil))
+	empty := cinder("empty", nil, backend("nfs-a", v1alpha1.ServiceUp, new(int32(0))))
 
 	env := cli.New(genericiooptions.NewTestIOStreamsDiscard())
 	env.Age = func(metav1.Time) string { return "5m" }
@@ -59,7 +58,7 @@ func TestStatus_ShowsServicesAndCapacityOfReadyCinders(t *testing.T) {
 }
 
 func TestText_HasANextStepForAServiceThatDoesNotWork(t *testing.T) {
-	c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "c", Namespace: "n"}}
+	c := &v1alpha1.Cinder{Name: "c", Namespace: "n"}
 	c.Status.Conditions = []metav1.Condition{
 		{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionServicesUp, Status: metav1.ConditionFalse},
 	}

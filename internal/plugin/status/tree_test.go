@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
@@ -31,8 +30,8 @@ func TestShow_APodThatCannotMountItsExport(t *testing.T) {
 	jobLabels := map[string]string{batchv1.ControllerUidLabel: "1"}
 	s := &inspect.Subject{
 		Cinder: &v1alpha1.Cinder{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder", Generation: 1},
-			Spec:       v1alpha1.CinderSpec{TargetClusterRef: &v1alpha1.TargetClusterRefSpec{Name: "edge-1"}},
+			Namespace: "openstack", Name: "cinder", Generation: 1,
+			Spec: v1alpha1.CinderSpec{TargetClusterRef: &v1alpha1.TargetClusterRefSpec{Name: "edge-1"}},
 			Status: v1alpha1.CinderStatus{
 				Reason: v1alpha1.ReasonWaitingForVolumeServices, InstalledRelease: "2026.1",
 				Conditions: []metav1.Condition{
@@ -45,20 +44,20 @@ func TestShow_APodThatCannotMountItsExport(t *testing.T) {
 		},
 		On: &cli.Cluster{Name: "edge-1"},
 		Deployments: []appsv1.Deployment{
-			{ObjectMeta: metav1.ObjectMeta{Name: "cinder"}, Status: appsv1.DeploymentStatus{UpdatedReplicas: 1, AvailableReplicas: 1}},
-			{ObjectMeta: metav1.ObjectMeta{Name: "cinder-volume-nfs-a"}, Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}}},
+			{Name: "cinder", Status: appsv1.DeploymentStatus{UpdatedReplicas: 1, AvailableReplicas: 1}},
+			{Name: "cinder-volume-nfs-a", Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}}},
 		},
 		Jobs: []batchv1.Job{{
-			ObjectMeta: metav1.ObjectMeta{Name: "cinder-db-purge-1"},
-			Spec:       batchv1.JobSpec{Selector: &metav1.LabelSelector{MatchLabels: jobLabels}},
-			Status:     batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue}}},
+			Name:   "cinder-db-purge-1",
+			Spec:   batchv1.JobSpec{Selector: &metav1.LabelSelector{MatchLabels: jobLabels}},
+			Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue}}},
 		}},
 		Pods: []corev1.Pod{
-			{ObjectMeta: metav1.ObjectMeta{Name: "cinder-volume-nfs-a-7d4b", UID: "uid-1", Labels: labels}, Status: corev1.PodStatus{
+			{Name: "cinder-volume-nfs-a-7d4b", UID: "uid-1", Labels: labels, Status: corev1.PodStatus{
 				Phase:             corev1.PodPending,
 				ContainerStatuses: []corev1.ContainerStatus{{Name: "cinder-volume", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}}}},
 			}},
-			{ObjectMeta: metav1.ObjectMeta{Name: "cinder-db-purge-1-x", Labels: jobLabels}, Status: corev1.PodStatus{
+			{Name: "cinder-db-purge-1-x", Labels: jobLabels, Status: corev1.PodStatus{
 				Phase: corev1.PodFailed,
 				ContainerStatuses: []corev1.ContainerStatus{{Name: "job", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
 					ExitCode: 1, Message: "first line\nAccess denied for mysql+pymysql://cinder:topsecret@db/cinder"}}}},
@@ -97,7 +96,7 @@ func TestText_ShowsWarningsAndDeletedBackends(t *testing.T) {
 
 // A script must not change the objects of a Cinder while the operator may still be at work.
 func TestSummarize_ShowsAPauseAfterTheOperatorHasConfirmedIt(t *testing.T) {
-	c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationPaused: "true"}}}
+	c := &v1alpha1.Cinder{Annotations: map[string]string{v1alpha1.AnnotationPaused: "true"}}
 	for reason, want := range map[string]bool{v1alpha1.ReasonAllReady: false, v1alpha1.ReasonPaused: true} {
 		c.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Reason: reason}}
 		if got := summarize(c).Paused; got != want {
@@ -126,7 +125,7 @@ func TestDeploymentLacks(t *testing.T) {
 			"is replacing its pods: 0 of 3 new, 3 old: exceeded quota: small"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Spec: appsv1.DeploymentSpec{Replicas: ptr.To[int32](3)}, Status: c.status}
+			d := &appsv1.Deployment{Generation: 2, Spec: appsv1.DeploymentSpec{Replicas: new(int32(3))}, Status: c.status}
 			if got := deploymentLacks(d); got != c.want {
 				t.Errorf("got  %q\nwant %q", got, c.want)
 			}
@@ -148,14 +147,14 @@ func TestShow_SuggestsNoLogForAJobThatCannotStart(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &inspect.Subject{
-				Cinder: &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}},
-				Jobs:   []batchv1.Job{{ObjectMeta: metav1.ObjectMeta{Name: "cinder-db-sync"}, Status: tc.job}},
-				Pods:   []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "another"}, Status: corev1.PodStatus{Phase: corev1.PodPending}}},
+				Cinder: &v1alpha1.Cinder{Namespace: "openstack", Name: "cinder"},
+				Jobs:   []batchv1.Job{{Name: "cinder-db-sync", Status: tc.job}},
+				Pods:   []corev1.Pod{{Name: "another", Status: corev1.PodStatus{Phase: corev1.PodPending}}},
 			}
 			s.Cinder.Status.Reason = v1alpha1.ReasonDBSyncInProgress
 			s.Cinder.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse}}
 			for _, phase := range tc.pods {
-				s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Status: corev1.PodStatus{Phase: phase}})
+				s.Pods = append(s.Pods, corev1.Pod{Labels: labels, Status: corev1.PodStatus{Phase: phase}})
 			}
 			if got := Text(cli.New(genericiooptions.NewTestIOStreamsDiscard()), s); !strings.Contains(got, "Next: "+tc.want+"\n") {
 				t.Errorf("want the command %q:\n%s", tc.want, got)

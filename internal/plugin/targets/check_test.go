@@ -27,7 +27,7 @@ func TestFindProblems_NamesTheNextStepForEach(t *testing.T) {
 	}
 	accepted := condition(v1alpha1.ConditionAccepted, metav1.ConditionTrue, v1alpha1.ReasonAccepted)
 	connected := condition(v1alpha1.ConditionConnected, metav1.ConditionTrue, v1alpha1.ReasonConnected)
-	cinder := v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}}
+	cinder := v1alpha1.Cinder{Namespace: "openstack", Name: "cinder"}
 	const register = "kubectl cinder clusters register edge-1 --target-context edge-1"
 	for _, tc := range []struct {
 		name   string
@@ -82,7 +82,7 @@ func TestFindProblems_NamesTheNextStepForEach(t *testing.T) {
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			target := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "c5c3-clusters", Name: "edge-1"}, Status: tc.status}
+			target := &v1alpha1.TargetCluster{Namespace: "c5c3-clusters", Name: "edge-1", Status: tc.status}
 			var got []string
 			for _, p := range findProblems(target, []v1alpha1.Cinder{cinder}) {
 				got = append(got, p.next.line(withoutKubeconfig(t), target.Name))
@@ -95,11 +95,11 @@ func TestFindProblems_NamesTheNextStepForEach(t *testing.T) {
 }
 
 func TestFindProblems_NamesTheCausesThatCindersReport(t *testing.T) {
-	target := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "edge-1"}, Status: v1alpha1.TargetClusterStatus{Conditions: []metav1.Condition{
+	target := &v1alpha1.TargetCluster{Name: "edge-1", Status: v1alpha1.TargetClusterStatus{Conditions: []metav1.Condition{
 		{Type: v1alpha1.ConditionAccepted, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionConnected, Status: metav1.ConditionTrue},
 	}}}
 	cinder := func(namespace, name string, cause v1alpha1.Cause) v1alpha1.Cinder {
-		c := v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		c := v1alpha1.Cinder{Namespace: namespace, Name: name}
 		c.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSecretsReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonTargetClusterUnavailable}}
 		if cause != "" {
 			c.Status.Causes = []v1alpha1.ConditionCause{{Condition: v1alpha1.ConditionSecretsReady, Cause: cause}}
@@ -118,7 +118,7 @@ func TestFindProblems_NamesTheCausesThatCindersReport(t *testing.T) {
 	got := findProblems(target, []v1alpha1.Cinder{
 		cinder("volumes", "cinder", v1alpha1.CauseNamespaceTerminating), cinder("moved", "cinder", v1alpha1.CauseAnotherCluster), withoutCause,
 		cinder("openstack", "a", v1alpha1.CauseNamespaceMissing), cinder("openstack", "b", v1alpha1.CauseNamespaceMissing),
-		{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "ready"}},
+		{Namespace: "openstack", Name: "ready"},
 	})
 	env := withoutKubeconfig(t)
 	if !slices.EqualFunc(got, want, func(g problem, w printed) bool {

@@ -36,7 +36,7 @@ func (r *register) clusterOfClusterAPI(ctx context.Context) (*metav1.PartialObje
 			"Change its annotations instead, or choose another name. To register it with a Secret anyway, add --force", r.name, key)
 	}
 	r.authentication = cmp.Or(r.authentication, r.previous)
-	cluster := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: cli.ClusterAPIVersion, Kind: "Cluster"}}
+	cluster := &metav1.PartialObjectMetadata{APIVersion: cli.ClusterAPIVersion, Kind: "Cluster"}
 	if err := r.hub.Get(ctx, key, cluster); err != nil {
 		return nil, fmt.Errorf("get Cluster %s on the hub: %w", key, err)
 	}

@@ -37,7 +37,7 @@ func (r *register) checkDiscovery(ctx context.Context, t *trust) {
 
 // discover reads the issuer and its keys as the API server of a target does: without a credential.
 func (t *trust) discover(ctx context.Context) error {
-	c, err := rest.HTTPClientFor(&rest.Config{Timeout: discoveryTimeout, TLSClientConfig: rest.TLSClientConfig{CAData: t.ca}})
+	c, err := rest.HTTPClientFor(&rest.Config{Timeout: discoveryTimeout, CAData: t.ca})
 	if err != nil {
 		return err
 	}

@@ -24,7 +24,7 @@ func TestDiscover_FindsAWrongCopyOnAWebServer(t *testing.T) {
 		})
 		server := httptest.NewServer(mux)
 		t.Cleanup(server.Close)
-		needed := &trust{issuer: issuer{URL: server.URL}}
+		needed := &trust{URL: server.URL}
 		if err := needed.discover(t.Context()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/output"
@@ -69,10 +68,8 @@ func (r *register) printRegistration(context.Context) error {
 		return err
 	}
 	shown := &corev1.Secret{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: r.registration.secret.Namespace, Name: r.registration.secret.Name, Labels: r.registration.secret.Labels,
-		},
+		APIVersion: "v1", Kind: "Secret",
+		Namespace: r.registration.secret.Namespace, Name: r.registration.secret.Name, Labels: r.registration.secret.Labels,
 		StringData: map[string]string{},
 	}
 	for _, key := range append([]string{v1alpha1.RegistrationKeyKubeconfig}, listKeys...) {

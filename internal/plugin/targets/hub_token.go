@@ -13,7 +13,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,8 +30,8 @@ const chooseIssuer = "Give the hub's API server --service-account-issuer=https:/
 
 func (r *register) hubAccount() *corev1.ServiceAccount {
 	return &corev1.ServiceAccount{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ServiceAccount"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.env.ClustersNamespace, Name: v1alpha1.HubServiceAccount},
+		APIVersion: "v1", Kind: "ServiceAccount",
+		Namespace: r.env.ClustersNamespace, Name: v1alpha1.HubServiceAccount,
 	}
 }
 

@@ -16,7 +16,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -246,7 +245,7 @@ func (r *register) prepare(ctx context.Context) error {
 	if r.serverName != "" {
 		r.endpoint.serverName = r.serverName
 	}
-	draft := &registration{secret: &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.env.ClustersNamespace, Name: r.name}}}
+	draft := &registration{secret: &corev1.Secret{Namespace: r.env.ClustersNamespace, Name: r.name}}
 	for _, key := range namespaceKeys {
 		draft.setList(key, r.registration.list(key), false)
 	}

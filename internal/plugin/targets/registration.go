@@ -38,7 +38,7 @@ func readRegistration(ctx context.Context, hub *cli.Cluster, key client.ObjectKe
 	err := hub.Get(ctx, key, r.secret)
 	switch {
 	case apierrors.IsNotFound(err):
-		r.secret = &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+		r.secret = &corev1.Secret{Namespace: key.Namespace, Name: key.Name}
 	case err != nil:
 		return nil, fmt.Errorf("get the registration, Secret %s on the hub: %w", key, err)
 	default:

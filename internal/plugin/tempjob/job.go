@@ -44,7 +44,7 @@ func New(s *inspect.Subject, purpose, labelRun string, template *corev1.PodTempl
 	labels := render.SelectorLabels(s.Cinder.Name, render.ComponentJob)
 	labels[labelRun], labels[render.LabelRunFor] = name, string(s.Cinder.UID)
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: s.Cinder.TargetNamespace(), Labels: labels},
+		Name: name, Namespace: s.Cinder.TargetNamespace(), Labels: labels,
 		Spec: batchv1.JobSpec{
 			BackoffLimit:            new(int32(0)),
 			ActiveDeadlineSeconds:   new(int64(deadline.Seconds())),

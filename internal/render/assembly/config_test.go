@@ -6,9 +6,6 @@ package assembly_test
 import (
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 )
@@ -36,7 +33,7 @@ func TestDatabase_FollowsTheSpec(t *testing.T) {
 			"mysql+pymysql://u:p%40@db:3306/cinder?charset=utf8mb4",
 		},
 		"an IPv6 host": {
-			v1alpha1.DatabaseSpec{Host: "fd00::1", Port: ptr.To[int32](3307), Database: "cinder"},
+			v1alpha1.DatabaseSpec{Host: "fd00::1", Port: new(int32(3307)), Database: "cinder"},
 			"mysql+pymysql://u:p%40@[fd00::1]:3307/cinder?charset=utf8mb4",
 		},
 		"TLS that is disabled": {
@@ -52,7 +49,7 @@ func TestDatabase_FollowsTheSpec(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "volumes"}, Spec: v1alpha1.CinderSpec{Database: c.spec}}
+			cr := &v1alpha1.Cinder{Namespace: "openstack", Name: "volumes", Spec: v1alpha1.CinderSpec{Database: c.spec}}
 			secret := map[string][]byte{"username": []byte(" u\r\n"), "password": []byte("p@"), "sql": []byte("other")}
 			got, err := assembly.Database(cr, secret).URL()
 			if err != nil || got != c.want {

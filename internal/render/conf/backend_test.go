@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/conf"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
@@ -19,7 +17,7 @@ const cephKey = "AQBzm0VoQ2x9JBAAeT1n6hV4cRk8yL2oWq5dXg=="
 
 func TestBackendFiles(t *testing.T) {
 	cached := rendertest.NFSBackend("nfs-a")
-	cached.Spec.ImageVolumeCache = &v1alpha1.ImageVolumeCacheSpec{Enabled: true, MaxSizeGB: ptr.To[int32](200), MaxCount: ptr.To[int32](50)}
+	cached.Spec.ImageVolumeCache = &v1alpha1.ImageVolumeCacheSpec{Enabled: true, MaxSizeGB: new(int32(200)), MaxCount: new(int32(50))}
 	cached.Spec.NFS.MountOptions = "nfsvers=4.2"
 	cached.Spec.ExtraOptions = map[string]string{
 		"max_over_subscription_ratio": "10.0", "nfs_mount_attempts": "$x", "volume_driver": "evil", "nfs_qcow2_volumes": "evil",

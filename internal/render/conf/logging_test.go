@@ -68,7 +68,7 @@ func TestJSONLoggingPutsLevelsInItsFile(t *testing.T) {
 		sections["logger_sqlalchemy"]["level"] != "WARNING" {
 		t.Errorf("levels of:\n%s", file)
 	}
-	for _, key := range strings.Split(sections["loggers"]["keys"], ",") {
+	for key := range strings.SplitSeq(sections["loggers"]["keys"], ",") {
 		if sections["logger_"+key] == nil {
 			t.Errorf("logger %q has no section", key)
 		}

@@ -22,14 +22,12 @@ func BackendTLSPolicy(c *v1alpha1.Cinder, hostname string, authority *corev1.Con
 		validation.CACertificateRefs = []gatewayv1.LocalObjectReference{{Kind: "ConfigMap", Name: gatewayv1.ObjectName(authority.Name)}}
 	}
 	return &gatewayv1.BackendTLSPolicy{
-		TypeMeta: metav1.TypeMeta{APIVersion: gatewayv1.GroupVersion.String(), Kind: "BackendTLSPolicy"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name: c.Name, Namespace: c.TargetNamespace(), Labels: render.Labels(c.Name, render.ComponentAPI),
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: authority.Name, UID: authority.UID}},
-		},
+		APIVersion: gatewayv1.GroupVersion.String(), Kind: "BackendTLSPolicy",
+		Name: c.Name, Namespace: c.TargetNamespace(), Labels: render.Labels(c.Name, render.ComponentAPI),
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: authority.Name, UID: authority.UID}},
 		Spec: gatewayv1.BackendTLSPolicySpec{
 			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{
-				LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Kind: "Service", Name: gatewayv1.ObjectName(c.Name)},
+				Kind: "Service", Name: gatewayv1.ObjectName(c.Name),
 			}},
 			Validation: validation,
 		},

@@ -18,7 +18,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -77,10 +76,8 @@ func Policy(c *v1alpha1.Cinder, f render.Facts, peers Peers) (*networkingv1.Netw
 		return nil, err
 	}
 	return &networkingv1.NetworkPolicy{
-		TypeMeta: metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name: c.Name, Namespace: c.TargetNamespace(), Labels: render.CommonLabels(c.Name),
-		},
+		APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy",
+		Name: c.Name, Namespace: c.TargetNamespace(), Labels: render.CommonLabels(c.Name),
 		Spec: networkingv1.NetworkPolicySpec{
 			PodSelector: metav1.LabelSelector{MatchLabels: render.InstanceLabels(c.Name)},
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress},
@@ -159,7 +156,7 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 			if rule.Ports[i].Protocol == nil {
 				// The API server adds this default to the stored rule. Without it here, KeepEgress
 				// would see two different rules.
-				rule.Ports[i].Protocol = ptr.To(corev1.ProtocolTCP)
+				rule.Ports[i].Protocol = new(corev1.ProtocolTCP)
 			}
 		}
 		rules = append(rules, *rule)
@@ -238,7 +235,7 @@ func ports(protocol corev1.Protocol, numbers ...int32) []networkingv1.NetworkPol
 	var list []networkingv1.NetworkPolicyPort
 	for _, number := range numbers {
 		list = append(list, networkingv1.NetworkPolicyPort{
-			Protocol: ptr.To(protocol), Port: ptr.To(intstr.FromInt32(number)),
+			Protocol: new(protocol), Port: new(intstr.FromInt32(number)),
 		})
 	}
 	return list

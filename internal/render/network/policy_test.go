@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -37,13 +36,13 @@ func guarded(c *v1alpha1.Cinder) *v1alpha1.Cinder {
 
 func full() (*v1alpha1.Cinder, render.Facts, network.Peers) {
 	c := guarded(rendertest.FullCinder())
-	c.Spec.Database.Port = ptr.To[int32](3307)
+	c.Spec.Database.Port = new(int32(3307))
 	c.Spec.Gateway = &v1alpha1.GatewaySpec{
 		ParentRef: v1alpha1.GatewayParentRefSpec{Name: "public", Namespace: "gateways", SectionName: "https"},
 		Hostname:  "volume.example.org", Path: "/volume", Annotations: map[string]string{"a": "b"},
 	}
 	c.Spec.NetworkPolicy.AdditionalEgress = []networkingv1.NetworkPolicyEgressRule{{
-		Ports: []networkingv1.NetworkPolicyPort{{Protocol: ptr.To(corev1.ProtocolTCP), Port: ptr.To(intstr.FromInt32(8778))}},
+		Ports: []networkingv1.NetworkPolicyPort{{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(8778))}},
 	}}
 	f := rendertest.Facts()
 	f.BrokerPort, f.BrokerPorts = 5673, []int32{5673, 5672}
@@ -133,7 +132,7 @@ func TestKeepEgress(t *testing.T) {
 	was.Spec.NetworkPolicy.AdditionalEgress[0].Ports[0].Protocol = nil
 	live := policy(t, was, rendertest.Facts(), network.Peers{OperatorNamespace: "former"})
 	now := was.DeepCopy()
-	now.Spec.Database.Port = ptr.To[int32](3310)
+	now.Spec.Database.Port = new(int32(3310))
 	wanted := policy(t, now, rendertest.Facts(), network.Peers{})
 	if got, want := short(network.KeepEgress(wanted, live).Spec.Egress), append(short(wanted.Spec.Egress), "TCP 3307"); !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)

@@ -38,32 +38,27 @@ func HTTPRoute(c *v1alpha1.Cinder) *gatewayv1.HTTPRoute {
 	}
 	parent := gatewayv1.ParentReference{Name: gatewayv1.ObjectName(spec.ParentRef.Name)}
 	if spec.ParentRef.Namespace != "" {
-		parent.Namespace = ptr.To(gatewayv1.Namespace(spec.ParentRef.Namespace))
+		parent.Namespace = new(gatewayv1.Namespace(spec.ParentRef.Namespace))
 	}
 	if spec.ParentRef.SectionName != "" {
-		parent.SectionName = ptr.To(gatewayv1.SectionName(spec.ParentRef.SectionName))
+		parent.SectionName = new(gatewayv1.SectionName(spec.ParentRef.SectionName))
 	}
 	return &gatewayv1.HTTPRoute{
-		TypeMeta: metav1.TypeMeta{APIVersion: gatewayv1.GroupVersion.String(), Kind: "HTTPRoute"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name: c.Name, Namespace: c.TargetNamespace(),
-			Labels:      render.Labels(c.Name, render.ComponentAPI),
-			Annotations: maps.Clone(spec.Annotations),
-		},
+		APIVersion: gatewayv1.GroupVersion.String(), Kind: "HTTPRoute",
+		Name: c.Name, Namespace: c.TargetNamespace(),
+		Labels:      render.Labels(c.Name, render.ComponentAPI),
+		Annotations: maps.Clone(spec.Annotations),
 		Spec: gatewayv1.HTTPRouteSpec{
 			CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{parent}},
 			Hostnames:       []gatewayv1.Hostname{gatewayv1.Hostname(spec.EffectiveHostname())},
 			Rules: []gatewayv1.HTTPRouteRule{{
 				Matches: []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{
-					Type: ptr.To(gatewayv1.PathMatchPathPrefix), Value: ptr.To(render.GatewayPath(spec)),
+					Type: new(gatewayv1.PathMatchPathPrefix), Value: new(render.GatewayPath(spec)),
 				}}},
 				Filters:  prefixFilters(render.GatewayPrefix(c)),
 				Timeouts: timeouts(ptr.Deref(spec.RequestTimeoutSeconds, DefaultRequestTimeoutSeconds)),
-				BackendRefs: []gatewayv1.HTTPBackendRef{{BackendRef: gatewayv1.BackendRef{
-					BackendObjectReference: gatewayv1.BackendObjectReference{
-						Name: gatewayv1.ObjectName(c.Name), Port: ptr.To(gatewayv1.PortNumber(render.APIPort)),
-					},
-				}}},
+				BackendRefs: []gatewayv1.HTTPBackendRef{{
+					Name: gatewayv1.ObjectName(c.Name), Port: new(gatewayv1.PortNumber(render.APIPort))}},
 			}},
 		},
 	}
@@ -105,7 +100,7 @@ func prefixFilters(prefix string) []gatewayv1.HTTPRouteFilter {
 	return []gatewayv1.HTTPRouteFilter{{
 		Type: gatewayv1.HTTPRouteFilterURLRewrite,
 		URLRewrite: &gatewayv1.HTTPURLRewriteFilter{Path: &gatewayv1.HTTPPathModifier{
-			Type: gatewayv1.PrefixMatchHTTPPathModifier, ReplacePrefixMatch: ptr.To("/"),
+			Type: gatewayv1.PrefixMatchHTTPPathModifier, ReplacePrefixMatch: new("/"),
 		}},
 	}, {
 		Type: gatewayv1.HTTPRouteFilterRequestHeaderModifier,
@@ -118,7 +113,7 @@ func timeouts(seconds int32) *gatewayv1.HTTPRouteTimeouts {
 	if seconds <= 0 {
 		return nil
 	}
-	return &gatewayv1.HTTPRouteTimeouts{Request: ptr.To(gatewayv1.Duration(strconv.Itoa(int(seconds)) + "s"))}
+	return &gatewayv1.HTTPRouteTimeouts{Request: new(gatewayv1.Duration(strconv.Itoa(int(seconds)) + "s"))}
 }
 
 // Endpoint returns the URL of the API: the URL at the Gateway if the API is published, and the URL

@@ -6,8 +6,6 @@ package network_test
 import (
 	"testing"
 
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render/network"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
@@ -74,11 +72,11 @@ func TestHTTPRoute_Paths(t *testing.T) {
 
 func TestHTTPRoute_TimeoutOfTheSpec(t *testing.T) {
 	c, _, _ := full()
-	c.Spec.Gateway.RequestTimeoutSeconds = ptr.To[int32](86400)
+	c.Spec.Gateway.RequestTimeoutSeconds = new(int32(86400))
 	if got := *network.HTTPRoute(c).Spec.Rules[0].Timeouts.Request; got != "86400s" {
 		t.Errorf("the timeout is %q", got)
 	}
-	c.Spec.Gateway.RequestTimeoutSeconds = ptr.To[int32](0)
+	c.Spec.Gateway.RequestTimeoutSeconds = new(int32(0))
 	if got := network.HTTPRoute(c).Spec.Rules[0].Timeouts; got != nil {
 		t.Errorf("0 gives the timeouts %v", got)
 	}
@@ -92,7 +90,7 @@ func TestTimeoutWasRefused(t *testing.T) {
 		"another host name":     {func(g *v1alpha1.GatewaySpec) { g.Hostname = "other.example.org" }, true},
 		"another Gateway":       {func(g *v1alpha1.GatewaySpec) { g.ParentRef.Name = "other" }, false},
 		"another path":          {func(g *v1alpha1.GatewaySpec) { g.Path = "/" }, false},
-		"a timeout in the spec": {func(g *v1alpha1.GatewaySpec) { g.RequestTimeoutSeconds = ptr.To[int32](300) }, false},
+		"a timeout in the spec": {func(g *v1alpha1.GatewaySpec) { g.RequestTimeoutSeconds = new(int32(300)) }, false},
 	} {
 		c, _, _ := full()
 		live := network.HTTPRouteWithoutTimeout(c)

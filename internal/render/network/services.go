@@ -26,8 +26,8 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 			return
 		}
 		policy := &networkingv1.NetworkPolicy{
-			TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
-			ObjectMeta: metav1.ObjectMeta{Name: r.Name(), Namespace: c.TargetNamespace(), Labels: render.Labels(c.Name, r.Component())},
+			APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy",
+			Name: r.Name(), Namespace: c.TargetNamespace(), Labels: render.Labels(c.Name, r.Component()),
 			Spec: networkingv1.NetworkPolicySpec{
 				PodSelector: metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, r.Component())},
 				PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
@@ -40,7 +40,7 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 				Ports: tcp(to.Ports...),
 			}
 			if len(to.Ports) == 0 {
-				rule.Ports = []networkingv1.NetworkPolicyPort{{Protocol: ptr.To(corev1.ProtocolTCP)}}
+				rule.Ports = []networkingv1.NetworkPolicyPort{{Protocol: new(corev1.ProtocolTCP)}}
 			}
 			policy.Spec.Egress = append(policy.Spec.Egress, rule)
 		}
@@ -76,9 +76,9 @@ func VolumeTestPolicies(c *v1alpha1.Cinder, job string) []*networkingv1.NetworkP
 	test.MatchLabels[render.LabelTestRun] = job
 	policy := func(suffix string, spec networkingv1.NetworkPolicySpec) *networkingv1.NetworkPolicy {
 		return &networkingv1.NetworkPolicy{
-			TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
-			ObjectMeta: metav1.ObjectMeta{Name: job + suffix, Namespace: c.TargetNamespace(), Labels: render.Labels(c.Name, render.ComponentJob)},
-			Spec:       *spec.DeepCopy(),
+			APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy",
+			Name: job + suffix, Namespace: c.TargetNamespace(), Labels: render.Labels(c.Name, render.ComponentJob),
+			Spec: *spec.DeepCopy(),
 		}
 	}
 	return []*networkingv1.NetworkPolicy{
@@ -132,8 +132,8 @@ func StagedPolicy(c *v1alpha1.Cinder, f render.Facts, job string) (*networkingv1
 	labels := render.Labels(c.Name, render.ComponentJob)
 	labels[LabelStaged] = "true"
 	return &networkingv1.NetworkPolicy{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
-		ObjectMeta: metav1.ObjectMeta{Name: job, Namespace: c.TargetNamespace(), Labels: labels},
+		APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy",
+		Name: job, Namespace: c.TargetNamespace(), Labels: labels,
 		Spec: networkingv1.NetworkPolicySpec{
 			PodSelector: metav1.LabelSelector{MatchLabels: pods}, PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress}, Egress: egress,
 		},

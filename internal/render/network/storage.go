@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	networkingv1 "k8s.io/api/networking/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/storage"
@@ -32,7 +31,7 @@ func storageRules(f render.Facts, backupOnly bool) (rules []networkingv1.Network
 		var rule networkingv1.NetworkPolicyEgressRule
 		for i, ports := range egress.Ports {
 			if rule.Ports = append(rule.Ports, tcp(ports.First)...); ports.Last != 0 {
-				rule.Ports[i].EndPort = ptr.To(ports.Last)
+				rule.Ports[i].EndPort = new(ports.Last)
 			}
 			egress.CustomPorts = slices.DeleteFunc(egress.CustomPorts, func(p int32) bool { return p >= ports.First && p <= max(ports.First, ports.Last) })
 		}

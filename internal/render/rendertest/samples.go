@@ -4,9 +4,6 @@
 package rendertest
 
 import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/storage"
@@ -18,7 +15,7 @@ const Namespace = "openstack"
 // Cinder returns a Cinder without Keystone. It sets only the required fields.
 func Cinder() *v1alpha1.Cinder {
 	return &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Name: "cinder", Namespace: Namespace},
+		Name: "cinder", Namespace: Namespace,
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/openstack/cinder", Tag: "2026.1"},
@@ -76,13 +73,12 @@ func FullCinder() *v1alpha1.Cinder {
 // NFSBackend returns an NFS backend of the sample Cinder.
 func NFSBackend(name string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: Namespace, UID: "5d8c9e6e-0000-4000-8000-000000000001"},
+		Name: name, Namespace: Namespace, UID: "5d8c9e6e-0000-4000-8000-000000000001",
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{
-				Server: "nfs-server.openstack.svc.cluster.local", Path: "/volumes",
-			}},
+			NFS: &v1alpha1.NFSBackendSpec{
+				Server: "nfs-server.openstack.svc.cluster.local", Path: "/volumes"},
 		},
 	}
 }
@@ -90,7 +86,7 @@ func NFSBackend(name string) *v1alpha1.CinderBackend {
 // RBDBackend returns an RBD backend of the sample Cinder.
 func RBDBackend(name string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: Namespace},
+		Name: name, Namespace: Namespace,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackendTypeRBD,
@@ -105,14 +101,13 @@ func RBDBackend(name string) *v1alpha1.CinderBackend {
 // NFSBackup returns an NFS backup target of the sample Cinder.
 func NFSBackup(name string) *v1alpha1.CinderBackupBackend {
 	return &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: Namespace},
+		Name: name, Namespace: Namespace,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackupBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackupBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{
-				Server: "nfs-server.openstack.svc.cluster.local", Path: "/backups",
-			}},
-			FileSize: ptr.To[int64](52428800),
+			NFS: &v1alpha1.NFSBackupBackendSpec{
+				Server: "nfs-server.openstack.svc.cluster.local", Path: "/backups"},
+			FileSize: new(int64(52428800)),
 		},
 	}
 }
@@ -120,7 +115,7 @@ func NFSBackup(name string) *v1alpha1.CinderBackupBackend {
 // RBDBackup returns an RBD backup target of the sample Cinder.
 func RBDBackup(name string) *v1alpha1.CinderBackupBackend {
 	return &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: Namespace},
+		Name: name, Namespace: Namespace,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: "cinder"},
 			Type:      v1alpha1.CinderBackupBackendTypeRBD,

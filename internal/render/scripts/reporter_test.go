@@ -11,8 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/utils/ptr"
-
 	"c5c3.io/cinder-operator/internal/report"
 )
 
@@ -37,7 +35,7 @@ func sampleReport(t *testing.T, name string, now time.Time) *report.Report {
 func TestReporter_WritesEachFieldThatTheHubReads(t *testing.T) {
 	now := time.Now()
 	part := func(interval float64) report.Part {
-		return report.Part{AgeSeconds: ptr.To(0.0), IntervalSeconds: interval, ReadAt: now}
+		return report.Part{AgeSeconds: new(0.0), IntervalSeconds: interval, ReadAt: now}
 	}
 	want := &report.Report{
 		Version: report.Version,
@@ -45,8 +43,8 @@ func TestReporter_WritesEachFieldThatTheHubReads(t *testing.T) {
 			{Binary: report.BinaryVolume, Host: "cinder@a", Up: true, Disabled: true, Frozen: true},
 		}},
 		Pools: report.Pools{Part: part(10), Items: []report.Pool{{
-			Host: "cinder@a", TotalGiB: ptr.To(100.0), FreeGiB: ptr.To(60.0),
-			ProvisionedGiB: ptr.To(2000.0), ProvisionLimitGiB: ptr.To(2000.0), Full: true, Down: true,
+			Host: "cinder@a", TotalGiB: new(100.0), FreeGiB: new(60.0),
+			ProvisionedGiB: new(2000.0), ProvisionLimitGiB: new(2000.0), Full: true, Down: true,
 		}}},
 		Work: report.Work{
 			Part:   part(30),
@@ -58,7 +56,7 @@ func TestReporter_WritesEachFieldThatTheHubReads(t *testing.T) {
 			Active: []string{"is-active"}, Missing: []string{"is-missing"}, Disabled: []string{"is-disabled"},
 		}}},
 	}
-	want.Work.Failures.NoValidBackend, want.Work.Failures.Other = ptr.To[uint32](1), ptr.To[uint32](0)
+	want.Work.Failures.NoValidBackend, want.Work.Failures.Other = new(uint32(1)), new(uint32(0))
 	if got := sampleReport(t, "small", now); !reflect.DeepEqual(got, want) {
 		t.Errorf("the hub reads\n%+v\nwant\n%+v", got, want)
 	}

@@ -22,7 +22,6 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -87,9 +86,9 @@ func Revision(c *v1alpha1.Cinder, name string, scripts map[string]string, detach
 		data[fileDetaching] += host + "\n"
 	}
 	return &corev1.ConfigMap{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.TargetNamespace(), Labels: render.CommonLabels(c.Name)},
-		Data:       data,
+		APIVersion: "v1", Kind: "ConfigMap",
+		Name: name, Namespace: c.TargetNamespace(), Labels: render.CommonLabels(c.Name),
+		Data: data,
 	}
 }
 

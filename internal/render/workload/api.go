@@ -190,9 +190,9 @@ func healthcheck(c *v1alpha1.Cinder, period, failures int32) *corev1.Probe {
 		scheme = corev1.URISchemeHTTPS
 	}
 	return &corev1.Probe{
-		ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{
+		HTTPGet: &corev1.HTTPGetAction{
 			Path: render.HealthPath, Port: intstr.FromString(PortName), Scheme: scheme,
-		}},
+		},
 		PeriodSeconds:    period,
 		TimeoutSeconds:   period,
 		FailureThreshold: failures,
@@ -242,7 +242,7 @@ func ListensOnIPv6(template corev1.PodTemplateSpec) bool {
 
 func httpService(c *v1alpha1.Cinder, name, component string) *corev1.Service {
 	return &corev1.Service{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Service"},
+		APIVersion: "v1", Kind: "Service",
 		ObjectMeta: meta(c, name, render.Labels(c.Name, component)),
 		Spec: corev1.ServiceSpec{
 			Type:     corev1.ServiceTypeClusterIP,
@@ -258,7 +258,7 @@ func httpService(c *v1alpha1.Cinder, name, component string) *corev1.Service {
 func PDB(c *v1alpha1.Cinder) *policyv1.PodDisruptionBudget {
 	budget, _ := c.Spec.EffectivePodDisruptionBudget()
 	return &policyv1.PodDisruptionBudget{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
+		APIVersion: "policy/v1", Kind: "PodDisruptionBudget",
 		ObjectMeta: meta(c, c.Name, render.Labels(c.Name, render.ComponentAPI)),
 		Spec: policyv1.PodDisruptionBudgetSpec{
 			Selector:       &metav1.LabelSelector{MatchLabels: render.SelectorLabels(c.Name, render.ComponentAPI)},

@@ -89,7 +89,7 @@ func AuditPod(c *v1alpha1.Cinder, service *appsv1.Deployment, task AuditRequest,
 		Resources: withMemory(settings.Resources, memory),
 		// The pod is ready while it serves a long report.
 		ReadinessProbe: &corev1.Probe{
-			ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(render.APIPort)}}, PeriodSeconds: 2,
+			TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(render.APIPort)}, PeriodSeconds: 2,
 		},
 		SecurityContext: &corev1.SecurityContext{
 			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true), RunAsNonRoot: new(true),
@@ -202,7 +202,7 @@ func addProgram(template *corev1.PodTemplateSpec) error {
 	}
 	const name = "audit-program"
 	pod := &template.Spec
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{DownwardAPI: source}})
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, DownwardAPI: source})
 	pod.Containers[0].VolumeMounts = append(pod.Containers[0].VolumeMounts, corev1.VolumeMount{Name: name, MountPath: programDir, ReadOnly: true})
 	return nil
 }

@@ -69,7 +69,7 @@ func corrected(c *v1alpha1.Cinder, intent jobIntent, correction, script string) 
 func cronJob(c *v1alpha1.Cinder, f render.Facts, schedule string, intent jobIntent) *batchv1.CronJob {
 	template := job(c, f, intent)
 	return &batchv1.CronJob{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"},
+		APIVersion: "batch/v1", Kind: "CronJob",
 		ObjectMeta: meta(c, intent.name, render.Labels(c.Name, render.ComponentJob)),
 		Spec: batchv1.CronJobSpec{
 			Schedule:          schedule,

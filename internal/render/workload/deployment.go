@@ -58,13 +58,13 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 		// render.MaxUserConnections allows for one surge pod. The default of Kubernetes is 25
 		// percent, which can be more pods.
 		strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
-			MaxSurge:       ptr.To(intstr.FromInt32(1)),
-			MaxUnavailable: ptr.To(intstr.FromInt32(0)),
+			MaxSurge:       new(intstr.FromInt32(1)),
+			MaxUnavailable: new(intstr.FromInt32(0)),
 		}
 	}
 	template := corev1.PodTemplateSpec{
-		ObjectMeta: metav1.ObjectMeta{Labels: render.Labels(c.Name, s.label), Annotations: podAnnotations(f, s.component != v1alpha1.ComponentAPI)},
-		Spec:       servicePod(c, f, s, spec),
+		Labels: render.Labels(c.Name, s.label), Annotations: podAnnotations(f, s.component != v1alpha1.ComponentAPI),
+		Spec: servicePod(c, f, s, spec),
 	}
 	maps.Copy(template.Labels, s.labels)
 	maps.Copy(template.Annotations, s.annotations)
@@ -72,17 +72,17 @@ func deployment(c *v1alpha1.Cinder, f render.Facts, s service) *appsv1.Deploymen
 	if s.onlyOne {
 		// A pod with exports may have an fsGroup, from the cluster or for image conversion. The kubelet
 		// must then leave the files alone if their folder has that group.
-		template.Spec.SecurityContext.FSGroupChangePolicy = ptr.To(corev1.FSGroupChangeOnRootMismatch)
+		template.Spec.SecurityContext.FSGroupChangePolicy = new(corev1.FSGroupChangeOnRootMismatch)
 	}
 	return &appsv1.Deployment{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
+		APIVersion: "apps/v1", Kind: "Deployment",
 		ObjectMeta: meta(c, s.name, render.Labels(c.Name, s.label)),
 		Spec: appsv1.DeploymentSpec{
-			Replicas:             ptr.To(s.replicas),
-			RevisionHistoryLimit: ptr.To(revisionHistory),
+			Replicas:             new(s.replicas),
+			RevisionHistoryLimit: new(revisionHistory),
 			// An old pod may use its whole grace period to finish its work. That is not a failed
 			// rollout.
-			ProgressDeadlineSeconds: ptr.To(int32(min(startDeadline+spec.EffectiveTerminationGracePeriodSeconds(s.component), math.MaxInt32))),
+			ProgressDeadlineSeconds: new(int32(min(startDeadline+spec.EffectiveTerminationGracePeriodSeconds(s.component), math.MaxInt32))),
 			Selector:                selectorOf(c, s.label),
 			Strategy:                strategy,
 			Template:                template,
@@ -113,7 +113,7 @@ func servicePod(c *v1alpha1.Cinder, f render.Facts, s service, spec *v1alpha1.De
 		}
 	}
 	pod := corev1.PodSpec{
-		TerminationGracePeriodSeconds: ptr.To(spec.EffectiveTerminationGracePeriodSeconds(s.component)),
+		TerminationGracePeriodSeconds: new(spec.EffectiveTerminationGracePeriodSeconds(s.component)),
 		Containers:                    []corev1.Container{container},
 		Volumes:                       s.volumes,
 	}

@@ -67,8 +67,8 @@ func migration(c *v1alpha1.Cinder) []corev1.EnvVar {
 func fromSecret(name, secret, key string) corev1.EnvVar {
 	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{
 		SecretKeyRef: &corev1.SecretKeySelector{
-			LocalObjectReference: corev1.LocalObjectReference{Name: secret},
-			Key:                  key,
+			Name: secret,
+			Key:  key,
 		},
 	}}
 }
@@ -116,9 +116,9 @@ func busReady() *corev1.Probe {
 	// After the failures that make the pod unready, the script waits up to 5 minutes for a change.
 	const period, failures, wait = 5, 3, 300
 	return &corev1.Probe{
-		ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{
+		Exec: &corev1.ExecAction{
 			Command: []string{probeScript, "ready", strconv.Itoa(period), strconv.Itoa(failures), strconv.Itoa(wait)},
-		}},
+		},
 		InitialDelaySeconds: 5,
 		PeriodSeconds:       period,
 		TimeoutSeconds:      probeStay + wait + 30,

@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -57,9 +56,9 @@ func full() (*v1alpha1.Cinder, render.Facts) {
 	}
 	c.Spec.API = &v1alpha1.APISpec{
 		Deployment: &v1alpha1.DeploymentSpec{
-			Replicas:                      ptr.To[int32](2),
-			TerminationGracePeriodSeconds: ptr.To[int64](60),
-			PreStopSleepSeconds:           ptr.To[int64](10),
+			Replicas:                      new(int32(2)),
+			TerminationGracePeriodSeconds: new(int64(60)),
+			PreStopSleepSeconds:           new(int64(10)),
 			PriorityClassName:             "high",
 			NodeSelector:                  map[string]string{"role": "control"},
 			Tolerations:                   []corev1.Toleration{{Key: "control", Operator: corev1.TolerationOpExists}},
@@ -77,19 +76,19 @@ func full() (*v1alpha1.Cinder, render.Facts) {
 			}},
 		},
 		UWSGI: &v1alpha1.UWSGISpec{
-			Processes: ptr.To[int32](4), Threads: ptr.To[int32](2), Harakiri: ptr.To[int32](40), HTTPKeepAliveTimeout: ptr.To[int32](75),
+			Processes: new(int32(4)), Threads: new(int32(2)), Harakiri: new(int32(40)), HTTPKeepAliveTimeout: new(int32(75)),
 		},
 	}
 	c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{
-		MaxReplicas: 6, TargetCPUUtilization: ptr.To[int32](70), TargetMemoryUtilization: ptr.To[int32](80),
-		Behavior: &autoscalingv2.HorizontalPodAutoscalerBehavior{ScaleDown: &autoscalingv2.HPAScalingRules{StabilizationWindowSeconds: ptr.To[int32](600)}},
+		MaxReplicas: 6, TargetCPUUtilization: new(int32(70)), TargetMemoryUtilization: new(int32(80)),
+		Behavior: &autoscalingv2.HorizontalPodAutoscalerBehavior{ScaleDown: &autoscalingv2.HPAScalingRules{StabilizationWindowSeconds: new(int32(600))}},
 	}
-	c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To[int32](7), Schedule: "@weekly", Suspend: ptr.To(true)}
+	c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(int32(7)), Schedule: "@weekly", Suspend: new(true)}
 	f := rendertest.Facts()
 	f.AuthtokenHash = "cccc"
 	f.ConfigKeys = []string{render.KeyPolicy, render.KeySchedulerConf, render.KeyLogging, render.KeyCinderConf}
 	f.BrokerPort = 5671
-	f.LiveReplicas = ptr.To[int32](5)
+	f.LiveReplicas = new(int32(5))
 	f.Backends = []render.Backend{
 		rendertest.Backend(rendertest.RBDBackend("rbd-a"), "cinder-backend-rbd-a-1", "key-a"),
 		rendertest.Backend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),

@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -85,7 +84,7 @@ func withHostAccess(c *v1alpha1.Cinder, f render.Facts, d *appsv1.Deployment, al
 	needs, pod := sumOf(all), &d.Spec.Template.Spec
 	container := &pod.Containers[0]
 	container.SecurityContext = &corev1.SecurityContext{
-		Privileged: ptr.To(true), RunAsUser: ptr.To[int64](0), RunAsNonRoot: ptr.To(false), ReadOnlyRootFilesystem: ptr.To(true),
+		Privileged: new(true), RunAsUser: new(int64(0)), RunAsNonRoot: new(false), ReadOnlyRootFilesystem: new(true),
 	}
 	pod.HostPID = true
 	// The default path would create a file in /dev of the node.

@@ -6,8 +6,6 @@ package workload
 import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -33,17 +31,17 @@ func HPA(c *v1alpha1.Cinder) *autoscalingv2.HorizontalPodAutoscaler {
 			Resource: &autoscalingv2.ResourceMetricSource{
 				Name: m.name,
 				Target: autoscalingv2.MetricTarget{
-					Type: autoscalingv2.UtilizationMetricType, AverageUtilization: ptr.To(*m.target),
+					Type: autoscalingv2.UtilizationMetricType, AverageUtilization: new(*m.target),
 				},
 			},
 		})
 	}
 	return &autoscalingv2.HorizontalPodAutoscaler{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "autoscaling/v2", Kind: "HorizontalPodAutoscaler"},
+		APIVersion: "autoscaling/v2", Kind: "HorizontalPodAutoscaler",
 		ObjectMeta: meta(c, c.Name, render.Labels(c.Name, render.ComponentAPI)),
 		Spec: autoscalingv2.HorizontalPodAutoscalerSpec{
 			ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: c.Name},
-			MinReplicas:    ptr.To(least),
+			MinReplicas:    new(least),
 			MaxReplicas:    largest,
 			Metrics:        metrics,
 			Behavior:       spec.Behavior.DeepCopy(),

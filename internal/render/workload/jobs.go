@@ -13,7 +13,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
@@ -301,10 +300,10 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 		annotations[render.AnnotationRerunKey] = intent.rerun
 	}
 	rendered := &batchv1.Job{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"},
+		APIVersion: "batch/v1", Kind: "Job",
 		ObjectMeta: meta(c, intent.name, render.Labels(c.Name, render.ComponentJob)),
 		Spec: batchv1.JobSpec{
-			BackoffLimit: ptr.To(backoffLimit),
+			BackoffLimit: new(backoffLimit),
 			Template: corev1.PodTemplateSpec{
 				ObjectMeta: metav1.ObjectMeta{Labels: render.Labels(c.Name, render.ComponentJob)},
 				Spec: corev1.PodSpec{
@@ -323,7 +322,7 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 	}
 	finishPod(c, v1alpha1.ComponentJob, &rendered.Spec.Template)
 	if intent.deadline > 0 {
-		rendered.Spec.ActiveDeadlineSeconds = ptr.To(intent.deadline)
+		rendered.Spec.ActiveDeadlineSeconds = new(intent.deadline)
 	}
 	rendered.Spec.PodFailurePolicy = failurePolicy(intent.failsAtOnce)
 	if intent.deadline == 0 {
@@ -345,7 +344,7 @@ func failurePolicy(failsAtOnce []int32) *batchv1.PodFailurePolicy {
 		policy.Rules = append(policy.Rules, batchv1.PodFailurePolicyRule{
 			Action: batchv1.PodFailurePolicyActionFailJob,
 			OnExitCodes: &batchv1.PodFailurePolicyOnExitCodesRequirement{
-				ContainerName: ptr.To(ContainerJob), Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: failsAtOnce,
+				ContainerName: new(ContainerJob), Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: failsAtOnce,
 			},
 		})
 	}

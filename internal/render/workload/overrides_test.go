@@ -19,15 +19,15 @@ func TestVolume_TakesTheSettingsOfItsBackendFirst(t *testing.T) {
 	c := rendertest.Cinder()
 	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{
 		NodeSelector: map[string]string{"role": "storage"}, Tolerations: []corev1.Toleration{{Key: "storage"}},
-		PodMetadata: v1alpha1.PodMetadata{PodAnnotations: map[string]string{"both": "cinder", "shared": "cinder"}},
+		PodAnnotations: map[string]string{"both": "cinder", "shared": "cinder"},
 	}}
 	unchanged := c.DeepCopy()
 	b := rendertest.Backend(rendertest.NFSBackend("a"), "secret", "")
 	b.Image = &v1alpha1.ImageSpec{Repository: "registry.example.org/vendor/cinder", Tag: "2026.1"}
 	b.Deployment = &v1alpha1.BackendDeploymentSpec{
-		NodeSelector: map[string]string{},
-		Resources:    &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("3Gi")}},
-		PodMetadata:  v1alpha1.PodMetadata{PodAnnotations: map[string]string{"both": "backend"}},
+		NodeSelector:   map[string]string{},
+		Resources:      &corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("3Gi")}},
+		PodAnnotations: map[string]string{"both": "backend"},
 	}
 	template := workload.Volume(c, rendertest.Facts(), b).Spec.Template
 	pod, container := template.Spec, template.Spec.Containers[0]

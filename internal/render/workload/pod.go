@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -28,8 +27,8 @@ func finishPod(c *v1alpha1.Cinder, component v1alpha1.Component, template *corev
 	// The API server fills each of the two fields from the other. If the operator applied only one, the
 	// account would stay after it is removed from the spec.
 	pod.DeprecatedServiceAccount = pod.ServiceAccountName
-	pod.AutomountServiceAccountToken = ptr.To(false)
-	pod.EnableServiceLinks = ptr.To(false)
+	pod.AutomountServiceAccountToken = new(false)
+	pod.EnableServiceLinks = new(false)
 	for _, ref := range c.Spec.ImagePullSecrets {
 		pod.ImagePullSecrets = append(pod.ImagePullSecrets, corev1.LocalObjectReference{Name: ref.Name})
 	}

@@ -26,7 +26,7 @@ func TestPods_HaveTheAccountThePullSecretsAndTheMetadataOfTheSpec(t *testing.T) 
 	c.Spec.PodLabels = map[string]string{"mesh": "all", render.LabelInstance: "other", "pod-template-hash": "x"}
 	c.Spec.PodAnnotations = map[string]string{"team": "storage", render.AnnotationDBConnectionHash: "x"}
 	c.Spec.API.Deployment.PodLabels = map[string]string{"mesh": "api"}
-	c.Spec.Jobs = &v1alpha1.JobSpec{PodMetadata: v1alpha1.PodMetadata{PodLabels: map[string]string{"mesh": "job"}}}
+	c.Spec.Jobs = &v1alpha1.JobSpec{PodLabels: map[string]string{"mesh": "job"}}
 	for name, template := range templates(objects(c, f)) {
 		mesh := template.Labels[render.LabelComponent]
 		if mesh != render.ComponentAPI && mesh != render.ComponentJob {

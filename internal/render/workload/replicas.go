@@ -81,7 +81,7 @@ func ReplicaBudgets(c *v1alpha1.Cinder, f render.Facts) (budgets []*policyv1.Pod
 			return
 		}
 		budgets = append(budgets, &policyv1.PodDisruptionBudget{
-			TypeMeta:   metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
+			APIVersion: "policy/v1", Kind: "PodDisruptionBudget",
 			ObjectMeta: meta(c, name, render.Labels(c.Name, component)),
 			Spec: policyv1.PodDisruptionBudgetSpec{
 				Selector: pods,

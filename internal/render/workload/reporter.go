@@ -11,7 +11,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -43,7 +42,7 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token string) *appsv1.Deployme
 				corev1.EnvVar{Name: "REPORT_TOKEN_SHA256", Value: fmt.Sprintf("%x", sha256.Sum256([]byte(token)))}),
 			Ports: []corev1.ContainerPort{{Name: PortName, ContainerPort: render.APIPort, Protocol: corev1.ProtocolTCP}},
 			ReadinessProbe: &corev1.Probe{
-				ProbeHandler:   corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: "/healthz", Port: intstr.FromString(PortName)}},
+				HTTPGet:        &corev1.HTTPGetAction{Path: "/healthz", Port: intstr.FromString(PortName)},
 				TimeoutSeconds: 5,
 			},
 			VolumeMounts: m.mounts,
@@ -52,7 +51,7 @@ func Reporter(c *v1alpha1.Cinder, f render.Facts, token string) *appsv1.Deployme
 	// The account has one connection for the reporter. Recreate would wait for a pod on a lost node.
 	d.Spec.Strategy = appsv1.DeploymentStrategy{
 		Type:          appsv1.RollingUpdateDeploymentStrategyType,
-		RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: ptr.To(intstr.FromInt32(0)), MaxUnavailable: ptr.To(intstr.FromInt32(1))},
+		RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(0)), MaxUnavailable: new(intstr.FromInt32(1))},
 	}
 	pod := &d.Spec.Template.Spec
 	pod.Containers[0].Resources, pod.Containers[0].Lifecycle = c.Spec.EffectiveReporterResources(), nil

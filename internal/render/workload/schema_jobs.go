@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -58,7 +57,7 @@ func DBBackup(c *v1alpha1.Cinder, name string, cron *batchv1.CronJob) *batchv1.J
 	template := cron.Spec.JobTemplate.DeepCopy()
 	own := map[string]string{render.AnnotationCopiedFrom: cron.Name, render.AnnotationRerunKey: name}
 	run := &batchv1.Job{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"},
+		APIVersion: "batch/v1", Kind: "Job",
 		ObjectMeta: meta(c, name, labels.Merge(template.Labels, render.CommonLabels(c.Name))),
 		Spec:       template.Spec,
 	}

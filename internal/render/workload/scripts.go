@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -33,7 +32,7 @@ func (m *mounts) addScripts(c *v1alpha1.Cinder, f render.Facts, pod scripts.Pod)
 
 func scriptFiles(c *v1alpha1.Cinder, items []corev1.KeyToPath) corev1.VolumeSource {
 	source := configMap(render.ScriptFilesName(c.Name), items...)
-	source.ConfigMap.DefaultMode = ptr.To(scriptsMode)
+	source.ConfigMap.DefaultMode = new(scriptsMode)
 	return source
 }
 

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -26,10 +25,10 @@ const (
 // the Pod Security Standard `restricted`.
 func podSecurity() *corev1.PodSecurityContext {
 	return &corev1.PodSecurityContext{
-		RunAsNonRoot:       ptr.To(true),
-		RunAsUser:          ptr.To(identity),
-		RunAsGroup:         ptr.To(identity),
-		FSGroup:            ptr.To(identity),
+		RunAsNonRoot:       new(true),
+		RunAsUser:          new(identity),
+		RunAsGroup:         new(identity),
+		FSGroup:            new(identity),
 		SupplementalGroups: []int64{debianGroup},
 		SeccompProfile:     &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 	}
@@ -61,19 +60,19 @@ func removeFSGroup(pod *corev1.PodSpec) {
 	for _, volume := range pod.Volumes {
 		switch {
 		case volume.Secret != nil:
-			volume.Secret.DefaultMode = ptr.To(readable)
+			volume.Secret.DefaultMode = new(readable)
 		case volume.Projected != nil:
-			volume.Projected.DefaultMode = ptr.To(readable)
+			volume.Projected.DefaultMode = new(readable)
 		}
 	}
 }
 
 func containerSecurity() *corev1.SecurityContext {
 	return &corev1.SecurityContext{
-		AllowPrivilegeEscalation: ptr.To(false),
+		AllowPrivilegeEscalation: new(false),
 		Capabilities:             &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-		ReadOnlyRootFilesystem:   ptr.To(true),
-		RunAsNonRoot:             ptr.To(true),
+		ReadOnlyRootFilesystem:   new(true),
+		RunAsNonRoot:             new(true),
 	}
 }
 

@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -124,7 +123,7 @@ func TestAnnotationsRollThePodsThatReadTheValue(t *testing.T) {
 func TestVolumeAndBackupAreOnePodEach(t *testing.T) {
 	c, f := full()
 	several := v1alpha1.DeploymentSpec{
-		Replicas: ptr.To[int32](3), Strategy: &appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType},
+		Replicas: new(int32(3)), Strategy: &appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType},
 		TopologySpreadConstraints: []corev1.TopologySpreadConstraint{},
 	}
 	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &several}
@@ -176,13 +175,13 @@ func TestReplicas_FollowTheAutoscalerWithinTheBounds(t *testing.T) {
 	for _, step := range []struct {
 		live *int32
 		want int32
-	}{{nil, 2}, {ptr.To[int32](1), 2}, {ptr.To[int32](4), 4}, {ptr.To[int32](9), 6}} {
+	}{{nil, 2}, {new(int32(1)), 2}, {new(int32(4)), 4}, {new(int32(9)), 6}} {
 		if got := workload.APIReplicas(c, step.live); got != step.want {
 			t.Errorf("live %v gives %d, want %d", step.live, got, step.want)
 		}
 	}
 	c.Spec.Autoscaling = nil
-	if got := workload.APIReplicas(c, ptr.To[int32](4)); got != 2 {
+	if got := workload.APIReplicas(c, new(int32(4))); got != 2 {
 		t.Errorf("without autoscaling the live count gives %d", got)
 	}
 	if workload.HPA(c) != nil {
@@ -195,14 +194,14 @@ func TestDisruptionBudget_FollowsTheLowerBound(t *testing.T) {
 	if got := workload.PDB(c).Spec; got.MinAvailable == nil || got.MinAvailable.IntValue() != 1 || got.MaxUnavailable != nil {
 		t.Errorf("three replicas give %+v", got)
 	}
-	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](1)}}
+	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}}
 	if got := workload.PDB(c).Spec; got.MaxUnavailable == nil || got.MaxUnavailable.IntValue() != 1 || got.MinAvailable != nil {
 		t.Errorf("one replica gives %+v", got)
 	}
 }
 
 func TestDisruptionBudget_OfTheSpecIsUsedUnlessItBlocksAllEvictions(t *testing.T) {
-	number, percent := func(n int32) *intstr.IntOrString { return ptr.To(intstr.FromInt32(n)) }, func(p string) *intstr.IntOrString { return ptr.To(intstr.FromString(p)) }
+	number, percent := func(n int32) *intstr.IntOrString { return new(intstr.FromInt32(n)) }, func(p string) *intstr.IntOrString { return new(intstr.FromString(p)) }
 	for name, step := range map[string]struct {
 		spec       v1alpha1.PodDisruptionBudgetSpec
 		most       int32 // the largest number of pods; 3 without autoscaling
@@ -287,7 +286,7 @@ func TestPreStop_TheAPIServesUntilItsReplacementStarts(t *testing.T) {
 
 func TestPreStop_SleepCanBeDisabled(t *testing.T) {
 	c, f := plain()
-	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](0)}}
+	c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: new(int64(0))}}
 	if got := workload.API(c, f).Spec.Template.Spec.Containers[0].Lifecycle; got != nil {
 		t.Errorf("got %+v", got)
 	}

@@ -52,7 +52,7 @@ func (m *mounts) addExports(b render.Backend, exports []storage.Export) {
 		options := export.EffectiveMountOptions()
 		if m.claim(export.MountPath, options, Conflict{Export: export.Export(), Dropped: b}) {
 			m.add(export.Volume, export.MountPath, false, corev1.VolumeSource{CSI: &corev1.CSIVolumeSource{
-				Driver: NFSDriver, ReadOnly: ptr.To(false),
+				Driver: NFSDriver, ReadOnly: new(false),
 				VolumeAttributes: map[string]string{"server": export.Server, "share": export.Path, "mountOptions": options},
 			}})
 		}

@@ -139,7 +139,7 @@ func (m *mounts) addImageConversion(c *v1alpha1.Cinder) {
 		Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: spec.Size}},
 	}
 	if spec.StorageClassName != "" {
-		claim.StorageClassName = ptr.To(spec.StorageClassName)
+		claim.StorageClassName = new(spec.StorageClassName)
 	}
 	m.add(volumeConversion, render.ConversionDir, false, corev1.VolumeSource{Ephemeral: &corev1.EphemeralVolumeSource{
 		VolumeClaimTemplate: &corev1.PersistentVolumeClaimTemplate{Spec: claim},
@@ -215,26 +215,26 @@ func sameName(key string) corev1.KeyToPath { return corev1.KeyToPath{Key: key, P
 
 func configMap(name string, items ...corev1.KeyToPath) corev1.VolumeSource {
 	return corev1.VolumeSource{ConfigMap: &corev1.ConfigMapVolumeSource{
-		LocalObjectReference: corev1.LocalObjectReference{Name: name},
-		Items:                items,
+		Name:  name,
+		Items: items,
 	}}
 }
 
 func secret(name string, items ...corev1.KeyToPath) corev1.VolumeSource {
 	return corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
-		SecretName: name, Items: items, DefaultMode: ptr.To(secretMode),
+		SecretName: name, Items: items, DefaultMode: new(secretMode),
 	}}
 }
 
 func projected(sources []corev1.VolumeProjection) corev1.VolumeSource {
 	return corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{
-		Sources: sources, DefaultMode: ptr.To(secretMode),
+		Sources: sources, DefaultMode: new(secretMode),
 	}}
 }
 
 func projectedSecret(name string, items ...corev1.KeyToPath) corev1.VolumeProjection {
 	return corev1.VolumeProjection{Secret: &corev1.SecretProjection{
-		LocalObjectReference: corev1.LocalObjectReference{Name: name}, Items: items,
+		Name: name, Items: items,
 	}}
 }
 

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -29,7 +28,7 @@ func scaled(c *v1alpha1.Cinder) *v1alpha1.Cinder {
 	c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingOff)}
 	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingRecreate)}
 	c.Spec.Backup = &v1alpha1.BackupSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingInitial)}
-	c.Spec.Volume.Deployment.VerticalAutoscaling.MinReplicas = ptr.To[int32](1)
+	c.Spec.Volume.Deployment.VerticalAutoscaling.MinReplicas = new(int32(1))
 	c.Spec.Backup.Deployment.VerticalAutoscaling.MinAllowed = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("2Gi")}
 	c.Spec.Backup.Deployment.VerticalAutoscaling.MaxAllowed = corev1.ResourceList{
 		corev1.ResourceCPU: resource.MustParse("1500m"), corev1.ResourceMemory: resource.MustParse("4Gi"),

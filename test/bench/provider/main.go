@@ -115,7 +115,7 @@ func (w watcher) Engage(ctx context.Context, _ multicluster.ClusterName, c clust
 		}
 	}
 	for _, kind := range []string{"Secret", "ConfigMap"} {
-		kinds = append(kinds, &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: corev1.SchemeGroupVersion.String(), Kind: kind}})
+		kinds = append(kinds, &metav1.PartialObjectMetadata{APIVersion: corev1.SchemeGroupVersion.String(), Kind: kind})
 	}
 	for _, kind := range kinds {
 		if _, err := c.GetCache().GetInformer(ctx, kind, cache.BlockUntilSynced(false)); err != nil {

@@ -19,7 +19,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/test/testutil/harness"
@@ -82,7 +81,7 @@ func newKey(t *testing.T) *ecdsa.PrivateKey {
 }
 
 func webhookSecret() *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: harness.WebhookSecret}}
+	return &corev1.Secret{Namespace: harness.SystemNamespace, Name: harness.WebhookSecret}
 }
 
 // waitServed waits until the operator serves the given certificate.

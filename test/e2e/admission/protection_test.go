@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -106,7 +105,7 @@ func prepare(t *testing.T, obj client.Object) {
 		"cinder-user":        {"password": "secret"},
 		"ceph-client-cinder": {"userKey": "c2VjcmV0"},
 	} {
-		lab.Hub.Ensure(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: data})
+		lab.Hub.Ensure(t, &corev1.Secret{Namespace: namespace, Name: name, StringData: data})
 	}
 	if _, isCinder := obj.(*v1alpha1.Cinder); !isCinder {
 		cinder := corpus.Load(t, "invalid-cinder-cr/base.yaml")[0].Object

@@ -48,8 +48,8 @@ func TestUndecodableObject_FailsAlone(t *testing.T) {
 	serviceKey := client.ObjectKey{Namespace: namespace, Name: render.VolumeName(served.Name, odd.Name)}
 	target.Get(t, serviceKey, service)
 	rollout := &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "odd"},
-		Spec:       v1alpha1.CinderRolloutSpec{Namespaces: []string{"undecodable-rollout"}, Waves: []v1alpha1.RolloutWave{{Name: "all"}}},
+		Namespace: harness.ClustersNamespace, Name: "odd",
+		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{"undecodable-rollout"}, Waves: []v1alpha1.RolloutWave{{Name: "all"}}},
 	}
 	lab.Hub.Create(t, rollout)
 	t.Cleanup(func() { _ = lab.Hub.Client.Delete(context.Background(), rollout) })

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -21,7 +20,7 @@ import (
 // Cinder is unprotected afterwards.
 func (l chartLab) expectDeletionProtection(t *testing.T, cinder *v1alpha1.Cinder, backend *v1alpha1.CinderBackend) {
 	t.Helper()
-	harness.Change(t, l.Hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = ptr.To(true) })
+	harness.Change(t, l.Hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = new(true) })
 	for _, obj := range []client.Object{cinder, backend} {
 		harness.Eventually(t, time.Minute, "the deletion is refused", func(ctx context.Context) error {
 			if err := l.Hub.Client.Delete(ctx, obj, client.DryRunAll); err == nil || !strings.Contains(err.Error(), obj.GetName()+" is protected") {

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -38,12 +37,12 @@ func (l chartLab) testKindScript(t *testing.T) {
 	}
 	l.start(t)
 	l.PoliciesAnswer(t)
-	cinder := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cinder-" + edge}}
-	registration := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: edge}}
+	cinder := &v1alpha1.Cinder{Namespace: namespace, Name: "cinder-" + edge}
+	registration := &corev1.Secret{Namespace: harness.ClustersNamespace, Name: edge}
 	t.Cleanup(func() {
 		for _, obj := range []client.Object{
-			&v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "volumes-" + edge}},
-			&v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "backups-" + edge}},
+			&v1alpha1.CinderBackend{Namespace: namespace, Name: "volumes-" + edge},
+			&v1alpha1.CinderBackupBackend{Namespace: namespace, Name: "backups-" + edge},
 			cinder, registration,
 		} {
 			l.Remove(t, obj)

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -25,7 +24,7 @@ func (l chartLab) testMetrics(t *testing.T) {
 	for _, webhooks := range []bool{true, false} {
 		t.Run(fmt.Sprintf("webhooks.enabled=%t", webhooks), func(t *testing.T) {
 			// Each operator makes its own certificate.
-			l.Hub.Delete(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: harness.WebhookSecret}})
+			l.Hub.Delete(t, &corev1.Secret{Namespace: harness.SystemNamespace, Name: harness.WebhookSecret})
 			helm(t, l.Hub, "upgrade", release, l.Chart("cinder-operator"), "--reset-values", "--wait", "--timeout", "2m",
 				"--set", fmt.Sprintf("metrics.serviceMonitor.enabled=true,webhooks.enabled=%t", webhooks))
 			args := append(l.flags(t, harness.SystemNamespace, release), "--metrics-secure", "--webhook-namespace", harness.SystemNamespace)

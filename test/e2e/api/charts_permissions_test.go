@@ -14,7 +14,6 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -52,9 +51,9 @@ func (l chartLab) testPermissions(t *testing.T) {
 	target := l.Targets[edge]
 	clusters := map[*harness.Cluster]harness.Mark{l.Hub: l.Hub.Mark(t), target: target.Mark(t)}
 	// The operator of an earlier test may have left its Lease.
-	l.Hub.Delete(t, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator.c5c3.io"}})
+	l.Hub.Delete(t, &coordinationv1.Lease{Namespace: harness.SystemNamespace, Name: "cinder-operator.c5c3.io"})
 	l.start(t)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: harness.WebhookSecret}}
+	secret := &corev1.Secret{Namespace: harness.SystemNamespace, Name: harness.WebhookSecret}
 	harness.Change(t, l.Hub, secret, func(s *corev1.Secret) { s.Data[corev1.TLSCertKey] = []byte("damaged") })
 	registration := l.Register(t, edge, target, func(s *corev1.Secret) {
 		s.Data[v1alpha1.RegistrationKeyNamespaces] = []byte(namespace)
@@ -116,14 +115,14 @@ func (l chartLab) useEveryPermission(t *testing.T, name string, c *harness.Clust
 	// The operator reads the API server's addresses from here for a NetworkPolicy. API servers on
 	// loopback addresses do not write this object.
 	c.Create(t, &discoveryv1.EndpointSlice{
-		ObjectMeta:  metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "kubernetes"},
+		Namespace: metav1.NamespaceDefault, Name: "kubernetes",
 		AddressType: discoveryv1.AddressTypeIPv4, Endpoints: []discoveryv1.Endpoint{{Addresses: []string{"192.0.2.1"}}},
 	})
-	class := &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "missing"}}
+	class := &schedulingv1.PriorityClass{Name: "missing"}
 	cinder := harness.Cinder(namespace, "rights-"+c.Name, name)
-	cinder.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+	cinder.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 	cinder.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{}}}
-	cinder.Spec.Jobs = &v1alpha1.JobSpec{PriorityClassName: ptr.To(class.Name)}
+	cinder.Spec.Jobs = &v1alpha1.JobSpec{PriorityClassName: new(class.Name)}
 	if c == l.Hub {
 		// The webhooks require the class. The test deletes it before the first Job starts.
 		c.Create(t, class)

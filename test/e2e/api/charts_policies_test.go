@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -28,9 +27,9 @@ func (l chartLab) testInlineNFSPolicy(t *testing.T) {
 		helm(t, target, "upgrade", "target-cluster-access", l.Chart("target-cluster-access"), "--reset-values")
 	})
 	create := func(ctx context.Context, ns, driver string) error {
-		return target.Client.Create(ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "inline"}, Spec: corev1.PodSpec{
+		return target.Client.Create(ctx, &corev1.Pod{Namespace: ns, Name: "inline", Spec: corev1.PodSpec{
 			Containers: []corev1.Container{{Name: "c", Image: "registry.example.org/c"}},
-			Volumes:    []corev1.Volume{{Name: "v", VolumeSource: corev1.VolumeSource{CSI: &corev1.CSIVolumeSource{Driver: driver}}}},
+			Volumes:    []corev1.Volume{{Name: "v", CSI: &corev1.CSIVolumeSource{Driver: driver}}},
 		}}, client.DryRunAll)
 	}
 	harness.Eventually(t, time.Minute, "only the namespaces of Cinders may mount exports", func(ctx context.Context) error {
@@ -51,7 +50,7 @@ func (l chartLab) testRegistrationWarnings(t *testing.T) {
 	}
 	harness.Eventually(t, time.Minute, "the hub names the key", func(ctx context.Context) error {
 		err := hub.Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "typo", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
+			Namespace: harness.ClustersNamespace, Name: "typo", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
 			StringData: map[string]string{"kubeconfig": "none", "allowed-namespaces": "team"},
 		}, client.DryRunAll)
 		if err == nil && !strings.Contains(warnings.String(), "ignores the keys allowed-namespaces.") {

@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -92,7 +91,7 @@ func (l chartLab) testInstallUpgradeUninstall(t *testing.T) {
 func (l chartLab) testNotes(t *testing.T) {
 	l.install(t)
 	l.start(t)
-	registration := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: edge}}
+	registration := &corev1.Secret{Namespace: harness.ClustersNamespace, Name: edge}
 	t.Cleanup(func() { l.Remove(t, registration) })
 	script := "(set -e\n"
 	for line := range strings.Lines(l.Targets[edge].Helm(t, "get", "notes", "target-cluster-access", "--namespace", harness.SystemNamespace)) {
@@ -108,9 +107,8 @@ func (l chartLab) testNotes(t *testing.T) {
 // Pod Security Standard restricted.
 func (l chartLab) install(t *testing.T) {
 	t.Helper()
-	l.Hub.Ensure(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
-		Name: harness.SystemNamespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
-	}})
+	l.Hub.Ensure(t, &corev1.Namespace{
+		Name: harness.SystemNamespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "restricted"}})
 	helm(t, l.Hub, "upgrade", "--install", release, l.Chart("cinder-operator"), "--reset-values", "--wait", "--timeout", "2m")
 	helm(t, l.Targets[edge], "upgrade", "--install", "target-cluster-access", l.Chart("target-cluster-access"), "--reset-values", "--create-namespace")
 	for _, c := range []*harness.Cluster{l.Hub, l.Targets[edge]} {

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -95,7 +94,7 @@ func resetClusters(t *testing.T) {
 		target.ApplySample(t, "demo/prerequisites.yaml")
 		restoreRegistration(t, name, target)
 	}
-	lab.Hub.Ensure(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	lab.Hub.Ensure(t, &corev1.Namespace{Name: namespace})
 
 	cinder, backend := &v1alpha1.Cinder{}, &v1alpha1.CinderBackend{}
 	sample(t, "cinder.yaml", cinder)
@@ -130,8 +129,8 @@ func restoreRegistration(t *testing.T, name string, target *harness.Cluster) {
 	}
 	want := map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig}
 	s := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: harness.ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
-		Data:       want,
+		Name: name, Namespace: harness.ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
+		Data: want,
 	}
 	lab.Hub.Ensure(t, s)
 	if !reflect.DeepEqual(s.Data, want) {

@@ -105,7 +105,7 @@ func (f *recipeFleet) failAnUpgrade(t *testing.T, recipe func()) {
 	lab.Run(t, "job-end", "edge-1", "--namespace", recipesNamespace, "--job", "canary-db-expand*", "--hold")
 	f.changeBoth(t, upgrade)
 	// A deadline fails the Job at once. Failing pods would take minutes, because of the back-off.
-	edge, job := lab.Targets["edge-1"], &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: recipesNamespace, Name: "canary-db-expand"}}
+	edge, job := lab.Targets["edge-1"], &batchv1.Job{Namespace: recipesNamespace, Name: "canary-db-expand"}
 	harness.Eventually(t, harness.RolloutTimeout, "the upgrade has its first Job", func(ctx context.Context) error {
 		return edge.Client.Get(ctx, client.ObjectKeyFromObject(job), job)
 	})
@@ -180,7 +180,7 @@ func newRecipeFleet(t *testing.T) *recipeFleet {
 	for name, target := range lab.Targets {
 		restoreRegistration(t, name, target)
 	}
-	registration := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "edge-1"}}
+	registration := &corev1.Secret{Namespace: harness.ClustersNamespace, Name: "edge-1"}
 	harness.Change(t, lab.Hub, registration, func(s *corev1.Secret) { s.Labels["stage"] = "canary" })
 	t.Cleanup(func() {
 		lab.Run(t, "kubectl", harness.HubName, "--", "label", "secret", "edge-1", "-n", harness.ClustersNamespace, "stage-")
@@ -209,7 +209,7 @@ func newRecipeFleet(t *testing.T) *recipeFleet {
 
 func newRecipeRollout(name string) *v1alpha1.CinderRollout {
 	return &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: name},
+		Namespace: harness.ClustersNamespace, Name: name,
 		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{recipesNamespace}, SettleTime: "1s", Waves: []v1alpha1.RolloutWave{
 			{Name: "canary", ClusterSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"stage": "canary"}}, Soak: "1s"},
 			{Name: "regions"},

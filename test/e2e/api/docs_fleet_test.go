@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -43,7 +42,7 @@ func TestTheCommandsSetUpAFleet(t *testing.T) {
 		return
 	}
 	site := func(namespace string) *v1alpha1.Cinder {
-		return &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cinder"}}
+		return &v1alpha1.Cinder{Namespace: namespace, Name: "cinder"}
 	}
 	canary, added := site(namespace), site("edge-3")
 
@@ -76,7 +75,7 @@ func TestTheCommandsSetUpAFleet(t *testing.T) {
 			sed -i 's/settleTime: 5m/settleTime: 3s/; s/soak: 1h/soak: 1s/' rollout/rollout.yaml
 			sed -i 's/^  cache:/  podAnnotations: {change: first}\n&/' base/cinder.yaml
 			../test/e2e/api/testdata/flux.sh .)`}})
-		rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}}
+		rollout := &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "production"}
 		l.WaitRollout(t, rollout, "holds two regions after the canary", func(s *v1alpha1.CinderRolloutStatus) bool {
 			return s.Phase == v1alpha1.RolloutWaitingForApproval && s.Updated == 1 && s.Waiting == 2
 		})

@@ -74,7 +74,7 @@ func installStandInProviders(t *testing.T) {
 		plural := strings.ToLower(kind) + "s"
 		crds = append(crds, &apiextensionsv1.CustomResourceDefinition{
 			// The label tells Cluster API which version of the kind follows its contract.
-			ObjectMeta: metav1.ObjectMeta{Name: plural + "." + standInGroup, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1"}},
+			Name: plural + "." + standInGroup, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1"},
 			Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 				Group: standInGroup,
 				Scope: apiextensionsv1.NamespaceScoped,
@@ -229,8 +229,8 @@ func (c *capiCluster) reference(kind string) map[string]any {
 
 func (c *capiCluster) secret(purpose string) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.key.Namespace, Name: c.key.Name + "-" + purpose},
-		Data:       map[string][]byte{},
+		Namespace: c.key.Namespace, Name: c.key.Name + "-" + purpose,
+		Data: map[string][]byte{},
 	}
 }
 

@@ -15,7 +15,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -40,14 +39,14 @@ func TestForgedOwners_StartNoPassAndDeleteNothing(t *testing.T) {
 
 	hub := string(lab.Hub.UID(t))
 	forged := func(in, name, owner, ownerNamespace, hub string) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: in, Name: name, Labels: map[string]string{
+		return &corev1.ConfigMap{Namespace: in, Name: name, Labels: map[string]string{
 			"openstack.c5c3.io/owner-kind": "Cinder", "openstack.c5c3.io/owner-name": owner,
 			"openstack.c5c3.io/owner-namespace": ownerNamespace, "openstack.c5c3.io/owner-hub": hub,
-		}}}
+		}}
 	}
-	referring := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "owned-by-reference", OwnerReferences: []metav1.OwnerReference{{
-		APIVersion: "cinder.openstack.c5c3.io/v1alpha1", Kind: "Cinder", Name: victim.Name, UID: victim.UID, Controller: ptr.To(true),
-	}}}}
+	referring := &corev1.ConfigMap{Namespace: ns, Name: "owned-by-reference", OwnerReferences: []metav1.OwnerReference{{
+		APIVersion: "cinder.openstack.c5c3.io/v1alpha1", Kind: "Cinder", Name: victim.Name, UID: victim.UID, Controller: new(true),
+	}}}
 	objs := []*corev1.ConfigMap{
 		forged(ns, "victims", victim.Name, ns, hub),                 // of a Cinder on another cluster
 		forged(other, "tenants-elsewhere", tenant.Name, ns, hub),    // outside the owner's namespace

@@ -44,7 +44,7 @@ func unavailable(message string) harness.Want {
 
 // targetCluster returns the key of the TargetCluster that describes a registration.
 func targetCluster(name string) *v1alpha1.TargetCluster {
-	return &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: harness.ClustersNamespace}}
+	return &v1alpha1.TargetCluster{Name: name, Namespace: harness.ClustersNamespace}
 }
 
 // targetMetric returns the full name of a metric about target clusters.
@@ -103,7 +103,7 @@ func interrupt(t *testing.T, cluster, undo string, command ...string) (restore f
 func deleteNamespaceAtEnd(t *testing.T, name string, c *harness.Cluster) {
 	t.Helper()
 	t.Cleanup(func() {
-		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		ns := &corev1.Namespace{Name: name}
 		if err := c.Client.Delete(context.WithoutCancel(t.Context()), ns); client.IgnoreNotFound(err) != nil {
 			t.Errorf("delete namespace %s on %s: %v", name, c.Name, err)
 		}
@@ -141,7 +141,7 @@ func expectNoWrites(t *testing.T, marks ...harness.Mark) {
 // expectRepair deletes the Service of a Cinder and returns the new one that the operator creates.
 func expectRepair(t *testing.T, c *harness.Cluster, cr *v1alpha1.Cinder, within time.Duration) *corev1.Service {
 	t.Helper()
-	s := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: cr.TargetNamespace(), Name: cr.Name}}
+	s := &corev1.Service{Namespace: cr.TargetNamespace(), Name: cr.Name}
 	c.Delete(t, s.DeepCopy())
 	harness.Eventually(t, within, fmt.Sprintf("the operator creates the deleted Service %s on %s again", keyOf(s), c.Name), func(ctx context.Context) error {
 		return c.Client.Get(ctx, keyOf(s), s)

@@ -167,7 +167,7 @@ func TestACinderReportsWhyItMayNotUseATarget(t *testing.T) {
 		if len(stray.Finalizers) > 0 {
 			t.Errorf("a Cinder without a namespace on its target has the finalizers %v", stray.Finalizers)
 		}
-		edge.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: hubOnly}})
+		edge.Create(t, &corev1.Namespace{Name: hubOnly})
 		harness.CredentialSecrets(t, edge, hubOnly)
 		lab.WaitReady(t, harness.ReadyTimeout, stray)
 	})

@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -105,7 +104,7 @@ func deployCrowd(t *testing.T, namespace string, n int) {
 	t.Cleanup(func() { removeCinders(t, namespace) })
 	for i := range n {
 		c := withOwnVirtualHost(t, harness.Cinder(namespace, fmt.Sprintf("crowd-%d", i), "shared"))
-		c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: ptr.To[int32](1)}}
+		c.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(1))}}
 		lab.Hub.Create(t, c)
 	}
 }
@@ -140,7 +139,7 @@ func withOwnVirtualHost(t *testing.T, c *v1alpha1.Cinder) *v1alpha1.Cinder {
 	t.Helper()
 	c.Spec.Messaging.SecretRef.Name = c.Name + "-bus"
 	lab.Targets["edge-1"].Ensure(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: c.Name + "-bus", Namespace: c.Namespace},
+		Name: c.Name + "-bus", Namespace: c.Namespace,
 		StringData: map[string]string{"transport_url": "rabbit://cinder:secret@rabbitmq.openstack.svc:5672/" + c.Name},
 	})
 	return c

@@ -70,7 +70,7 @@ func TestTenant_UsesOnlyWhatItIsAllowed(t *testing.T) {
 		database := customObject("k8s.mariadb.com/v1alpha1", "Database", tenant, "thief-of-data", map[string]any{"name": "cinder", "mariaDbRef": map[string]any{"name": "mariadb"}})
 		database.SetLabels(maps.Clone(labels))
 		labels["openstack.c5c3.io/owner-hub"] = string(lab.Hub.UID(t))
-		config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: "thief-of-data", Labels: labels}}
+		config := &corev1.ConfigMap{Namespace: tenant, Name: "thief-of-data", Labels: labels}
 		closed.Create(t, database)
 		closed.Create(t, config)
 		mark := closed.Mark(t)

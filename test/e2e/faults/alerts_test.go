@@ -27,7 +27,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -100,15 +99,15 @@ func TestEachAlertFires(t *testing.T) {
 	hub.Create(t, stopped)
 
 	// The Cinder of this child does not exist.
-	lab.Targets["edge-2"].Create(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "orphan", Namespace: ns, Labels: map[string]string{
+	lab.Targets["edge-2"].Create(t, &corev1.ConfigMap{Name: "orphan", Namespace: ns, Labels: map[string]string{
 		projection.LabelOwnerKind: v1alpha1.KindCinder, projection.LabelOwnerName: "gone", projection.LabelOwnerNamespace: ns,
 		projection.LabelOwnerHub: string(hub.UID(t)),
-	}}})
+	}})
 	lab.Register(t, "orphans", lab.Targets["edge-2"])
 
 	// A rollout stops if a selector is invalid.
 	createTemporary(t, hub, &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Name: "invalid", Namespace: harness.ClustersNamespace},
+		Name: "invalid", Namespace: harness.ClustersNamespace,
 		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{"unused"}, Waves: []v1alpha1.RolloutWave{
 			{Name: "canary", ClusterSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"no label": "true"}}},
 		}},
@@ -168,7 +167,7 @@ func expectAlertsOfARollout(t *testing.T, prometheus *harness.Prometheus, cinder
 	harness.Change(t, lab.Hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.PodAnnotations = nil })
 	lab.WaitFor(t, harness.ReadyTimeout, cinder, harness.UpToDate(v1alpha1.ReasonUpToDate))
 	r := &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Name: "production", Namespace: harness.ClustersNamespace},
+		Name: "production", Namespace: harness.ClustersNamespace,
 		Spec: v1alpha1.CinderRolloutSpec{
 			Namespaces: []string{cinder.Namespace}, SettleTime: "0s", Waves: []v1alpha1.RolloutWave{{Name: "all", Approval: v1alpha1.ApprovalRequired}},
 		},
@@ -213,20 +212,19 @@ func rejectStatusOfBackups(t *testing.T, existing *v1alpha1.CinderBackupBackend)
 	t.Helper()
 	const name, message = "status.example.org", "no status is written"
 	createTemporary(t, lab.Hub, &admissionv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.ValidatingAdmissionPolicySpec{
 			MatchConstraints: &admissionv1.MatchResources{
-				ResourceRules: []admissionv1.NamedRuleWithOperations{{RuleWithOperations: admissionv1.RuleWithOperations{
+				ResourceRules: []admissionv1.NamedRuleWithOperations{{
 					Operations: []admissionv1.OperationType{admissionv1.Update},
-					Rule:       admissionv1.Rule{APIGroups: []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinderbackupbackends/status"}},
-				}}},
+					APIGroups:  []string{v1alpha1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"cinderbackupbackends/status"}}},
 			},
 			Validations: []admissionv1.Validation{{Expression: "false", Message: message}},
 		},
 	})
 	createTemporary(t, lab.Hub, &admissionv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
+		Name: name,
+		Spec: admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
 	})
 	harness.Eventually(t, time.Minute, "the hub enforces the policy", func(ctx context.Context) error {
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"observedGeneration":99}}`))
@@ -244,8 +242,8 @@ func failPurge(t *testing.T, on *harness.Cluster, cinder *v1alpha1.Cinder) {
 	const name = "purge-now"
 	setJobEnd(t, on, cinder.Namespace, name, "--hold")
 	lab.Run(t, "kubectl", on.Name, "--", "create", "job", name, "-n", cinder.Namespace, "--from=cronjob/cinder-db-purge")
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: cinder.Namespace}}
-	harness.Change(t, on, job, func(j *batchv1.Job) { j.Spec.ActiveDeadlineSeconds = ptr.To[int64](1) })
+	job := &batchv1.Job{Name: name, Namespace: cinder.Namespace}
+	harness.Change(t, on, job, func(j *batchv1.Job) { j.Spec.ActiveDeadlineSeconds = new(int64(1)) })
 	lab.WaitFor(t, harness.ReadyTimeout, cinder, harness.Want{
 		Type: v1alpha1.ConditionDBPurgeReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonDBPurgeJobFailed,
 	})
@@ -256,9 +254,9 @@ func failPurge(t *testing.T, on *harness.Cluster, cinder *v1alpha1.Cinder) {
 func startStandby(t *testing.T) *harness.Operator {
 	t.Helper()
 	createTemporary(t, lab.Hub, &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator.c5c3.io", Namespace: harness.SystemNamespace},
+		Name: "cinder-operator.c5c3.io", Namespace: harness.SystemNamespace,
 		Spec: coordinationv1.LeaseSpec{
-			HolderIdentity: ptr.To("somebody"), LeaseDurationSeconds: ptr.To[int32](3600), RenewTime: ptr.To(metav1.NowMicro()),
+			HolderIdentity: new("somebody"), LeaseDurationSeconds: new(int32(3600)), RenewTime: new(metav1.NowMicro()),
 		},
 	})
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -275,8 +273,8 @@ func startStandby(t *testing.T) *harness.Operator {
 		t.Fatal(err)
 	}
 	createTemporary(t, lab.Hub, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: harness.WebhookSecret, Namespace: harness.SystemNamespace},
-		Type:       corev1.SecretTypeTLS,
+		Name: harness.WebhookSecret, Namespace: harness.SystemNamespace,
+		Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{
 			corev1.TLSCertKey:       pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
 			corev1.TLSPrivateKeyKey: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}),

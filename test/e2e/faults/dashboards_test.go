@@ -20,7 +20,6 @@ import (
 	promv1 "github.com/prometheus/client_golang/api/prometheus/v1"
 	"github.com/prometheus/common/model"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/harness"
@@ -102,8 +101,8 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 	healthy, conflicting := harness.Cinder(ns, "volumes", "frankfurt"), harness.Cinder(ns, "archive", "frankfurt")
 	upgraded, lost := harness.Cinder(ns, "local", ""), harness.Cinder(ns, "cinder", "oslo")
 	frankfurt.Create(t, &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: conflicting.Name, Namespace: ns},
-		Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
+		Name: conflicting.Name, Namespace: ns,
+		Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
 	})
 	lab.Deploy(t, lost)
 	lab.Deploy(t, conflicting)
@@ -135,8 +134,8 @@ func startTroubledFleet(t *testing.T) (prometheus *harness.Prometheus, since tim
 	lab.Hub.Delete(t, held.DeepCopy())
 
 	rollout := &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Name: "production", Namespace: harness.ClustersNamespace},
-		Spec:       v1alpha1.CinderRolloutSpec{Namespaces: []string{ns}, SettleTime: "1h", Waves: []v1alpha1.RolloutWave{{Name: "regions"}}},
+		Name: "production", Namespace: harness.ClustersNamespace,
+		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{ns}, SettleTime: "1h", Waves: []v1alpha1.RolloutWave{{Name: "regions"}}},
 	}
 	createTemporary(t, lab.Hub, rollout)
 	lab.WaitReady(t, harness.ReadyTimeout, rollout)

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -95,13 +94,13 @@ func createUnrelated(t *testing.T, on *harness.Cluster, namespace string) func(*
 		projection.LabelOwnerNamespace: namespace, projection.LabelOwnerHub: "another-hub",
 	}
 	objs := []client.Object{
-		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "cinder-config-unrelated", Namespace: namespace}},
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "unrelated", Namespace: namespace}},
+		&corev1.ConfigMap{Name: "cinder-config-unrelated", Namespace: namespace},
+		&corev1.Secret{Name: "unrelated", Namespace: namespace},
 		&corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Name: "unrelated", Namespace: namespace},
-			Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
+			Name: "unrelated", Namespace: namespace,
+			Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
 		},
-		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "of-another-hub", Namespace: "default", Labels: ofOtherHub}},
+		&corev1.ConfigMap{Name: "of-another-hub", Namespace: "default", Labels: ofOtherHub},
 	}
 	versions := map[types.UID]string{}
 	for _, obj := range objs {

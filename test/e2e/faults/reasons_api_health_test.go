@@ -11,7 +11,6 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -64,8 +63,8 @@ func (f *caseFixture) health() {
 func (f *caseFixture) setUnusedEndpoint() {
 	f.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "ended"},
-		Spec:       corev1.PodSpec{SchedulerName: "none", Containers: []corev1.Container{{Name: "ended", Image: "registry.example.org/ended:1"}}},
+		Namespace: f.ns, Name: "ended",
+		Spec: corev1.PodSpec{SchedulerName: "none", Containers: []corev1.Container{{Name: "ended", Image: "registry.example.org/ended:1"}}},
 	}
 	f.cluster.Create(f, pod)
 	pod.Status.Phase, pod.Status.PodIP, pod.Status.PodIPs = corev1.PodSucceeded, unusedIP, []corev1.PodIP{{IP: unusedIP}}
@@ -87,7 +86,7 @@ func (f *caseFixture) setAPIResponse(response string) {
 }
 
 func (f *caseFixture) endpoints(ip string) *corev1.Endpoints { //nolint:staticcheck // the API server's proxy reads this kind
-	e := &corev1.Endpoints{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder"}} //nolint:staticcheck // as above
+	e := &corev1.Endpoints{Namespace: f.ns, Name: "cinder"} //nolint:staticcheck // as above
 	if ip != "" {
 		e.Subsets = []corev1.EndpointSubset{{Addresses: []corev1.EndpointAddress{{IP: ip}}}} //nolint:staticcheck // as above
 	}
@@ -100,15 +99,14 @@ func (f *caseFixture) allowOnlyUnusedIP() client.Object {
 	f.Helper()
 	name, message := f.ns+".example.org", "only the unused address is allowed"
 	policy := &admissionv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.ValidatingAdmissionPolicySpec{
-			FailurePolicy: ptr.To(admissionv1.Fail),
+			FailurePolicy: new(admissionv1.Fail),
 			MatchConstraints: &admissionv1.MatchResources{
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.ns}},
-				ResourceRules: []admissionv1.NamedRuleWithOperations{{RuleWithOperations: admissionv1.RuleWithOperations{
+				ResourceRules: []admissionv1.NamedRuleWithOperations{{
 					Operations: []admissionv1.OperationType{admissionv1.Create, admissionv1.Update},
-					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"endpoints"}},
-				}}},
+					APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"endpoints"}}},
 			},
 			Validations: []admissionv1.Validation{{
 				Expression: `!has(object.subsets) || object.subsets.all(s, !has(s.addresses) || s.addresses.all(a, a.ip == "` + unusedIP + `"))`,
@@ -117,7 +115,7 @@ func (f *caseFixture) allowOnlyUnusedIP() client.Object {
 		},
 	}
 	binding := &admissionv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.ValidatingAdmissionPolicyBindingSpec{
 			PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny},
 		},

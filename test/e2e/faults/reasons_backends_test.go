@@ -75,7 +75,7 @@ func (f *caseFixture) backends() {
 			p.kind.isFalse(v1alpha1.ConditionConfigProjected, v1alpha1.ReasonWaitingForProjection)...)...)
 	}
 	f.waitCinder(isTrue(v1alpha1.ConditionBackupBackendReady, v1alpha1.ReasonBackupBackendProjected))
-	f.cluster.Create(f, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "ceph"}, StringData: map[string]string{"userKey": cephKey}})
+	f.cluster.Create(f, &corev1.Secret{Namespace: f.ns, Name: "ceph", StringData: map[string]string{"userKey": cephKey}})
 	for _, p := range pairs {
 		f.wait(p.ceph, p.kind.isTrue(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonCredentialsAvailable)...)
 	}

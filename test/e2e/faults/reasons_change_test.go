@@ -27,8 +27,8 @@ func (f *caseFixture) waitingChange() {
 	}
 	registration := f.lab.Register(f, f.ns, f.cluster)
 	rollout := &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: f.ns},
-		Spec:       v1alpha1.CinderRolloutSpec{Namespaces: []string{f.ns}, SettleTime: "1h"},
+		Namespace: harness.ClustersNamespace, Name: f.ns,
+		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{f.ns}, SettleTime: "1h"},
 	}
 	f.lab.Hub.Create(f, rollout)
 	f.cinder = harness.Cinder(f.ns, "cinder", registration.Name)

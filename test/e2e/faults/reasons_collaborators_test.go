@@ -46,7 +46,7 @@ func installCollaborators(t *testing.T, lab *harness.Lab) {
 	// The operator needs the addresses of the API server for network policies. The API servers of
 	// the lab do not publish theirs, because they run on a loopback address.
 	lab.Hub.Create(t, &discoveryv1.EndpointSlice{
-		ObjectMeta:  metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "kubernetes"},
+		Namespace: metav1.NamespaceDefault, Name: "kubernetes",
 		AddressType: discoveryv1.AddressTypeIPv4, Endpoints: []discoveryv1.Endpoint{{Addresses: []string{"192.0.2.1"}}},
 	})
 }
@@ -111,7 +111,7 @@ func breakTarget(t *testing.T, c *harness.Cluster) {
 		}
 		c.Create(t, u)
 	}
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "c5c3-system-cinder-operator"}}
+	role := &rbacv1.ClusterRole{Name: "c5c3-system-cinder-operator"}
 	harness.Change(t, c, role, func(r *rbacv1.ClusterRole) {
 		r.Rules = slices.DeleteFunc(r.Rules, func(rule rbacv1.PolicyRule) bool { return slices.Contains(rule.Resources, "services/proxy") })
 	})

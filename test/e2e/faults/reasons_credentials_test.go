@@ -23,7 +23,7 @@ func withKeystone(c *v1alpha1.Cinder) {
 
 func (f *caseFixture) createSecret(name string, data map[string]string) {
 	f.Helper()
-	f.cluster.Create(f, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}, StringData: data})
+	f.cluster.Create(f, &corev1.Secret{Namespace: f.ns, Name: name, StringData: data})
 }
 
 func (f *caseFixture) createServiceUser() {
@@ -49,7 +49,7 @@ func (f *caseFixture) credentials() {
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonWaitingForMessagingCredentials))
 	f.createSecret("bus", map[string]string{"transport_url": "rabbit://u:p@rabbit/" + f.ns})
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonConfigError), isFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonWaitingForConfig))
-	f.cluster.Create(f, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "policy"}, Data: map[string]string{"policy.yaml": "{}"}})
+	f.cluster.Create(f, &corev1.ConfigMap{Namespace: f.ns, Name: "policy", Data: map[string]string{"policy.yaml": "{}"}})
 	f.waitCinder(isTrue(typ, v1alpha1.ReasonSecretsAvailable), isTrue(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonDatabaseSynced))
 
 	// On the hub, the operator also looks for an ExternalSecret that will create the missing

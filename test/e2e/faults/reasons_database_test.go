@@ -9,7 +9,6 @@ import (
 	"fmt"
 
 	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -107,7 +106,7 @@ func (f *caseFixture) purge() {
 	f.waitJobRuns("by-hand")
 	f.failJob("by-hand")
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonDBPurgeJobFailed))
-	f.changeCinder(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{Suspend: ptr.To(true)} })
+	f.changeCinder(func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{Suspend: new(true)} })
 	f.waitCinder(isTrue(typ, v1alpha1.ReasonDBPurgeSuspended))
 }
 
@@ -150,7 +149,7 @@ func (f *caseFixture) failJob(name string) {
 		if len(job.Status.Conditions) > 0 {
 			return nil
 		}
-		job.Spec.ActiveDeadlineSeconds = ptr.To[int64](1)
+		job.Spec.ActiveDeadlineSeconds = new(int64(1))
 		return errors.Join(errors.New("it still runs"), f.cluster.Client.Update(ctx, job))
 	})
 }
@@ -158,5 +157,5 @@ func (f *caseFixture) failJob(name string) {
 // retryJob deletes a failed Job, so that the operator creates it again.
 func (f *caseFixture) retryJob(name string) {
 	f.Helper()
-	f.deleteInBackground(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}})
+	f.deleteInBackground(&batchv1.Job{Namespace: f.ns, Name: name})
 }

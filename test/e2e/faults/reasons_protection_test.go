@@ -12,7 +12,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -25,7 +24,7 @@ var protectionCases = []reasonCase{{"deletion-protection", onHub, (*caseFixture)
 // deletionProtection installs only the policy for Cinders. That for backends could refuse the
 // deletions of other cases until the API server has filled its cache.
 func (f *caseFixture) deletionProtection() {
-	f.createCinder(func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = ptr.To(true) })
+	f.createCinder(func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = new(true) })
 	f.waitCinder(isFalse(v1alpha1.ConditionDeletionProtected, v1alpha1.ReasonPolicyNotInstalled))
 
 	text, err := os.ReadFile(f.lab.Root("config", "deletion-protection", "policies.yaml"))

@@ -32,7 +32,7 @@ func reportRows(reason string) []reasonRow {
 func (f *caseFixture) report(faults ...string) {
 	f.Helper()
 	f.cluster.Report(f, f.ns, faults...)
-	f.cluster.Delete(f, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-reporter"}})
+	f.cluster.Delete(f, &appsv1.Deployment{Namespace: f.ns, Name: "cinder-reporter"})
 }
 
 // reportedServices checks faults within a Cinder whose pods are ready. The Cinder stays Ready.

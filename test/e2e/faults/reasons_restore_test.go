@@ -10,7 +10,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -26,7 +25,7 @@ var restoreCases = []reasonCase{
 // backupCronJob returns a user's CronJob that a Cinder may run.
 func backupCronJob(c *v1alpha1.Cinder) *batchv1.CronJob {
 	return &batchv1.CronJob{
-		ObjectMeta: metav1.ObjectMeta{Name: "dump", Namespace: c.Namespace, Labels: map[string]string{v1alpha1.LabelDBBackupFor: c.Name}},
+		Name: "dump", Namespace: c.Namespace, Labels: map[string]string{v1alpha1.LabelDBBackupFor: c.Name},
 		Spec: batchv1.CronJobSpec{Schedule: "@yearly", JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{
 			Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 				RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "dump", Image: "registry.example.org/mariadb"}},
@@ -64,7 +63,7 @@ func (f *caseFixture) stop() {
 	f.lab.Run(f, "kubectl", harness.HubName, "--", "--namespace", f.ns, "patch", "cinder", "cinder", "--type=merge", "--patch", `{"spec":{"stopped":true}}`)
 	f.lab.WaitFor(f, harness.ReadyTimeout, f.cinder, harness.Want{Type: v1alpha1.ConditionReady, Message: "Job by-hand has not ended"})
 	f.waitCinder(isUnknown(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonStopping))
-	f.deleteInBackground(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "by-hand"}})
+	f.deleteInBackground(&batchv1.Job{Namespace: f.ns, Name: "by-hand"})
 	f.waitCinder(isUnknown(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonStopped))
 	// Flux removes a field that only kubectl manages.
 	harness.Eventually(f, harness.ReadyTimeout, "the operator manages spec.stopped too", func(context.Context) error {
@@ -82,7 +81,7 @@ func (f *caseFixture) stop() {
 	f.lab.Run(f, "kubectl", f.target, "--", "--namespace", f.ns, "create", "job", "restore-latest", "--image=registry.example.org/mariadb")
 	f.changeCinder(func(c *v1alpha1.Cinder) { c.Spec.Stopped = nil })
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonDBRestoreInProgress))
-	f.deleteInBackground(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "restore-latest"}})
+	f.deleteInBackground(&batchv1.Job{Namespace: f.ns, Name: "restore-latest"})
 	f.reconcileAgain()
 	f.waitJobRuns(check)
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonSchemaCheckInProgress))

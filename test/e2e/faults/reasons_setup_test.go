@@ -10,7 +10,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -48,7 +47,7 @@ func (f *caseFixture) setupJobs() {
 
 	// Without a message, the Job has no results.
 	end("cinder-volume-types", "--exit-code", "10")
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "cinder-volume-types"}}
+	job := &batchv1.Job{Namespace: f.ns, Name: "cinder-volume-types"}
 	f.deleteInBackground(job)
 	f.waitCinder(isFalse(types, v1alpha1.ReasonSetupJobFailed), isTrue(v1alpha1.ConditionReady, v1alpha1.ReasonAllReady))
 	end("cinder-volume-types", "--clear")
@@ -73,7 +72,7 @@ func (f *caseFixture) notifications() {
 }
 
 func (f *caseFixture) lockServer() {
-	f.cluster.Create(f, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "locks"}, StringData: map[string]string{"backend_url": "redis://valkey"}})
+	f.cluster.Create(f, &corev1.Secret{Namespace: f.ns, Name: "locks", StringData: map[string]string{"backend_url": "redis://valkey"}})
 	f.createCinder(func(c *v1alpha1.Cinder) {
 		c.Spec.Coordination = &v1alpha1.CoordinationSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "locks"}}
 	})
@@ -94,8 +93,8 @@ func (f *caseFixture) apiTLS() {
 	ca := servertest.CA(f.T)
 	pair := ca.Issue(f.T, "api", "cinder."+f.ns+".svc")
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: "tls"},
-		Data:       map[string][]byte{"ca.crt": ca.CertPEM, corev1.TLSCertKey: pair.CertPEM, corev1.TLSPrivateKeyKey: pair.KeyPEM},
+		Namespace: f.ns, Name: "tls",
+		Data: map[string][]byte{"ca.crt": ca.CertPEM, corev1.TLSCertKey: pair.CertPEM, corev1.TLSPrivateKeyKey: pair.KeyPEM},
 	}
 	f.cluster.Create(f, secret)
 	f.acceptRoute()

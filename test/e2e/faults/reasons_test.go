@@ -4,6 +4,7 @@
 package faults
 
 import (
+	"maps"
 	"slices"
 	"sync"
 	"testing"
@@ -196,9 +197,7 @@ func (f *caseFixture) deleteInBackground(obj client.Object) {
 func (f *caseFixture) createUnstructured(kind, apiVersion, name string, content map[string]any) *unstructured.Unstructured {
 	f.Helper()
 	u := newUnstructured(kind, apiVersion, f.ns, name)
-	for key, value := range content {
-		u.Object[key] = value
-	}
+	maps.Copy(u.Object, content)
 	f.cluster.Create(f, u)
 	return u
 }

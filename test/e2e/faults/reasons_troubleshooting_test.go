@@ -36,7 +36,7 @@ func TestReasons_AreOnTheTroubleshootingPage(t *testing.T) {
 				types = append(types, match[1])
 			}
 		}
-		for _, line := range strings.Split(body, "\n") {
+		for line := range strings.SplitSeq(body, "\n") {
 			first, isRow := strings.CutPrefix(line, "| `")
 			if !isRow {
 				continue

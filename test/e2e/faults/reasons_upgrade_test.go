@@ -104,7 +104,7 @@ func (f *caseFixture) upgrade() {
 func (f *caseFixture) holdPods(name string, on bool) {
 	f.Helper()
 	const hold = "fake/hold"
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.ns, Name: name}}
+	d := &appsv1.Deployment{Namespace: f.ns, Name: name}
 	harness.Change(f, f.cluster, d, func(d *appsv1.Deployment) {
 		delete(d.Spec.Template.Annotations, hold)
 		if on {

@@ -6,7 +6,6 @@ package faults
 import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/harness"
@@ -59,7 +58,7 @@ func withVPA(c *v1alpha1.Cinder) {
 }
 
 func withHPA(c *v1alpha1.Cinder) {
-	c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: ptr.To[int32](80)}
+	c.Spec.Autoscaling = &v1alpha1.AutoscalingSpec{MaxReplicas: 5, TargetCPUUtilization: new(int32(80))}
 }
 
 func withNetworkPolicy(c *v1alpha1.Cinder) {

@@ -70,7 +70,7 @@ func deleteNamespace(t *testing.T, on *harness.Cluster, name string, more ...cli
 	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	// After this, controllers cannot create new objects in the namespace.
-	err := on.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+	err := on.Client.Delete(ctx, &corev1.Namespace{Name: name})
 	if client.IgnoreNotFound(err) != nil {
 		t.Errorf("delete namespace %s on %s: %v", name, on.Name, err)
 	}
@@ -127,5 +127,5 @@ func setJobEnd(t *testing.T, on *harness.Cluster, namespace, job string, end ...
 
 // targetCluster returns the key of the TargetCluster that the operator creates for a registration.
 func targetCluster(registration string) *v1alpha1.TargetCluster {
-	return &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: registration, Namespace: harness.ClustersNamespace}}
+	return &v1alpha1.TargetCluster{Name: registration, Namespace: harness.ClustersNamespace}
 }

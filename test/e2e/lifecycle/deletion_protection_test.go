@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -92,7 +91,7 @@ func TestDeletionProtection(t *testing.T) {
 func deployProtected(t *testing.T, ns, target string, on *harness.Cluster) *fixture {
 	t.Helper()
 	f := &fixture{T: t, edge: on, cinder: harness.Cinder(lab.Namespace(t, ns, on), "cinder", target)}
-	f.cinder.Spec.DeletionProtection = ptr.To(true)
+	f.cinder.Spec.DeletionProtection = new(true)
 	f.backend, f.backup = lab.Deploy(t, f.cinder)
 	return f
 }
@@ -104,7 +103,7 @@ func (f *fixture) expectRefusals() {
 		"Cinder " + ns + "/cinder is protected. To delete it, first set its spec.deletionProtection to false": f.cinder,
 		"CinderBackend " + ns + "/cinder-nfs is protected by its Cinder cinder":                               f.backend,
 		"CinderBackupBackend " + ns + "/cinder-backups is protected by its Cinder cinder":                     f.backup,
-		"Namespace " + ns + " is protected by its Cinder cinder":                                              &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ns}},
+		"Namespace " + ns + " is protected by its Cinder cinder":                                              &corev1.Namespace{Name: ns},
 	} {
 		refused := func(err error) error {
 			if !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), want) {
@@ -136,7 +135,7 @@ func (f *fixture) expectRefusals() {
 
 // expectDeletionWithoutProtection removes the protection, and deletes everything in the foreground.
 func (f *fixture) expectDeletionWithoutProtection() {
-	harness.Change(f, lab.Hub, f.cinder, func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = ptr.To(false) })
+	harness.Change(f, lab.Hub, f.cinder, func(c *v1alpha1.Cinder) { c.Spec.DeletionProtection = new(false) })
 	all := []client.Object{f.cinder, f.backend, f.backup}
 	for _, obj := range all {
 		harness.Eventually(f, time.Minute, "the deletion is accepted", func(ctx context.Context) error {

@@ -105,7 +105,7 @@ func credentialRejected(t *testing.T, op *harness.Operator) {
 		return kubeconfig
 	}
 	d := deployForDeletion(t, op, "unauthorized", edge, harness.With(account("first-token")))
-	edge.Delete(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "first-token", Namespace: harness.SystemNamespace}})
+	edge.Delete(t, &corev1.Secret{Name: "first-token", Namespace: harness.SystemNamespace})
 	d.waitForUnavailable("put a valid credential into its registration")
 	d.deleteCinder()
 	d.expectWaiting("put a valid credential into its registration", longerThanAbandonAfter)

@@ -87,7 +87,7 @@ func createNamespace(t *testing.T, name string, targets ...*harness.Cluster) {
 	t.Helper()
 	lab.Namespace(t, name, targets...)
 	for _, c := range append([]*harness.Cluster{lab.Hub}, targets...) {
-		deleteAtEnd(t, c, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		deleteAtEnd(t, c, &corev1.Namespace{Name: name})
 	}
 }
 

@@ -114,7 +114,7 @@ func (f *fleetSample) registerRefusedCluster() {
 		f.Fatal(err)
 	}
 	lab.Register(f, "bad", f.edge, func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyKubeconfig] = text })
-	shown := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "bad"}}
+	shown := &v1alpha1.TargetCluster{Namespace: harness.ClustersNamespace, Name: "bad"}
 	lab.WaitFor(f, harness.ReadyTimeout, shown, harness.Want{Type: v1alpha1.ConditionAccepted, Status: metav1.ConditionFalse})
 }
 

@@ -41,10 +41,8 @@ func applySample(t *testing.T) *fleetSample {
 	t.Helper()
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: sampleNamespace, Name: name} }
 	f := &fleetSample{
-		fixture: fixture{
-			T: t, edge: lab.Targets[target],
-			cinder: &v1alpha1.Cinder{ObjectMeta: named("cinder")}, backup: &v1alpha1.CinderBackupBackend{ObjectMeta: named("rbd-backups")},
-		},
+		T: t, edge: lab.Targets[target],
+		cinder: &v1alpha1.Cinder{ObjectMeta: named("cinder")}, backup: &v1alpha1.CinderBackupBackend{ObjectMeta: named("rbd-backups")},
 		backends: map[string]*v1alpha1.CinderBackend{}, credentials: map[string]string{}, refusals: map[string]string{},
 	}
 	// The API servers of the lab do not publish their addresses, which a network policy needs.
@@ -53,7 +51,7 @@ func applySample(t *testing.T) *fleetSample {
 	t.Cleanup(func() { lab.Run(t, "crds", target, "--remove", "rabbitmq") })
 	createNamespace(t, sampleNamespace)
 	// The sample creates the namespace on the target. An earlier run may still be deleting it.
-	onTarget := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: sampleNamespace}}
+	onTarget := &corev1.Namespace{Name: sampleNamespace}
 	f.edge.WaitGone(t, harness.ReadyTimeout, onTarget)
 	deleteAtEnd(t, f.edge, onTarget)
 	f.operator = lab.StartOperator(t)

@@ -43,7 +43,7 @@ func TestFlux(t *testing.T) {
 	for site := range lab.Targets {
 		lab.Run(t, "crds", site, "external-secrets")
 		lab.Hub.Create(t, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: site + "-kubeconfig"},
+			Namespace: harness.ClustersNamespace, Name: site + "-kubeconfig",
 			StringData: map[string]string{"value": lab.Run(t, "kubectl", site, "--", "config", "view", "--flatten")},
 		})
 	}
@@ -66,7 +66,7 @@ func TestFlux(t *testing.T) {
 	g.edit("base/cinder.yaml", "  cache:\n", "  podAnnotations: {change: first}\n  cache:\n")
 	g.commit("ReconciliationSucceeded")
 	lab.WaitFor(t, harness.ReadyTimeout, canary, upToDate)
-	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}}
+	rollout := &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "production"}
 	lab.WaitRollout(t, rollout, "the canary is updated", func(s *v1alpha1.CinderRolloutStatus) bool { return s.Updated == 1 })
 	lab.WaitFor(t, harness.ReadyTimeout, region, harness.UpToDate(v1alpha1.ReasonWaitingForWave))
 	plugin("rollout", "approve", "production")

@@ -20,8 +20,8 @@ func TestForeignObject_IsReportedAndNotChanged(t *testing.T) {
 	const ns = "foreign"
 	createNamespace(t, ns, edge)
 	foreign := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: "cinder", Namespace: ns},
-		Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}, Selector: map[string]string{"app": "other"}},
+		Name: "cinder", Namespace: ns,
+		Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}, Selector: map[string]string{"app": "other"}},
 	}
 	edge.Create(t, foreign)
 	f := &fixture{T: t, edge: edge, operator: lab.StartOperator(t), cinder: harness.Cinder(ns, "cinder", "edge-2")}
@@ -48,7 +48,7 @@ func TestForeignObject_IsReportedAndNotChanged(t *testing.T) {
 	lab.WaitReady(t, harness.ReadyTimeout, cinder)
 
 	t.Run("is not deleted with the Cinder", func(t *testing.T) {
-		kept := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "cinder-config-notes", Namespace: ns}}
+		kept := &corev1.ConfigMap{Name: "cinder-config-notes", Namespace: ns}
 		edge.Create(t, kept)
 		lab.Hub.Delete(t, cinder)
 		lab.Hub.WaitGone(t, harness.ReadyTimeout, cinder)

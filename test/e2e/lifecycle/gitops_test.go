@@ -89,7 +89,7 @@ func TestGitOpsSamples_HealthFollowsARollout(t *testing.T) {
 	first, second := &v1alpha1.CinderBackend{ObjectMeta: g.named("edge-1", "rbd-a")}, &v1alpha1.CinderBackend{ObjectMeta: g.named("edge-2", "rbd-a")}
 	// With a backup service, a new backend waits.
 	backups, added := &v1alpha1.CinderBackupBackend{ObjectMeta: g.named("edge-2", "s3-backups")}, harness.Backend(region, "added")
-	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}}
+	rollout := &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "production"}
 
 	g.push()
 	g.expect("Progressing", canary, first, backups, rollout)
@@ -170,7 +170,7 @@ func newGitOps(t *testing.T, namespace string) *gitOps {
 		lab.Register(t, site, edge, harness.AllowTargetNamespace(g.namespace))
 	}
 
-	g.argoCD = &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: "argocd-cm"}}
+	g.argoCD = &corev1.ConfigMap{Namespace: g.namespace, Name: "argocd-cm"}
 	lab.Hub.Create(t, g.argoCD)
 	hubKubectl(t, "patch", "configmap", g.argoCD.Name, "-n", g.namespace, "--patch-file", filepath.Join(g.dir, "argocd", "health.yaml"))
 	lab.Hub.Get(t, client.ObjectKeyFromObject(g.argoCD), g.argoCD)

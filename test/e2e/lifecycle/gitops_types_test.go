@@ -21,11 +21,11 @@ import (
 func TestGitOpsSamples_ChangeAQoSLimitInWaves(t *testing.T) {
 	g := newGitOps(t, "gitops-types")
 	canary, region := &v1alpha1.Cinder{ObjectMeta: g.named("edge-1", "cinder")}, &v1alpha1.Cinder{ObjectMeta: g.named("edge-2", "cinder")}
-	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}}
+	rollout := &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "production"}
 	expectLimit := func(c *v1alpha1.Cinder, limit string) {
 		t.Helper()
 		harness.Eventually(t, harness.ReadyTimeout, c.Name+" has the limit "+limit, func(ctx context.Context) error {
-			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: c.Name + "-volume-types"}}
+			job := &batchv1.Job{Namespace: g.namespace, Name: c.Name + "-volume-types"}
 			err := lab.Targets[c.Spec.TargetClusterRef.Name].Client.Get(ctx, client.ObjectKeyFromObject(job), job)
 			if err == nil && (job.Status.Succeeded == 0 || !strings.Contains(job.Spec.String(), `"total_iops_sec":"`+limit+`"`)) {
 				err = errors.New("no such Job has succeeded")

@@ -15,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,7 +39,7 @@ type updateRollout struct {
 }
 
 func operatorUpdateRollout() *v1alpha1.CinderRollout {
-	return &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}}
+	return &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: v1alpha1.OperatorUpdateRollout}
 }
 
 // holdUpdate updates the operator. New pods of the services hang until the caller releases them.

@@ -262,14 +262,13 @@ func (u *operatorUpdate) deploy() {
 	}
 	for _, cinder := range u.cinders[:2] {
 		u.clusterOf(cinder).Ensure(u, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: updateNamespace, Name: cephKey}, StringData: map[string]string{"userKey": "ZGVtb25zdHJhdGlvbg=="},
+			Namespace: updateNamespace, Name: cephKey, StringData: map[string]string{"userKey": "ZGVtb25zdHJhdGlvbg=="},
 		})
 		rbd := harness.Backend(cinder, cinder.Name+"-rbd")
 		rbd.Spec.Type, rbd.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
-		rbd.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{
+		rbd.Spec.RBD = &v1alpha1.RBDBackendSpec{
 			Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.11"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"},
-			KeySecretRef: v1alpha1.SecretNameRefSpec{Name: cephKey},
-		}}
+			KeySecretRef: v1alpha1.SecretNameRefSpec{Name: cephKey}}
 		u.lab.Hub.Create(u, rbd)
 		u.all = append(u.all, rbd)
 	}
@@ -318,7 +317,7 @@ func (u *operatorUpdate) changeRetention(cinder *v1alpha1.Cinder) {
 		if c.Spec.DBPurge != nil {
 			days = ptr.Deref(c.Spec.DBPurge.RetentionDays, days)
 		}
-		c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: ptr.To(days + 1)}
+		c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(days + 1)}
 	})
 }
 

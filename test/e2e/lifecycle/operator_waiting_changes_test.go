@@ -108,7 +108,7 @@ func (u *operatorUpdate) updateWithWaitingChanges() {
 func (u *operatorUpdate) stopRollout(a, b *v1alpha1.Cinder) (r *v1alpha1.CinderRollout, failed, held *v1alpha1.Cinder) {
 	u.Helper()
 	r = &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: rolloutNamespace},
+		Namespace: harness.ClustersNamespace, Name: rolloutNamespace,
 		Spec: v1alpha1.CinderRolloutSpec{
 			Namespaces: []string{rolloutNamespace}, SettleTime: "1s", ProgressDeadline: "30m",
 			Waves: []v1alpha1.RolloutWave{{Name: "all", Soak: "1s"}},

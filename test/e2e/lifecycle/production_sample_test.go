@@ -22,7 +22,7 @@ import (
 
 // The test applies config/samples/production.yaml with the Secrets of docs/install/production-checklist.md.
 func TestProductionSample_BecomesReady(t *testing.T) {
-	f := &fixture{T: t, edge: lab.Targets[target], cinder: &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: sampleNamespace, Name: "cinder"}}}
+	f := &fixture{T: t, edge: lab.Targets[target], cinder: &v1alpha1.Cinder{Namespace: sampleNamespace, Name: "cinder"}}
 	f.backend = &v1alpha1.CinderBackend{ObjectMeta: f.named("rbd-a")}
 	f.backup = &v1alpha1.CinderBackupBackend{ObjectMeta: f.named("s3-backups")}
 

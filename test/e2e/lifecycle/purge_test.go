@@ -43,7 +43,7 @@ func TestThePurgeReportsItsNewestRunAndHeals(t *testing.T) {
 		t.Errorf("the run's deadline is %v", d)
 	}
 	f.waitForJob("hangs", running)
-	harness.Change(t, f.edge, hangs, func(j *batchv1.Job) { j.Spec.ActiveDeadlineSeconds = ptr.To[int64](1) })
+	harness.Change(t, f.edge, hangs, func(j *batchv1.Job) { j.Spec.ActiveDeadlineSeconds = new(int64(1)) })
 	waitForCondition(metav1.ConditionFalse, v1alpha1.ReasonDBPurgeJobFailed, "hangs")
 	f.expectEvents("DBPurgeJobFailed", 1, "hangs", "DeadlineExceeded")
 
@@ -65,7 +65,7 @@ func TestThePurgeReportsItsNewestRunAndHeals(t *testing.T) {
 
 	// A new operator neither repeats the event nor counts the old Jobs again.
 	f.restart()
-	harness.Change(t, lab.Hub, f.cinder, func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{Suspend: ptr.To(true)} })
+	harness.Change(t, lab.Hub, f.cinder, func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{Suspend: new(true)} })
 	waitForCondition(metav1.ConditionTrue, v1alpha1.ReasonDBPurgeSuspended, "")
 	f.edge.Get(t, f.key("cinder-db-purge"), cron)
 	if !ptr.Deref(cron.Spec.Suspend, false) {

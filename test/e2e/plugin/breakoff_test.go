@@ -26,9 +26,9 @@ import (
 func adminThrough(t *testing.T, c *harness.Cluster, proxy *harness.Proxy, namespace string) string {
 	t.Helper()
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace + "-admin"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: "default"}},
+		Name:     namespace + "-admin",
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: "default"}},
 	}
 	c.Create(t, binding)
 	t.Cleanup(func() { lab.Run(t, "kubectl", c.Name, "--", "delete", "clusterrolebinding", binding.Name) })
@@ -64,7 +64,7 @@ func TestClustersRegister_CanBreakOffAtEveryWrite(t *testing.T) {
 	hubAdmin, edgeAdmin := adminThrough(t, lab.Hub, hubProxy, ns), adminThrough(t, edge, edgeProxy, ns)
 	key := client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-2"}
 	t.Cleanup(func() {
-		lab.Remove(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}})
+		lab.Remove(t, &corev1.Secret{Namespace: key.Namespace, Name: key.Name})
 	})
 
 	for n := 1; ; n++ {
@@ -86,12 +86,12 @@ func TestClustersRegister_CanBreakOffAtEveryWrite(t *testing.T) {
 	if tokens := accountTokens(t, edge); len(tokens) != 1 {
 		t.Errorf("tokens %v, want one", tokens)
 	}
-	everywhere := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator-target-children"}}
+	everywhere := &rbacv1.ClusterRoleBinding{Name: "cinder-operator-target-children"}
 	if err := edge.Client.Get(t.Context(), client.ObjectKeyFromObject(everywhere), everywhere); !apierrors.IsNotFound(err) {
 		t.Errorf("the account is limited to %s and has rights in all namespaces (%v)", ns, err)
 	}
 	// The command waits for the permissions, which the operator checks after it has connected.
-	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	tc := &v1alpha1.TargetCluster{Namespace: key.Namespace, Name: key.Name}
 	lab.WaitFor(t, 30*time.Second, tc, harness.Want{Type: v1alpha1.ConditionPermitted, Status: metav1.ConditionTrue})
 }
 

@@ -99,7 +99,7 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 	if err := edge.Client.Get(t.Context(), client.ObjectKeyFromObject(role), role); err != nil || !reflect.DeepEqual(role.Rules, rules) {
 		t.Errorf("error %v, and the rules\n%v\nwant\n%v", err, role.Rules, rules)
 	}
-	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "edge-2"}}
+	tc := &v1alpha1.TargetCluster{Namespace: harness.ClustersNamespace, Name: "edge-2"}
 	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, harness.ReadyTimeout, true, func(ctx context.Context) (bool, error) {
 		tc.Labels = nil
 		err := lab.Hub.Client.Get(ctx, client.ObjectKeyFromObject(tc), tc)
@@ -148,11 +148,11 @@ func TestClusters_LeaveTheOperatorOfTheTargetAlone(t *testing.T) {
 		t.Helper()
 		out := map[string]string{}
 		for _, obj := range []client.Object{
-			&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator"}},
-			&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator-children"}},
-			&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator-cluster"}},
-			&rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator-children"}},
-			&rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "cinder-operator-cluster"}},
+			&corev1.ServiceAccount{Namespace: harness.SystemNamespace, Name: "cinder-operator"},
+			&rbacv1.ClusterRole{Name: "cinder-operator-children"},
+			&rbacv1.ClusterRole{Name: "cinder-operator-cluster"},
+			&rbacv1.ClusterRoleBinding{Name: "cinder-operator-children"},
+			&rbacv1.ClusterRoleBinding{Name: "cinder-operator-cluster"},
 		} {
 			if err := edge.Client.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil {
 				t.Error(err)
@@ -200,8 +200,8 @@ func TestClustersRegister_DryRunShowsEverythingButTheToken(t *testing.T) {
 	}
 	golden(t, "clusters-register-dry-run.yaml", regexp.MustCompile(`certificate-authority-data: \S+`).ReplaceAllString(got.Out, "certificate-authority-data: ..."))
 	for _, written := range []client.Object{
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "edge-2"}},
-		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "plugin-dry"}},
+		&corev1.Secret{Namespace: harness.ClustersNamespace, Name: "edge-2"},
+		&corev1.Namespace{Name: "plugin-dry"},
 	} {
 		if exists(t, lab.Hub, written) || exists(t, edge, written) {
 			t.Errorf("a dry run made %T %s", written, written.GetName())

@@ -39,12 +39,12 @@ func TestStatusAndReport_HideTheCredentialsOfOptions(t *testing.T) {
 	}
 	labels := render.InstanceLabels("cinder")
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "cinder-api-0", Labels: labels},
-		Spec:       corev1.PodSpec{SchedulerName: "none", Containers: []corev1.Container{{Name: "api", Image: "registry.example.org/cinder:1"}}},
+		Namespace: ns, Name: "cinder-api-0", Labels: labels,
+		Spec: corev1.PodSpec{SchedulerName: "none", Containers: []corev1.Container{{Name: "api", Image: "registry.example.org/cinder:1"}}},
 	}
 	for _, obj := range []client.Object{
 		cinder, backend, pod,
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "vendor-licence"}, StringData: map[string]string{"licence": "made-up-5"}},
+		&corev1.Secret{Namespace: ns, Name: "vendor-licence", StringData: map[string]string{"licence": "made-up-5"}},
 		&corev1.Secret{ObjectMeta: child("cinder-secret-config-1"), StringData: map[string]string{"secret.conf": "[vendor]\nlicence = made-up  \\$4\n"}},
 		&appsv1.Deployment{ObjectMeta: child("cinder-api"), Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: labels},

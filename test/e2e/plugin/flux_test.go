@@ -77,7 +77,7 @@ func TestFlux_KeepsThePauseOfThePlugin(t *testing.T) {
 func TestFlux_KeepsTheAnnotationsOfKubectlThatTheOperatorReads(t *testing.T) {
 	lab.StartOperator(t)
 	cinder := harness.Cinder(lab.Namespace(t, "flux-kubectl"), "cinder", "edge-1")
-	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "from-git"}}
+	rollout := &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "from-git"}
 	rollout.Spec.Namespaces = []string{cinder.Namespace}
 	for inGit, keys := range map[client.Object][]string{
 		rollout: {v1alpha1.AnnotationSuspended, v1alpha1.AnnotationApprove, v1alpha1.AnnotationResume},
@@ -122,8 +122,8 @@ func TestFlux_KeepsTheRegistrationOfThePlugin(t *testing.T) {
 	bare(t, edge)
 	lab.StartOperator(t, harness.QuickProbes()...)
 	inGit := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "from-git"},
-		Data:       map[string][]byte{v1alpha1.RegistrationKeyAllowedNamespaces: []byte("default\r\nkube-public,\r\n")},
+		Namespace: harness.ClustersNamespace, Name: "from-git",
+		Data: map[string][]byte{v1alpha1.RegistrationKeyAllowedNamespaces: []byte("default\r\nkube-public,\r\n")},
 	}
 	stored := flux(t, inGit)
 	t.Cleanup(func() { lab.Remove(t, stored) })

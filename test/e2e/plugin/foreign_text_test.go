@@ -157,7 +157,7 @@ func markStatuses(t *testing.T, ns string) {
 	rollout.Conditions, rollout.Cinders[4].Reason = failed(v1alpha1.ConditionReady), marked
 	newRollout(t, ns, rollout)
 
-	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "marked"}}
+	tc := &v1alpha1.TargetCluster{Namespace: ns, Name: "marked"}
 	lab.Hub.Create(t, tc)
 	t.Cleanup(func() { lab.Remove(t, tc) })
 	tc.Status.KubernetesVersion, tc.Status.Conditions = marked, failed(v1alpha1.ConditionReady, v1alpha1.ConditionConnected)

@@ -16,7 +16,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -47,7 +46,7 @@ func TestHealth(t *testing.T) {
 	// was rebuilt with its former identity.
 	labels := map[string]string{"app.kubernetes.io/name": "cinder-operator"}
 	deployment := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator", Labels: labels},
+		Namespace: harness.SystemNamespace, Name: "cinder-operator", Labels: labels,
 		Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: labels},
 			Template: corev1.PodTemplateSpec{
@@ -67,9 +66,9 @@ func TestHealth(t *testing.T) {
 		return errors.New("it is not")
 	})
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator.c5c3.io"},
+		Namespace: harness.SystemNamespace, Name: "cinder-operator.c5c3.io",
 		Spec: coordinationv1.LeaseSpec{
-			HolderIdentity: ptr.To("cinder-operator-0"), LeaseDurationSeconds: ptr.To[int32](600), RenewTime: &metav1.MicroTime{Time: time.Now()},
+			HolderIdentity: new("cinder-operator-0"), LeaseDurationSeconds: new(int32(600)), RenewTime: &metav1.MicroTime{Time: time.Now()},
 		},
 	}
 	lab.Hub.Create(t, lease)
@@ -89,11 +88,11 @@ func TestHealth(t *testing.T) {
 	harness.Change(t, lab.Hub, lease, func(l *coordinationv1.Lease) { l.Spec.RenewTime = &metav1.MicroTime{Time: time.Now().Add(-time.Hour)} })
 	lab.WaitFor(t, 30*time.Second, noSecret, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "absent"})
 	lab.WaitFor(t, 30*time.Second, away, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "refuses"})
-	tc := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "edge-2"}}
+	tc := &v1alpha1.TargetCluster{Namespace: harness.ClustersNamespace, Name: "edge-2"}
 	lab.WaitFor(t, 30*time.Second, tc, harness.Want{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "refuses"})
-	left := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "left", Labels: map[string]string{
+	left := &corev1.ConfigMap{Namespace: ns, Name: "left", Labels: map[string]string{
 		projection.LabelOwnerKind: "Cinder", projection.LabelOwnerName: "gone", projection.LabelOwnerNamespace: ns, projection.LabelOwnerHub: "former-hub",
-	}}}
+	}}
 	edge.Create(t, left)
 	defer edge.Delete(t, left)
 	older(t)

@@ -189,7 +189,7 @@ func TestClustersRegister_WithoutAStoredCredential(t *testing.T) {
 	l.Run(t, "kill", one.Name)
 	l.Run(t, "start", one.Name)
 	l.Run(t, "start", l.Hub.Name)
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: cinder.Name}}
+	service := &corev1.Service{Namespace: ns, Name: cinder.Name}
 	one.Get(t, client.ObjectKeyFromObject(service), service)
 	one.Delete(t, service)
 	l.StartOperator(t, harness.QuickProbes()...)

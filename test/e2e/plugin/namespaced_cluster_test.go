@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/test/testutil/harness"
@@ -54,7 +53,7 @@ func TestClusters_OfFurtherNamespacesWithEachAuthentication(t *testing.T) {
 	l.clusters(t, "remove", "edge-1.region-2").expect(t, cli.ExitFailed, "clusters.cluster.x-k8s.io edge-1 -n region-2 ")
 
 	t.Log("the plugin uses no proxy that a tenant has named")
-	kubeconfig := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "region-2", Name: "edge-1-kubeconfig"}}
+	kubeconfig := &corev1.Secret{Namespace: "region-2", Name: "edge-1-kubeconfig"}
 	harness.Change(t, l.Hub, kubeconfig, func(s *corev1.Secret) {
 		s.Data["value"] = bytes.Replace(s.Data["value"], []byte("    server:"), []byte("    proxy-url: "+target.Config.Host+"\n    server:"), 1)
 	})

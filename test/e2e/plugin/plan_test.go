@@ -57,8 +57,8 @@ func TestPlan_ComparesWithTheHub(t *testing.T) {
 		t.Fatal(err)
 	}
 	stored, backend := applied.DeepCopy(), harness.Backend(applied, "nfs-a")
-	cluster := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "edge-1", Labels: map[string]string{"stage": "late"}}}
-	rollout := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "production"}, Spec: v1alpha1.CinderRolloutSpec{
+	cluster := &v1alpha1.TargetCluster{Namespace: ns, Name: "edge-1", Labels: map[string]string{"stage": "late"}}
+	rollout := &v1alpha1.CinderRollout{Namespace: ns, Name: "production", Spec: v1alpha1.CinderRolloutSpec{
 		Namespaces: []string{ns}, Waves: []v1alpha1.RolloutWave{
 			{Name: "canary", ClusterSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"stage": "canary"}}},
 			{Name: "late", ClusterSelector: &metav1.LabelSelector{MatchLabels: cluster.Labels}, Approval: v1alpha1.ApprovalRequired},

@@ -87,28 +87,28 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 	c.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"san_password": markers["option in extraConfig"]}}
 	c.Spec.PolicyOverrides = &v1alpha1.PolicySpec{ConfigMapRef: &v1alpha1.ConfigMapRefSpec{Name: "policy"}}
 	secret := func(name string, data map[string]string) {
-		edge.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name}, StringData: data})
+		edge.Create(t, &corev1.Secret{Namespace: ns, Name: name, StringData: data})
 	}
 	secret("database", map[string]string{"username": "cinder", "password": markers["database password"]})
 	secret("bus", map[string]string{"transport_url": "rabbit://cinder:" + url.QueryEscape(markers["message bus password"]) + "@rabbitmq." + ns + ".svc:5672/cinder"})
 	secret("service-user", map[string]string{"password": markers["service user password"]})
 	secret("ceph", map[string]string{"userKey": markers["cephx key"]})
-	edge.Create(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "policy"}, Data: map[string]string{
+	edge.Create(t, &corev1.ConfigMap{Namespace: ns, Name: "policy", Data: map[string]string{
 		"policy.yaml": `"volume:create": "password:` + markers["ConfigMap with a policy"] + `"` + "\n"}})
 
 	backend := harness.Backend(c, "nfs")
 	backend.Spec.ExtraOptions = map[string]string{"nas_password": markers["option of a backend"]}
 	ceph := harness.Backend(c, "rbd")
 	ceph.Spec.Type, ceph.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
-	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: v1alpha1.RBDPoolSpec{
-		Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.1"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}}}
+	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{
+		Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.1"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}}
 	for _, obj := range []client.Object{c, backend, ceph} {
 		lab.Hub.Create(t, obj)
 		t.Cleanup(func() { lab.Remove(t, obj) })
 	}
 	// The operator runs as a process, so the test creates its pod.
 	operator := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator-0", Labels: map[string]string{"app.kubernetes.io/name": "cinder-operator"}},
+		Namespace: harness.SystemNamespace, Name: "cinder-operator-0", Labels: map[string]string{"app.kubernetes.io/name": "cinder-operator"},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{
 			Name: "cinder-operator", Image: "registry.example.org/cinder-operator:v1.2.3",
 			Env: []corev1.EnvVar{
@@ -125,7 +125,7 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 		deleted = pod.GenerateName + "x2x9z"
 	}
 	edge.Create(t, &corev1.Event{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "quotes"}, Reason: "Quotes", Message: quoted()[:1000], Type: corev1.EventTypeWarning,
+		Namespace: ns, Name: "quotes", Reason: "Quotes", Message: quoted()[:1000], Type: corev1.EventTypeWarning,
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Pod", Namespace: ns, Name: deleted},
 	})
 
@@ -197,8 +197,8 @@ func TestReport_TakesNoLogWithoutTheSecretsThatItMayQuote(t *testing.T) {
 	lab.Hub.Create(t, cinder)
 	t.Cleanup(func() { lab.Remove(t, cinder) })
 	operator := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator-1", Labels: map[string]string{"app.kubernetes.io/name": "cinder-operator"}},
-		Spec:       corev1.PodSpec{SchedulerName: "none", Containers: []corev1.Container{{Name: "cinder-operator", Image: "registry.example.org/cinder-operator:v1.2.3"}}},
+		Namespace: harness.SystemNamespace, Name: "cinder-operator-1", Labels: map[string]string{"app.kubernetes.io/name": "cinder-operator"},
+		Spec: corev1.PodSpec{SchedulerName: "none", Containers: []corev1.Container{{Name: "cinder-operator", Image: "registry.example.org/cinder-operator:v1.2.3"}}},
 	}
 	lab.Hub.Create(t, operator)
 	t.Cleanup(func() { lab.Remove(t, operator) })

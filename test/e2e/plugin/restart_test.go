@@ -8,7 +8,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -22,7 +21,7 @@ func TestRestart_ReplacesEachPodOfAServiceOnce(t *testing.T) {
 	ns := lab.Namespace(t, "plugin-restart", edge)
 	lab.StartOperator(t, harness.QuickProbes()...)
 	lab.Register(t, "edge-1", edge)
-	edge.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "locks"}, StringData: map[string]string{"backend_url": "redis://valkey"}})
+	edge.Create(t, &corev1.Secret{Namespace: ns, Name: "locks", StringData: map[string]string{"backend_url": "redis://valkey"}})
 	cinder := harness.Cinder(ns, "cinder", "edge-1")
 	cinder.Spec.Coordination = &v1alpha1.CoordinationSpec{SecretRef: v1alpha1.SecretRefSpec{Name: "locks"}}
 	cinder.Spec.Backup = &v1alpha1.BackupSpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(2))}}

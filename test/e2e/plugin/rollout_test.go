@@ -23,7 +23,7 @@ import (
 // newRollout creates the CinderRollout production in a namespace.
 func newRollout(t *testing.T, namespace string, status v1alpha1.CinderRolloutStatus) *v1alpha1.CinderRollout {
 	t.Helper()
-	r := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "production"}}
+	r := &v1alpha1.CinderRollout{Namespace: namespace, Name: "production"}
 	r.Spec.Namespaces = []string{"*"}
 	lab.Hub.Create(t, r)
 	t.Cleanup(func() { lab.Remove(t, r) })
@@ -60,12 +60,12 @@ func stoppedIn(namespace string) v1alpha1.CinderRolloutStatus {
 	status.RolloutCounts = v1alpha1.RolloutCounts{Waiting: 2, Updated: 2, Failed: 1, Skipped: 1}
 	status.LastRun = &v1alpha1.RolloutRun{
 		StartTime: metav1.Now(), EndTime: new(metav1.Now()), Result: v1alpha1.RolloutHadFailures,
-		FirstFailure: "Cinder " + namespace + "/paris is not ready", RolloutCounts: v1alpha1.RolloutCounts{Updated: 7, Skipped: 1},
+		FirstFailure: "Cinder " + namespace + "/paris is not ready", Updated: 7, Skipped: 1,
 	}
 	status.Waves = []v1alpha1.RolloutWaveStatus{
-		{Name: "canary", Cinders: 1, RolloutCounts: v1alpha1.RolloutCounts{Updated: 1}},
-		{Name: "europe", Cinders: 4, RolloutCounts: v1alpha1.RolloutCounts{Waiting: 1, Updated: 1, Failed: 1, Skipped: 1}},
-		{Name: "rest", Cinders: 3, RolloutCounts: v1alpha1.RolloutCounts{Waiting: 1}},
+		{Name: "canary", Cinders: 1, Updated: 1},
+		{Name: "europe", Cinders: 4, Waiting: 1, Updated: 1, Failed: 1, Skipped: 1},
+		{Name: "rest", Cinders: 3, Waiting: 1},
 	}
 	for _, c := range [][4]string{
 		{"lab", "canary", "Updated"}, {"berlin", "europe", "Updated"}, {"oslo", "europe", "Waiting"}, {"rome", "europe", "Skipped", "the Cinder is paused"},
@@ -192,7 +192,7 @@ func TestRolloutStatus_AnotherRolloutSuspendsTheOperatorUpdate(t *testing.T) {
 	ns := lab.Namespace(t, "rollout-held")
 	newRollout(t, ns, inPhase(v1alpha1.RolloutIdle, ""))
 	expect(t, run(t, "rollout", "suspend", "production", "-n", ns, "--wait=false"), cli.ExitOK, "is suspended")
-	update := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: v1alpha1.OperatorUpdateRollout}}
+	update := &v1alpha1.CinderRollout{Namespace: ns, Name: v1alpha1.OperatorUpdateRollout}
 	update.Spec.Namespaces = []string{"*"}
 	lab.Hub.Create(t, update)
 	t.Cleanup(func() { lab.Remove(t, update) })
@@ -205,7 +205,7 @@ func TestRolloutStatus_AnotherRolloutSuspendsTheOperatorUpdate(t *testing.T) {
 func TestRolloutAndApplyNow_WithTheOperator(t *testing.T) {
 	edge := lab.Targets["edge-1"]
 	ns := lab.Namespace(t, "rollout-operator", edge)
-	r := &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "live"}}
+	r := &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "live"}
 	r.Spec = v1alpha1.CinderRolloutSpec{Namespaces: []string{ns}, SettleTime: "0s", Waves: []v1alpha1.RolloutWave{{Name: "all", Approval: v1alpha1.ApprovalRequired}}}
 	lab.Hub.Create(t, r)
 	t.Cleanup(func() { lab.Remove(t, r) })

@@ -30,7 +30,7 @@ func TestSelfTest(t *testing.T) {
 	lab.Register(t, "edge-1", edge, func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyAPIServerCIDRs] = []byte("192.0.2.0/24") })
 	cinder := harness.Cinder(ns, "cinder", "edge-1")
 	cinder.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{NamespaceSelector: metav1.LabelSelector{}}}}
-	cinder.Spec.Jobs = &v1alpha1.JobSpec{PodMetadata: v1alpha1.PodMetadata{PodLabels: map[string]string{"mesh": "off"}}}
+	cinder.Spec.Jobs = &v1alpha1.JobSpec{PodLabels: map[string]string{"mesh": "off"}}
 	backend, backups := lab.Deploy(t, cinder)
 	lab.WaitReady(t, harness.ReadyTimeout, cinder)
 

@@ -44,14 +44,14 @@ func TestTargetNamespace_HoldsAllChildrenOfOneCinder(t *testing.T) {
 	})
 
 	t.Run("an event of a Secret reaches the Cinder", func(t *testing.T) {
-		edge.Delete(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: there, Name: first.Spec.Database.SecretRef.Name}})
+		edge.Delete(t, &corev1.Secret{Namespace: there, Name: first.Spec.Database.SecretRef.Name})
 		lab.WaitFor(t, harness.ReadyTimeout, first, harness.Want{Type: v1alpha1.ConditionSecretsReady, Status: metav1.ConditionFalse, Message: there + "/"})
 		harness.CredentialSecrets(t, edge, there)
 		lab.WaitReady(t, harness.ReadyTimeout, first)
 	})
 
 	t.Run("a Cinder of the same name gets no child, and deletes none", func(t *testing.T) {
-		before := edge.ServicePods(t, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: there, Name: first.Name}})
+		before := edge.ServicePods(t, &corev1.Service{Namespace: there, Name: first.Name})
 		if len(before) == 0 {
 			t.Fatal("the first Cinder has no pods")
 		}

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -27,12 +26,12 @@ import (
 func tokenFor(t *testing.T, c *harness.Cluster, registration string) (account, token client.Object) {
 	t.Helper()
 	bare(t, c)
-	account = &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator-target"}}
+	account = &corev1.ServiceAccount{Namespace: harness.SystemNamespace, Name: "cinder-operator-target"}
 	c.Create(t, account)
 	token = &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.SystemNamespace, Name: "cinder-operator-target-token-test", Annotations: map[string]string{
+		Namespace: harness.SystemNamespace, Name: "cinder-operator-target-token-test", Annotations: map[string]string{
 			corev1.ServiceAccountNameKey: account.GetName(), "cinder.openstack.c5c3.io/registration": string(lab.Hub.UID(t)) + "/" + registration,
-		}},
+		},
 		Type: corev1.SecretTypeServiceAccountToken,
 	}
 	c.Create(t, token)
@@ -43,7 +42,7 @@ func TestClustersRemove_DeletesNoAccountOnAnotherCluster(t *testing.T) {
 	one, two := lab.Targets["edge-1"], lab.Targets["edge-2"]
 	key := client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-1"}
 	lab.Register(t, key.Name, one)
-	registration := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	registration := &corev1.Secret{Namespace: key.Namespace, Name: key.Name}
 	account, token := tokenFor(t, two, harness.ClustersNamespace+"/edge-2")
 	onHub, _ := tokenFor(t, lab.Hub, harness.ClustersNamespace+"/edge-3")
 	for _, tc := range []struct {

@@ -14,7 +14,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -32,7 +31,7 @@ func TestTraceAndLogs(t *testing.T) {
 	ns, proxy := lab.Namespace(t, "trace", edge), edge.Proxy(t)
 	lab.StartOperator(t, harness.QuickProbes()...)
 	lab.Register(t, "edge-1", edge, harness.With(proxy.Kubeconfig(t)))
-	edge.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "login"}, StringData: map[string]string{"username": "cinder", "password": password}})
+	edge.Create(t, &corev1.Secret{Namespace: ns, Name: "login", StringData: map[string]string{"username": "cinder", "password": password}})
 	cinder := harness.Cinder(ns, "cinder", "edge-1")
 	cinder.Spec.Database.SecretRef.Name = "login"
 	cinder.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(2))}}
@@ -118,7 +117,7 @@ func TestTraceAndLogs(t *testing.T) {
 			switch calls.Add(1) {
 			case 1:
 				// This stands for a new revision of a Secret, without the wait for a restart.
-				rendered := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "rotated"}, StringData: map[string]string{"password": next}}
+				rendered := &corev1.Secret{Namespace: ns, Name: "rotated", StringData: map[string]string{"password": next}}
 				rendered.Labels = (&inspect.Subject{Cinder: cinder}).Owned()
 				if err := edge.Client.Create(r.Context(), rendered); err != nil {
 					t.Error(err)

@@ -137,7 +137,7 @@ func (s databaseServer) promote(t *testing.T) {
 func (s databaseServer) takeAddress(t *testing.T) {
 	t.Helper()
 	s.query(t, "SET GLOBAL read_only = 0")
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "mariadb", Namespace: metav1.NamespaceDefault}}
+	service := &corev1.Service{Name: "mariadb", Namespace: metav1.NamespaceDefault}
 	harness.Change(t, s.f.target, service, func(service *corev1.Service) { service.Spec.Selector = map[string]string{"app": s.name} })
 }
 

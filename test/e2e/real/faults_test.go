@@ -101,7 +101,7 @@ func (f *fixture) inject(t *testing.T, o outage) {
 	t.Log(meta.FindStatusCondition(f.cinder.Status.Conditions, o.cause.Type).Message)
 	f.lab.HoldsFor(t, o.duration-time.Since(began), f.cinder, o.cause, isFalse(v1alpha1.ConditionReady, ""))
 	// The other target is not affected.
-	other := &v1alpha1.TargetCluster{ObjectMeta: metav1.ObjectMeta{Name: "edge-2", Namespace: harness.ClustersNamespace}}
+	other := &v1alpha1.TargetCluster{Name: "edge-2", Namespace: harness.ClustersNamespace}
 	if err := f.lab.AreReady(t.Context(), other); err != nil {
 		t.Error(err)
 	}

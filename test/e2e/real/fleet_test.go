@@ -12,7 +12,6 @@ import (
 	"github.com/gophercloud/gophercloud/v2"
 	"github.com/gophercloud/gophercloud/v2/openstack/blockstorage/v3/volumes"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -62,9 +61,9 @@ func TestFleet(t *testing.T) {
 // restartFaster shortens the many restarts of TestFleet. TestFaults keeps the defaults.
 func restartFaster(c *v1alpha1.Cinder) {
 	c.Spec.ExtraConfig["DEFAULT"]["report_interval"] = "3"
-	c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](1)}}
-	c.Spec.Backup.Deployment.PreStopSleepSeconds = ptr.To[int64](1)
-	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: ptr.To[int64](1)}}
+	c.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: new(int64(1))}}
+	c.Spec.Backup.Deployment.PreStopSleepSeconds = new(int64(1))
+	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &v1alpha1.DeploymentSpec{PreStopSleepSeconds: new(int64(1))}}
 }
 
 func (f *fixture) checksTheImage(t *testing.T) {

@@ -133,7 +133,7 @@ func TestFaults_BackupWaitsForItsVolumeService(t *testing.T) {
 	const responseTimeout = time.Minute
 	f, _ := newSmallCinder(t)
 	b, release := f.holdBackup(t, f.startBackup(t, smallBackend))
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: f.podsOf(t, render.ComponentBackup)[0].Spec.NodeName}}
+	node := &corev1.Node{Name: f.podsOf(t, render.ComponentBackup)[0].Spec.NodeName}
 	harness.Change(t, f.target, node, func(n *corev1.Node) { n.Spec.Unschedulable = true })
 	volumePod, backupPod := f.restartStoragePods(t, smallBackend)
 	f.target.WaitGone(t, timeout, volumePod)

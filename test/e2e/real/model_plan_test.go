@@ -138,7 +138,7 @@ func newPlan(seed int) *plan {
 func (p *plan) anyBackend() string { return pick(p.r, []string{modelNFS, modelCeph}) }
 
 func (p *plan) newItem(collection, backend string, source *item) *request {
-	i := &item{resource: resource{collection: collection}, name: fmt.Sprint(collection[:1], len(p.items)+1), backend: backend, status: gone}
+	i := &item{collection: collection, name: fmt.Sprint(collection[:1], len(p.items)+1), backend: backend, status: gone}
 	p.items = append(p.items, i)
 	return &request{verb: verbCreate, target: i, source: source}
 }

@@ -124,7 +124,7 @@ func (m *model) compare(v *modelVolume, got disk, alternatives ...disk) {
 // add checks a volume that Cinder is creating.
 func (m *model) add(id string, content disk) *modelVolume {
 	m.t.Helper()
-	v := &modelVolume{volume: volume{resource: resource{"volumes", id}}, disk: content, name: m.name("v")}
+	v := &modelVolume{resource: resource{"volumes", id}, disk: content, name: m.name("v")}
 	m.volumes = append(m.volumes, v)
 	m.waitStatus(m.t, "available", v.resource)
 	v.backend = m.get(m.t, v.resource).backend()

@@ -194,7 +194,7 @@ const startMariaDB = "install -d -o mysql /run/mysqld && " +
 // until they serve. brokerSettings are lines for rabbitmq.conf.
 func runServers(t *testing.T, on *harness.Cluster, databasePassword, brokerSettings string) {
 	t.Helper()
-	on.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "services", Namespace: metav1.NamespaceDefault}, StringData: map[string]string{
+	on.Create(t, &corev1.Secret{Name: "services", Namespace: metav1.NamespaceDefault, StringData: map[string]string{
 		"init.sql": "CREATE DATABASE IF NOT EXISTS cinder;\n" +
 			"CREATE OR REPLACE USER cinder@'%' IDENTIFIED BY '" + databasePassword + "';\n" +
 			"GRANT ALL ON cinder.* TO cinder@'%';\n",
@@ -233,13 +233,12 @@ func runService(t *testing.T, on *harness.Cluster, name, ip string, port int32, 
 			// Without a request, a server starves on a busy machine. The reporter then pauses for minutes.
 			Resources:    corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: quantity.MustParse("250m")}},
 			VolumeMounts: []corev1.VolumeMount{{Name: "services", MountPath: "/etc/lab"}, {Name: "data", MountPath: "/data"}},
-			ReadinessProbe: &corev1.Probe{PeriodSeconds: 1, ProbeHandler: corev1.ProbeHandler{
-				TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(port)},
-			}},
+			ReadinessProbe: &corev1.Probe{PeriodSeconds: 1,
+				TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(port)}},
 		}},
 		Volumes: []corev1.Volume{
-			{Name: "services", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "services"}}},
-			{Name: "data", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}}},
+			{Name: "services", Secret: &corev1.SecretVolumeSource{SecretName: "services"}},
+			{Name: "data", EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}},
 		},
 	}}
 	on.Create(t, pod)

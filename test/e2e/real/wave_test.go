@@ -23,7 +23,7 @@ import (
 // volume, and not at its start.
 func (f *fixture) testsAWaveWithAVolume(t *testing.T) {
 	rollout := &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "volumes"},
+		Namespace: harness.ClustersNamespace, Name: "volumes",
 		Spec: v1alpha1.CinderRolloutSpec{
 			Namespaces: []string{f.cinder.Namespace}, SettleTime: "1s", ProgressDeadline: "5m",
 			Waves: []v1alpha1.RolloutWave{{Name: "canary", Evidence: v1alpha1.EvidenceVolume}},

@@ -38,7 +38,7 @@ func TestWayBack(t *testing.T) {
 	w.api.HTTPClient = redialing()
 	w.attach(t, &v1alpha1.CinderBackend{ObjectMeta: named("nfs-a"), Spec: v1alpha1.CinderBackendSpec{
 		CinderRef: v1alpha1.CinderRefSpec{Name: w.cinder.Name}, Type: v1alpha1.CinderBackendTypeNFS,
-		NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/nfs-a"}},
+		NFS: &v1alpha1.NFSBackendSpec{Server: "nfs.example.org", Path: "/nfs-a"},
 	}})
 	w.prepareSample(t, "cinder-database", "cinder-logins")
 	w.follow(t, "Back up")

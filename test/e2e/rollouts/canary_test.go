@@ -142,8 +142,8 @@ func (f *fleet) actAsTenant(own, other *v1alpha1.Cinder, canaryLabels map[string
 	}
 	// Its name comes before that of the administrator's rollout.
 	foreign := &v1alpha1.CinderRollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: own.Namespace, Name: "a"},
-		Spec:       v1alpha1.CinderRolloutSpec{Namespaces: []string{own.Namespace, other.Namespace}, SettleTime: "0s"},
+		Namespace: own.Namespace, Name: "a",
+		Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{own.Namespace, other.Namespace}, SettleTime: "0s"},
 	}
 	if err := tenant.Create(f.Context(), foreign); err != nil {
 		f.Fatal(err)

@@ -103,7 +103,7 @@ func (f *fleet) install(all []*v1alpha1.Cinder) {
 
 func (f *fleet) createRollout(spec v1alpha1.CinderRolloutSpec) {
 	f.Helper()
-	f.rollout = &v1alpha1.CinderRollout{ObjectMeta: metav1.ObjectMeta{Namespace: harness.ClustersNamespace, Name: "production"}, Spec: spec}
+	f.rollout = &v1alpha1.CinderRollout{Namespace: harness.ClustersNamespace, Name: "production", Spec: spec}
 	f.lab.Hub.Create(f, f.rollout)
 	f.waitRollout("has a status", func(*v1alpha1.CinderRolloutStatus) bool { return true })
 }

@@ -25,7 +25,7 @@ func TestRollout_StopsAtAFailedVolumeAndGoesOnAfterAFix(t *testing.T) {
 		Namespaces: []string{"*"}, SettleTime: "1s",
 		Waves: []v1alpha1.RolloutWave{{Name: "canary", Namespaces: []string{"staging"}, Evidence: v1alpha1.EvidenceVolume}},
 	})
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "staging", Name: render.VolumeTestName(canary[0].Name)}}
+	job := &batchv1.Job{Namespace: "staging", Name: render.VolumeTestName(canary[0].Name)}
 	setWeigher := func(name string) {
 		f.change(all, func(c *v1alpha1.Cinder) {
 			c.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"scheduler_default_weighers": name}}

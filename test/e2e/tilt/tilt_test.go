@@ -113,8 +113,8 @@ func (c checkout) testKind(t *testing.T, l *harness.Lab) {
 	// The next test makes these objects itself. Their finalizers need the operator.
 	l.PoliciesAnswer(t)
 	for _, obj := range []client.Object{
-		&v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Namespace: cinder.Namespace, Name: "volumes-edge-1"}},
-		&v1alpha1.CinderBackupBackend{ObjectMeta: metav1.ObjectMeta{Namespace: cinder.Namespace, Name: "backups-edge-1"}},
+		&v1alpha1.CinderBackend{Namespace: cinder.Namespace, Name: "volumes-edge-1"},
+		&v1alpha1.CinderBackupBackend{Namespace: cinder.Namespace, Name: "backups-edge-1"},
 		cinder, &corev1.Secret{ObjectMeta: registration("edge-1")},
 	} {
 		l.Remove(t, obj)
@@ -172,7 +172,7 @@ func untouchedServer(t *testing.T) string {
 }
 
 func sample(target string) *v1alpha1.Cinder {
-	return &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder-" + target}}
+	return &v1alpha1.Cinder{Namespace: "openstack", Name: "cinder-" + target}
 }
 
 func registration(target string) metav1.ObjectMeta {

@@ -137,7 +137,7 @@ func (c *Cluster) waitForRights() error {
 // still being deleted, it waits for the end of the deletion first.
 func (c *Cluster) ensureNamespace(ctx context.Context, name string) error {
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, commandTimeout, true, func(ctx context.Context) (bool, error) {
-		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		ns := &corev1.Namespace{Name: name}
 		err := c.Client.Create(ctx, ns)
 		if !apierrors.IsAlreadyExists(err) {
 			return err == nil, err

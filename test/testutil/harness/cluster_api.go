@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -43,7 +42,7 @@ func (l *Lab) CreateCluster(t testing.TB, namespace string, target *Cluster) {
 	}}
 	l.Hub.Create(t, cluster)
 	l.Hub.Create(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: target.Name + "-kubeconfig", Labels: map[string]string{"cluster.x-k8s.io/cluster-name": target.Name}},
+		Namespace: namespace, Name: target.Name + "-kubeconfig", Labels: map[string]string{"cluster.x-k8s.io/cluster-name": target.Name},
 		StringData: map[string]string{"value": l.Run(t, "kubectl", target.Name, "--", "config", "view", "--flatten")},
 	})
 	cluster.Object["status"] = map[string]any{"initialization": map[string]any{"controlPlaneInitialized": true}}

@@ -53,27 +53,26 @@ func TestDiffer_NamesMissingExtraAndChangedObjects(t *testing.T) {
 
 func TestNormalize_KeepsWhatTheOperatorWrote(t *testing.T) {
 	deployment := func(change func(*appsv1.Deployment)) client.Object {
-		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{
+		d := &appsv1.Deployment{
 			Name: "cinder", UID: "1", ResourceVersion: "7", Generation: 3,
 			Labels:          map[string]string{"app.kubernetes.io/name": "cinder"},
 			Annotations:     map[string]string{"deployment.kubernetes.io/revision": "1"},
-			OwnerReferences: []metav1.OwnerReference{{Kind: "Cinder", Name: "cinder", UID: "owner"}},
-		}}
+			OwnerReferences: []metav1.OwnerReference{{Kind: "Cinder", Name: "cinder", UID: "owner"}}}
 		d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "api", Image: "registry.example.org/cinder:2026.1"}}
 		change(d)
 		return d
 	}
 	job := func(uid string) client.Object {
 		labels := map[string]string{"batch.kubernetes.io/controller-uid": uid, "job-name": "sync"}
-		j := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "sync", Labels: labels}}
+		j := &batchv1.Job{Name: "sync", Labels: labels}
 		j.Spec.Selector = &metav1.LabelSelector{MatchLabels: labels}
 		j.Spec.Template.Labels = labels
 		return j
 	}
 	removal := func(backend, digest, image string) client.Object {
-		j := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "removal", Annotations: map[string]string{
+		j := &batchv1.Job{Name: "removal", Annotations: map[string]string{
 			render.AnnotationBackendUID: backend, render.AnnotationJobHash: digest,
-		}}}
+		}}
 		j.Spec.Template.Spec.Containers = []corev1.Container{{Image: image}}
 		return j
 	}

@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,8 +36,8 @@ func (l *Lab) Register(t testing.TB, name string, target *Cluster, change ...fun
 		t.Fatal(err)
 	}
 	s := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"}},
-		Data:       map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig},
+		Name: name, Namespace: ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig},
 	}
 	for _, f := range change {
 		f(s)
@@ -70,7 +69,7 @@ func CredentialSecrets(t testing.TB, c *Cluster, namespace string) {
 		databaseSecret:  {"username": "cinder", "password": "s3cr€t/&"},
 		messagingSecret: {"transport_url": "rabbit://cinder:secret@rabbitmq.openstack.svc:5672/" + namespace},
 	} {
-		c.Ensure(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace}, StringData: data})
+		c.Ensure(t, &corev1.Secret{Name: name, Namespace: namespace, StringData: data})
 	}
 }
 
@@ -78,7 +77,7 @@ func CredentialSecrets(t testing.TB, c *Cluster, namespace string) {
 // empty target stands for the hub.
 func Cinder(namespace, name, target string) *v1alpha1.Cinder {
 	c := &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace},
+		Name: name, Namespace: namespace,
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/openstack/cinder", Tag: "2026.1"},
@@ -98,10 +97,10 @@ func Cinder(namespace, name, target string) *v1alpha1.Cinder {
 // Backend returns an NFS backend for a Cinder, with an export of its own.
 func Backend(c *v1alpha1.Cinder, name string) *v1alpha1.CinderBackend {
 	return &v1alpha1.CinderBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.Namespace},
+		Name: name, Namespace: c.Namespace,
 		Spec: v1alpha1.CinderBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: c.Name}, Type: v1alpha1.CinderBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/" + c.Namespace + "/" + name}},
+			NFS: &v1alpha1.NFSBackendSpec{Server: "nfs.example.org", Path: "/" + c.Namespace + "/" + name},
 		},
 	}
 }
@@ -109,10 +108,10 @@ func Backend(c *v1alpha1.Cinder, name string) *v1alpha1.CinderBackend {
 // BackupBackend returns an NFS backup backend for a Cinder.
 func BackupBackend(c *v1alpha1.Cinder, name string) *v1alpha1.CinderBackupBackend {
 	return &v1alpha1.CinderBackupBackend{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: c.Namespace},
+		Name: name, Namespace: c.Namespace,
 		Spec: v1alpha1.CinderBackupBackendSpec{
 			CinderRef: v1alpha1.CinderRefSpec{Name: c.Name}, Type: v1alpha1.CinderBackupBackendTypeNFS,
-			NFS: &v1alpha1.NFSBackupBackendSpec{NFSExportSpec: v1alpha1.NFSExportSpec{Server: "nfs.example.org", Path: "/" + name}},
+			NFS: &v1alpha1.NFSBackupBackendSpec{Server: "nfs.example.org", Path: "/" + name},
 		},
 	}
 }

@@ -105,10 +105,10 @@ func (l *Lab) Picture(ctx context.Context, on *Cluster, cinder *v1alpha1.Cinder,
 func (l *Lab) SetDigestKey(t testing.TB, on *Cluster, cinder *v1alpha1.Cinder) {
 	t.Helper()
 	on.Create(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: cinder.Namespace, Name: projection.DigestKeyName(cinder.Name), Labels: map[string]string{
+		Namespace: cinder.Namespace, Name: projection.DigestKeyName(cinder.Name), Labels: map[string]string{
 			projection.LabelOwnerKind: v1alpha1.KindCinder, projection.LabelOwnerName: cinder.Name,
 			projection.LabelOwnerNamespace: cinder.Namespace, projection.LabelOwnerHub: string(l.Hub.UID(t)),
-		}},
+		},
 		StringData: map[string]string{"key": "the same in each life"},
 	})
 }

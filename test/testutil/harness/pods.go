@@ -25,13 +25,11 @@ func (c *Cluster) HoldNewPods(t testing.TB, expression string) (release func()) 
 	t.Helper()
 	const name = "hold-new-pods"
 	policy := &admissionv1.MutatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.MutatingAdmissionPolicySpec{
 			MatchConstraints: &admissionv1.MatchResources{ResourceRules: []admissionv1.NamedRuleWithOperations{{
-				RuleWithOperations: admissionv1.RuleWithOperations{
-					Operations: []admissionv1.OperationType{admissionv1.Create},
-					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
-				},
+				Operations: []admissionv1.OperationType{admissionv1.Create},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 			}}},
 			MatchConditions: []admissionv1.MatchCondition{{Name: "held", Expression: fmt.Sprintf("object.metadata.?name == optional.of(%q) || (%s)", name, expression)}},
 			Mutations: []admissionv1.Mutation{{
@@ -44,15 +42,15 @@ func (c *Cluster) HoldNewPods(t testing.TB, expression string) (release func()) 
 		},
 	}
 	binding := &admissionv1.MutatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{PolicyName: name},
+		Name: name, Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{PolicyName: name},
 	}
 	// The API server learns of a policy with a delay. A dry run shows when it has.
 	waitUntilHeld := func(want bool) {
 		t.Helper()
 		Eventually(t, ReadyTimeout, "the hold of new pods on "+c.Name, func(ctx context.Context) error {
 			pod := &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name},
-				Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: name, Image: "registry.example.org/none"}}},
+				Namespace: metav1.NamespaceDefault, Name: name,
+				Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: name, Image: "registry.example.org/none"}}},
 			}
 			if err := c.Client.Create(ctx, pod, client.DryRunAll); err != nil {
 				return err

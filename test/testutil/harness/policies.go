@@ -31,21 +31,19 @@ func (l *Lab) PoliciesAnswer(t testing.TB) {
 	// With a fixed name, the policy of an earlier call could answer.
 	name := "policies-answer-" + rand.String(8)
 	policy := &admissionv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.ValidatingAdmissionPolicySpec{
 			ParamKind: &admissionv1.ParamKind{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindCinder},
 			MatchConstraints: &admissionv1.MatchResources{ResourceRules: []admissionv1.NamedRuleWithOperations{{
 				ResourceNames: []string{name},
-				RuleWithOperations: admissionv1.RuleWithOperations{
-					Operations: []admissionv1.OperationType{admissionv1.Create},
-					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}},
-				},
+				Operations:    []admissionv1.OperationType{admissionv1.Create},
+				APIGroups:     []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"},
 			}}},
 			Validations: []admissionv1.Validation{{Expression: "true"}},
 		},
 	}
 	binding := &admissionv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionv1.ValidatingAdmissionPolicyBindingSpec{
 			PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny},
 			ParamRef: &admissionv1.ParamRef{Name: name, ParameterNotFoundAction: new(admissionv1.DenyAction)},
@@ -54,7 +52,7 @@ func (l *Lab) PoliciesAnswer(t testing.TB) {
 	l.Hub.Create(t, policy)
 	l.Hub.Create(t, binding)
 	Eventually(t, ReadyTimeout, "the policies of the hub find the kind Cinder", Seldom(func(ctx context.Context) error {
-		probe := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name}}
+		probe := &corev1.ConfigMap{Namespace: metav1.NamespaceDefault, Name: name}
 		switch err := l.Hub.Client.Create(ctx, probe, client.DryRunAll); {
 		case err == nil:
 			return errors.New("the API server has not loaded the policy " + name)

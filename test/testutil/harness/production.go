@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/test/testutil/servertest"
@@ -30,7 +29,7 @@ func (c *Cluster) ProductionSecrets(t *testing.T, namespace string) {
 		"ceph-client-cinder-a": {"userKey": base64.StdEncoding.EncodeToString([]byte("a key of cinder-a"))},
 		"s3-backups":           {"accessKey": "THE-ACCESS-KEY", "secretKey": "THE-SECRET-KEY"},
 	} {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: data}
+		secret := &corev1.Secret{Namespace: namespace, Name: name, StringData: data}
 		err := c.Client.Create(t.Context(), secret)
 		if apierrors.IsAlreadyExists(err) {
 			continue

@@ -48,7 +48,7 @@ type Server struct {
 
 // Hub returns a server with the operator's CRDs, which is not started yet.
 func Hub() *Server {
-	return &Server{Environment: envtest.Environment{CRDDirectoryPaths: []string{Path("config", "crd")}}}
+	return &Server{CRDDirectoryPaths: []string{Path("config", "crd")}}
 }
 
 // Path returns the path of a file of the repository. Go runs a test in the folder of its package.

@@ -20,7 +20,7 @@ func TestUseBackends_GivesTheStepsOnlyWhatIsApplied(t *testing.T) {
 		return v1alpha1.CinderBackendSpec{ExtraOptions: map[string]string{"option": value}}
 	}
 	backend := func(name, value string, deleted *metav1.Time) v1alpha1.CinderBackend {
-		return v1alpha1.CinderBackend{ObjectMeta: metav1.ObjectMeta{Name: name, DeletionTimestamp: deleted}, Spec: spec(value)}
+		return v1alpha1.CinderBackend{Name: name, DeletionTimestamp: deleted, Spec: spec(value)}
 	}
 	now := new(metav1.Now())
 	p := &pass.Pass{Backends: []v1alpha1.CinderBackend{

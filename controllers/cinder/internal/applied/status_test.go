@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/change"
@@ -17,7 +15,7 @@ import (
 func TestShowChanges_SetsUpToDate(t *testing.T) {
 	in := func(state v1alpha1.ChangeState, changed ...string) *change.Change {
 		waits := []v1alpha1.ChangeWait{{Reason: string(state), Message: "a reason"}}
-		return &change.Change{ChangeStatus: v1alpha1.ChangeStatus{ID: "abc", State: state, Changed: changed, Restarts: []string{"api"}, WaitsFor: waits}}
+		return &change.Change{ID: "abc", State: state, Changed: changed, Restarts: []string{"api"}, WaitsFor: waits}
 	}
 	const command = ", run: kubectl annotate cinder block -n openstack --overwrite " + v1alpha1.AnnotationApplyNow + "=abc"
 	for name, c := range map[string]struct {
@@ -38,7 +36,7 @@ func TestShowChanges_SetsUpToDate(t *testing.T) {
 			"a change of the specs will restart api, and waits: a reason. Also, the update of the operator is in progress, and restarts api",
 		},
 	} {
-		cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "block"}}
+		cr := &v1alpha1.Cinder{Namespace: "openstack", Name: "block"}
 		showChanges((&pass.Env{Now: time.Now}).NewPass(cr, nil), &c.record)
 		if got := cr.Status.Conditions[0]; got.Reason != c.reason || got.Message != c.message {
 			t.Errorf("%s: UpToDate is %s: %s", name, got.Reason, got.Message)

@@ -44,9 +44,9 @@ func TestBackupBackend_IsTheOnlyReadyOne(t *testing.T) {
 	t.Parallel()
 	target := func(name string, conds []metav1.Condition, typ v1alpha1.CinderBackupBackendType) v1alpha1.CinderBackupBackend {
 		return v1alpha1.CinderBackupBackend{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
-			Spec:       v1alpha1.CinderBackupBackendSpec{Type: typ},
-			Status:     v1alpha1.CinderBackupBackendStatus{Conditions: conds},
+			Name:   name,
+			Spec:   v1alpha1.CinderBackupBackendSpec{Type: typ},
+			Status: v1alpha1.CinderBackupBackendStatus{Conditions: conds},
 		}
 	}
 	ready := credentials(metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired)

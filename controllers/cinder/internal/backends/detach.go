@@ -132,7 +132,7 @@ func (r *Reconciler) detach(ctx context.Context, p *pass.Pass, b *v1alpha1.Cinde
 func stopService(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (string, error) {
 	var stopping []string
 	for _, replica := range render.AllReplicas(p.Cinder.Name, b.Name) {
-		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: replica.Name(), Namespace: p.Cinder.TargetNamespace()}}
+		d := &appsv1.Deployment{Name: replica.Name(), Namespace: p.Cinder.TargetNamespace()}
 		gone, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
 		if err != nil {
 			return "", err

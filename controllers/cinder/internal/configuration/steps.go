@@ -12,7 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/controllers/cinder/internal/credentials"
@@ -89,8 +88,8 @@ func applyConfig(ctx context.Context, p *pass.Pass, config assembly.Config, base
 		}
 	}
 	name, err := p.ApplyRevision(ctx, base, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: base, Namespace: p.Cinder.TargetNamespace(), Labels: render.CommonLabels(p.Cinder.Name)},
-		Data:       data,
+		Name: base, Namespace: p.Cinder.TargetNamespace(), Labels: render.CommonLabels(p.Cinder.Name),
+		Data: data,
 	})
 	if err != nil {
 		return err

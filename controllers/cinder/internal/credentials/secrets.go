@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -120,7 +119,7 @@ func (s *Steps) applyServiceUser(ctx context.Context, p *pass.Pass) (ctrl.Result
 	if user == nil {
 		s.warnOfLineBreak(p, userPassword{Of: serviceUser}) // ends an earlier warning
 		for _, name := range []string{render.ServiceUserName(p.Cinder.Name), render.ServiceUserFallbackName(p.Cinder.Name)} {
-			if err := p.DeleteChild(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: p.Cinder.TargetNamespace()}}); err != nil {
+			if err := p.DeleteChild(ctx, &corev1.Secret{Name: name, Namespace: p.Cinder.TargetNamespace()}); err != nil {
 				return ctrl.Result{}, err
 			}
 		}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -46,7 +45,7 @@ func TestSecretStore_ChecksAPIAndScopeBeforeReading(t *testing.T) {
 			t.Parallel()
 			r := &Steps{Namespace: c.namespace}
 			p := &pass.Pass{Target: serving{stores: c.served}, Cinder: &v1alpha1.Cinder{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "openstack", Name: "cinder"}, Spec: v1alpha1.CinderSpec{SecretStoreRef: c.store},
+				Namespace: "openstack", Name: "cinder", Spec: v1alpha1.CinderSpec{SecretStoreRef: c.store},
 			}}
 			reason, message, err := r.checkSecretStore(t.Context(), p)
 			if err != nil || reason != c.reason {

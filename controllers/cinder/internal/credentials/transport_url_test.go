@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -31,7 +30,7 @@ func TestSharedConnections_CompareBrokerAndVirtualHost(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return vhostDigests(&pass.Pass{Target: clusterOfUID{uid: cluster}, Cinder: &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack"}}}, transport)
+		return vhostDigests(&pass.Pass{Target: clusterOfUID{uid: cluster}, Cinder: &v1alpha1.Cinder{Namespace: "openstack"}}, transport)
 	}
 	const plain = "rabbit://u:p@rabbit.openstack.svc/cinder"
 	for name, c := range map[string]struct {

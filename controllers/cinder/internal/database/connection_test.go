@@ -6,9 +6,7 @@ package database
 import (
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
@@ -17,7 +15,7 @@ import (
 
 func TestDatabaseInUse_PrimaryOfAManagedDatabaseIsNoOtherDatabase(t *testing.T) {
 	t.Parallel()
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack"}}
+	cr := &v1alpha1.Cinder{Namespace: "openstack"}
 	cr.Spec.Database = v1alpha1.DatabaseSpec{ClusterRef: &v1alpha1.ClusterRefSpec{Name: "db"}, Database: "cinder"}
 	for address, want := range map[string]string{
 		"db-primary.openstack.svc:3307/cinder": "db.openstack.svc:3306/cinder",
@@ -42,7 +40,7 @@ func (c clusterOfUID) UID() types.UID { return c.uid }
 func TestSharedConnections_CompareHostPortAndDatabase(t *testing.T) {
 	t.Parallel()
 	passOn := func(uid types.UID, spec v1alpha1.DatabaseSpec) *pass.Pass {
-		return &pass.Pass{Target: clusterOfUID{uid: uid}, Cinder: &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Namespace: "openstack"}, Spec: v1alpha1.CinderSpec{Database: spec}}}
+		return &pass.Pass{Target: clusterOfUID{uid: uid}, Cinder: &v1alpha1.Cinder{Namespace: "openstack", Spec: v1alpha1.CinderSpec{Database: spec}}}
 	}
 	plain := v1alpha1.DatabaseSpec{Host: "db.openstack.svc", Database: "cinder"}
 	for name, c := range map[string]struct {
@@ -56,7 +54,7 @@ func TestSharedConnections_CompareHostPortAndDatabase(t *testing.T) {
 		"Service and namespace":       {one: plain, other: v1alpha1.DatabaseSpec{Host: "db.openstack", Database: "cinder"}, shared: true},
 		"a managed one":               {one: plain, other: v1alpha1.DatabaseSpec{ClusterRef: &v1alpha1.ClusterRefSpec{Name: "db"}, Database: "cinder"}, shared: true},
 		"other credentials":           {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Database: "cinder", SecretRef: v1alpha1.SecretRefSpec{Name: "other"}}, shared: true},
-		"another port":                {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Port: ptr.To[int32](3307), Database: "cinder"}},
+		"another port":                {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Port: new(int32(3307)), Database: "cinder"}},
 		"another name":                {one: plain, other: v1alpha1.DatabaseSpec{Host: "db", Database: "cinder_2"}},
 		"one name on two clusters":    {one: plain, other: plain, elsewhere: true},
 		"one host outside of both":    {one: v1alpha1.DatabaseSpec{Host: "db.example.org", Database: "cinder"}, other: v1alpha1.DatabaseSpec{Host: "db.example.org", Database: "cinder"}, elsewhere: true, shared: true},

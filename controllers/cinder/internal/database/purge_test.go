@@ -14,9 +14,8 @@ import (
 )
 
 func run(name, owner string, kind batchv1.JobConditionType, minute int) batchv1.Job {
-	job := batchv1.Job{ObjectMeta: metav1.ObjectMeta{
-		Name: name, UID: types.UID(name), OwnerReferences: []metav1.OwnerReference{{UID: types.UID(owner)}},
-	}}
+	job := batchv1.Job{
+		Name: name, UID: types.UID(name), OwnerReferences: []metav1.OwnerReference{{UID: types.UID(owner)}}}
 	if kind != "" {
 		job.Status.Conditions = []batchv1.JobCondition{{
 			Type: kind, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC)), Reason: "DeadlineExceeded",
@@ -27,7 +26,7 @@ func run(name, owner string, kind batchv1.JobConditionType, minute int) batchv1.
 
 func TestDBPurge_UsesTheNewestFinishedRunOfItsCronJob(t *testing.T) {
 	t.Parallel()
-	cron := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{UID: "cron"}}
+	cron := &batchv1.CronJob{UID: "cron"}
 	ok, failed := batchv1.JobComplete, batchv1.JobFailed
 	for name, c := range map[string]struct {
 		jobs []batchv1.Job
@@ -41,7 +40,7 @@ func TestDBPurge_UsesTheNewestFinishedRunOfItsCronJob(t *testing.T) {
 		"and so it does the other way":     {[]batchv1.Job{run("b", "cron", ok, 1), run("a", "cron", failed, 1)}, "b"},
 		"a running one hides no failure":   {[]batchv1.Job{run("a", "cron", failed, 1), run("b", "cron", "", 0)}, "a"},
 		"a run of an earlier CronJob":      {[]batchv1.Job{run("a", "former", failed, 5)}, ""},
-		"the migration Job":                {[]batchv1.Job{{ObjectMeta: metav1.ObjectMeta{Name: "cinder-db-sync"}}}, ""},
+		"the migration Job":                {[]batchv1.Job{{Name: "cinder-db-sync"}}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -11,7 +11,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
@@ -100,8 +99,8 @@ func recordReleaseState(ctx context.Context, p *pass.Pass, s releaseState) error
 		return fmt.Errorf("encode the state: %w", err)
 	}
 	_, err = pass.Apply(ctx, p, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: render.ReleaseStateName(p.Cinder.Name), Namespace: p.Cinder.TargetNamespace(), Labels: render.CommonLabels(p.Cinder.Name)},
-		Data:       map[string]string{render.KeyReleaseState: string(text)},
+		Name: render.ReleaseStateName(p.Cinder.Name), Namespace: p.Cinder.TargetNamespace(), Labels: render.CommonLabels(p.Cinder.Name),
+		Data: map[string]string{render.KeyReleaseState: string(text)},
 	})
 	return err
 }

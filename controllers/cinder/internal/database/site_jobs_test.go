@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -32,7 +31,7 @@ func TestMayRestore(t *testing.T) {
 		{"the label for another Cinder", "restore-monday", labels{v1alpha1.LabelDBRestoreFor: "cinder"}, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if got := mayRestore(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: tc.job, Labels: tc.labels}}, cinder); got != tc.want {
+			if got := mayRestore(&batchv1.Job{Name: tc.job, Labels: tc.labels}, cinder); got != tc.want {
 				t.Errorf("got %t", got)
 			}
 		})

@@ -169,7 +169,7 @@ func abortUpgrade(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		}
 	}
 	for _, job := range upgradeJobs(name) {
-		obj := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: job, Namespace: p.Cinder.TargetNamespace()}}
+		obj := &batchv1.Job{Name: job, Namespace: p.Cinder.TargetNamespace()}
 		if _, err := p.Scope.Delete(ctx, obj, metav1.DeletePropagationBackground); err != nil {
 			return ctrl.Result{}, err
 		}

@@ -29,7 +29,7 @@ func HasImage(ctx context.Context, p *pass.Pass, live *appsv1.Deployment, image 
 		return false, nil
 	}
 	// An older operator has applied the Deployment. A dry run shows what the policies make of the image.
-	intent := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: live.Name, Labels: live.Labels}, Spec: *live.Spec.DeepCopy()}
+	intent := &appsv1.Deployment{Name: live.Name, Labels: live.Labels, Spec: *live.Spec.DeepCopy()}
 	workload.OwnContainer(&intent.Spec.Template.Spec).Image = image
 	preview, err := projection.Preview(ctx, p.Scope, intent, live)
 	return err == nil && workload.AppliedImage(preview) == have, err

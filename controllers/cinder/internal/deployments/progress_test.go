@@ -60,7 +60,7 @@ func TestWaitsFor_AnUpgradeWaitsUntilOnlyNewPodsRun(t *testing.T) {
 				Spec:   v1alpha1.CinderSpec{Image: v1alpha1.ImageSpec{Repository: "r", Tag: "2026.2"}},
 				Status: v1alpha1.CinderStatus{UpgradePhase: c.phase},
 			}}
-			d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "d", Generation: 2}, Status: c.status}
+			d := &appsv1.Deployment{Name: "d", Generation: 2, Status: c.status}
 			d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "proxy:1"}, {Name: workload.ContainerAPI, Image: c.image}}
 			got := WaitsFor(t.Context(), p, d).Message
 			if (got == "") != (c.says == "") || !strings.Contains(got, c.says) {

@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -83,7 +82,7 @@ func (s *Steps) applyNetworkPolicy(ctx context.Context, p *pass.Pass, keep bool)
 		if _, err := applyServicePolicies(ctx, p, false); err != nil {
 			return false, err
 		}
-		gone := &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.TargetNamespace()}}
+		gone := &networkingv1.NetworkPolicy{Name: p.Cinder.Name, Namespace: p.Cinder.TargetNamespace()}
 		if err := p.DeleteChild(ctx, gone); err != nil {
 			return false, err
 		}

@@ -136,7 +136,7 @@ func UnpublishBeforeAuthIsOff(ctx context.Context, p *pass.Pass) error {
 }
 
 func deleteRoute(ctx context.Context, p *pass.Pass) error {
-	return p.DeleteChild(ctx, &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.TargetNamespace()}})
+	return p.DeleteChild(ctx, &gatewayv1.HTTPRoute{Name: p.Cinder.Name, Namespace: p.Cinder.TargetNamespace()})
 }
 
 // routeAccepted reports whether the Gateway of the spec sends the requests of the current generation

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -16,7 +15,7 @@ import (
 func TestHTTPRoute_OnlyStatusOfItsGatewayAndGenerationCounts(t *testing.T) {
 	t.Parallel()
 	parent := v1alpha1.GatewayParentRefSpec{Name: "gw", Namespace: "infra", SectionName: "https"}
-	own := gatewayv1.ParentReference{Name: "gw", Namespace: ptr.To[gatewayv1.Namespace]("infra"), SectionName: ptr.To[gatewayv1.SectionName]("https")}
+	own := gatewayv1.ParentReference{Name: "gw", Namespace: new(gatewayv1.Namespace("infra")), SectionName: new(gatewayv1.SectionName("https"))}
 	other := own
 	other.Name = "other"
 	section := own
@@ -51,7 +50,7 @@ func TestHTTPRoute_OnlyStatusOfItsGatewayAndGenerationCounts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Generation: 3}}
+			route := &gatewayv1.HTTPRoute{Namespace: "ns", Generation: 3}
 			route.Status.Parents = c.parents
 			ok, message := routeAccepted(route, parent)
 			if ok != c.want || (message == "") != c.want {

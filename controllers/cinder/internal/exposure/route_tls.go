@@ -48,7 +48,7 @@ func (s *Steps) RouteTLS(ctx context.Context, p *pass.Pass) error {
 // that cluster would fail. It belongs to the ConfigMap with the authority, and Kubernetes deletes both together.
 func (s *Steps) applyRouteTLS(ctx context.Context, p *pass.Pass) (message string, _ error) {
 	if p.Cinder.Spec.APITLS() == nil || p.Cinder.Spec.Gateway == nil {
-		return "", p.DeleteChild(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: render.APIAuthorityName(p.Cinder.Name)}})
+		return "", p.DeleteChild(ctx, &corev1.ConfigMap{Name: render.APIAuthorityName(p.Cinder.Name)})
 	}
 	if s.certificateProblem != "" {
 		return "the BackendTLSPolicy stays as it is until the certificate is usable; SecretsReady says why", nil
@@ -86,8 +86,8 @@ func (s *Steps) applyAPIAuthority(ctx context.Context, p *pass.Pass) (*corev1.Co
 			bundle += strings.Replace(live.Data[key], bundle, "", 1)
 		}
 		return &corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Name: render.APIAuthorityName(p.Cinder.Name), Namespace: p.Cinder.TargetNamespace(), Labels: render.CommonLabels(p.Cinder.Name)},
-			Data:       map[string]string{key: bundle},
+			Name: render.APIAuthorityName(p.Cinder.Name), Namespace: p.Cinder.TargetNamespace(), Labels: render.CommonLabels(p.Cinder.Name),
+			Data: map[string]string{key: bundle},
 		}
 	})
 }

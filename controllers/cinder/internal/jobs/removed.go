@@ -139,7 +139,7 @@ func Labelled(ctx context.Context, p *pass.Pass, match func(labels map[string]st
 
 // Delete deletes a Job that the cache shows, and its copy.
 func Delete(ctx context.Context, p *pass.Pass, name string) error {
-	if err := p.DeleteChild(ctx, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
+	if err := p.DeleteChild(ctx, &batchv1.Job{Name: name}); err != nil {
 		return err
 	}
 	return Forget(ctx, p, name)
@@ -147,7 +147,7 @@ func Delete(ctx context.Context, p *pass.Pass, name string) error {
 
 // Forget deletes the copy of a Job.
 func Forget(ctx context.Context, p *pass.Pass, name string) error {
-	return p.DeleteChild(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: copyName(name)}})
+	return p.DeleteChild(ctx, &corev1.ConfigMap{Name: copyName(name)})
 }
 
 // Handle names the object that a user deletes to run a Job again.
@@ -202,9 +202,9 @@ func writeCopy(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
 		}
 	}
 	saved := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Name: job.Name, Namespace: job.Namespace, UID: job.UID, Labels: job.Labels, Annotations: maps.Clone(job.Annotations)},
-		Spec:       batchv1.JobSpec{TTLSecondsAfterFinished: job.Spec.TTLSecondsAfterFinished},
-		Status:     job.Status,
+		Name: job.Name, Namespace: job.Namespace, UID: job.UID, Labels: job.Labels, Annotations: maps.Clone(job.Annotations),
+		Spec:   batchv1.JobSpec{TTLSecondsAfterFinished: job.Spec.TTLSecondsAfterFinished},
+		Status: job.Status,
 	}
 	if jobstatus.Failed(job) {
 		failure := Failure(ctx, p, job)
@@ -217,8 +217,8 @@ func writeCopy(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
 		return err
 	}
 	_, err = pass.Apply(ctx, p, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: copyName(job.Name), Namespace: job.Namespace, Labels: render.CommonLabels(p.Cinder.Name)},
-		Data:       map[string]string{keyJob: string(text)},
+		Name: copyName(job.Name), Namespace: job.Namespace, Labels: render.CommonLabels(p.Cinder.Name),
+		Data: map[string]string{keyJob: string(text)},
 	})
 	return err
 }

@@ -92,9 +92,9 @@ func (p *Pass) DeleteChild(ctx context.Context, obj client.Object) error {
 // DerivedSecret returns a Secret that the operator creates from the Secrets of users.
 func DerivedSecret(cr *v1alpha1.Cinder, name string, data map[string][]byte) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: cr.TargetNamespace(), Labels: render.CommonLabels(cr.Name)},
-		Type:       corev1.SecretTypeOpaque,
-		Data:       data,
+		Name: name, Namespace: cr.TargetNamespace(), Labels: render.CommonLabels(cr.Name),
+		Type: corev1.SecretTypeOpaque,
+		Data: data,
 	}
 }
 

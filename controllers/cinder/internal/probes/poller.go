@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/log"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
@@ -185,7 +184,7 @@ func (h *poller[R]) probeOnce(ctx context.Context, p *loop[R]) time.Duration {
 	changed, pause := h.store(p, found)
 	p.outdated = len(p.now) > 0
 	if changed && h.queue != nil && ctx.Err() == nil {
-		h.queue.Add(mcreconcile.Request{Request: reconcile.Request{NamespacedName: p.cinder}})
+		h.queue.Add(mcreconcile.Request{NamespacedName: p.cinder})
 	}
 	return pause
 }

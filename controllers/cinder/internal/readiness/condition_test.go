@@ -51,7 +51,7 @@ func TestObserve_ChangesOnlyWhatTheChildrenCanTell(t *testing.T) {
 		"only the step knows the reason": {status: metav1.ConditionFalse, reason: "Invalid", want: "Invalid: of the step"},
 		"the read fails":                 {status: metav1.ConditionFalse, reason: "NotYet", readErr: errors.New("timeout"), want: "NotYet: of the step"},
 	} {
-		cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
+		cr := &v1alpha1.Cinder{Generation: 2}
 		cr.Status.Conditions = []metav1.Condition{{Type: "Works", Status: c.status, Reason: c.reason, Message: "of the step", ObservedGeneration: 1}}
 		observer := condition.Observer(func(context.Context, *Children) (string, error) { return c.missing, c.readErr })
 		err := Observe(t.Context(), (&pass.Env{}).NewPass(cr, nil), []Observer{observer})

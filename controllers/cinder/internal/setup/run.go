@@ -78,7 +78,7 @@ func (r run) retryHint(t task) string {
 // adminSecretVersion changes with the Secret of a task. It reads only the metadata: the hub must not get that password.
 // The Secret has no watch, so the next periodic pass notices a change.
 func adminSecretVersion(ctx context.Context, p *pass.Pass, t task) (string, error) {
-	secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
+	secret := &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: "Secret"}
 	_, err := p.GetLive(ctx, t.adminSecret, secret)
 	return secret.ResourceVersion, err
 }

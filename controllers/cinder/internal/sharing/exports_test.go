@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
@@ -29,7 +28,7 @@ func TestExportDigests(t *testing.T) {
 	type export struct{ cluster, server, path string }
 	digests := func(e export) []string {
 		var b render.Backend
-		b.Pod.Exports = []storage.Export{{NFSExportSpec: v1alpha1.NFSExportSpec{Server: e.server, Path: e.path}}}
+		b.Pod.Exports = []storage.Export{{Server: e.server, Path: e.path}}
 		p := &pass.Pass{Target: identified{uid: types.UID(e.cluster)}}
 		p.Facts.Backends = []render.Backend{b}
 		return exportDigests(p)

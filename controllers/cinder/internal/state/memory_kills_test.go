@@ -41,7 +41,7 @@ func TestReportedKills_AreTheLastOfEachOwnService(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cr := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "c"}}
+	cr := &v1alpha1.Cinder{Name: "c"}
 	cr.Status.VolumeServices = []v1alpha1.VolumeServiceStatus{{Backend: "a", Host: "c@a"}, {Backend: "b", Host: "c@b"}}
 	want := []pass.MemoryKill{{Component: "api", Time: time.Unix(6, 0)}, {Component: "volume-a", Time: time.Unix(9, 0)}}
 	if got := reportedKills(cr, r); !slices.Equal(got, want) {

@@ -26,7 +26,7 @@ import (
 func (r *Steps) RunUsageAudit(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	var err error
 	if p.Cinder.Spec.UsageAudit() == "" {
-		err = p.DeleteChild(ctx, &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Name: render.UsageAuditName(p.Cinder.Name)}})
+		err = p.DeleteChild(ctx, &batchv1.CronJob{Name: render.UsageAuditName(p.Cinder.Name)})
 	} else {
 		_, err = pass.Apply(ctx, p, workload.UsageAudit(p.Cinder, p.Facts.Facts))
 	}

@@ -74,7 +74,7 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 
 // deleteOldCode deletes the ConfigMap in which version 0.2.0 stores the code of the reporter.
 func deleteOldCode(ctx context.Context, p *pass.Pass) error {
-	return p.DeleteChild(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: render.ReporterName(p.Cinder.Name)}})
+	return p.DeleteChild(ctx, &corev1.ConfigMap{Name: render.ReporterName(p.Cinder.Name)})
 }
 
 func deleteReporter(ctx context.Context, p *pass.Pass) error {

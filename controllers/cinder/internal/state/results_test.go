@@ -73,7 +73,7 @@ func TestCollect_ExportsResultsAndThePause(t *testing.T) {
 		`{"kind":"api","name":"list","totals":{"succeeded":6,"failed":1,"upTo100":1,"upTo2000":2,"slower":4,"milliseconds":61500}}`,
 		`{"kind":"volume","name":"c_replica2@a","totals":{"failed":3}}`, `{"kind":"api","name":"text of a user","totals":{"failed":9}}`)
 	c := &v1alpha1.Cinder{
-		ObjectMeta: metav1.ObjectMeta{Name: "c", Annotations: map[string]string{v1alpha1.AnnotationPaused: "true"}},
+		Name: "c", Annotations: map[string]string{v1alpha1.AnnotationPaused: "true"},
 		Status: v1alpha1.CinderStatus{
 			Services:       []v1alpha1.ServiceStatus{{Type: v1alpha1.ServiceVolume, Backend: "a"}},
 			VolumeServices: []v1alpha1.VolumeServiceStatus{{Backend: "a", Host: "c@a"}},

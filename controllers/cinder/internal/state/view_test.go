@@ -138,7 +138,7 @@ func TestView_Capacity_StaysWhileTheFiguresWobble(t *testing.T) {
 
 func TestCollect_HasFewSeriesAndNoneForTheUnknown(t *testing.T) {
 	v := healthy()
-	c := &v1alpha1.Cinder{ObjectMeta: metav1.ObjectMeta{Name: "c"}, Status: v1alpha1.CinderStatus{
+	c := &v1alpha1.Cinder{Name: "c", Status: v1alpha1.CinderStatus{
 		InstalledRelease: "2026.1",
 	}}
 	for _, s := range v.services {

@@ -7,7 +7,6 @@ import (
 	"context"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -36,7 +35,7 @@ func HPA(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 // applyHPA creates, updates or deletes the HorizontalPodAutoscaler.
 func applyHPA(ctx context.Context, p *pass.Pass) error {
 	if p.Cinder.Spec.Autoscaling == nil {
-		return p.DeleteChild(ctx, &autoscalingv2.HorizontalPodAutoscaler{ObjectMeta: metav1.ObjectMeta{Name: p.Cinder.Name, Namespace: p.Cinder.TargetNamespace()}})
+		return p.DeleteChild(ctx, &autoscalingv2.HorizontalPodAutoscaler{Name: p.Cinder.Name, Namespace: p.Cinder.TargetNamespace()})
 	}
 	_, err := pass.Apply(ctx, p, workload.HPA(p.Cinder))
 	return err

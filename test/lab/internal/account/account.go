@@ -74,13 +74,11 @@ func (a Account) Kubeconfig(ctx context.Context, adminKubeconfig string) ([]byte
 // token creates the Secret of an account's token and waits for the controller that fills it in.
 func (a Account) token(ctx context.Context, client dynamic.ResourceInterface, account types.UID) (string, error) {
 	secret := &corev1.Secret{
-		TypeMeta: metav1.TypeMeta{APIVersion: corev1.SchemeGroupVersion.String(), Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        a.Secret(),
-			Namespace:   a.Namespace,
-			Annotations: map[string]string{corev1.ServiceAccountNameKey: a.ServiceAccount},
-		},
-		Type: corev1.SecretTypeServiceAccountToken,
+		APIVersion: corev1.SchemeGroupVersion.String(), Kind: "Secret",
+		Name:        a.Secret(),
+		Namespace:   a.Namespace,
+		Annotations: map[string]string{corev1.ServiceAccountNameKey: a.ServiceAccount},
+		Type:        corev1.SecretTypeServiceAccountToken,
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(secret)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"os"
@@ -251,9 +252,7 @@ func (c *Cluster) Status() Status {
 	c.mu.Lock()
 	state := c.state
 	processes := make(map[string]*process.Process, len(c.processes))
-	for program, p := range c.processes {
-		processes[program] = p
-	}
+	maps.Copy(processes, c.processes)
 	c.mu.Unlock()
 
 	status := Status{

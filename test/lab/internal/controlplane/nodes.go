@@ -39,7 +39,7 @@ func (c *Cluster) createNodes(ctx context.Context) error {
 		return err
 	}
 	for i := range c.opts.FakeNodes {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{
+		node := &corev1.Node{
 			Name: NodeName(i),
 			Labels: map[string]string{
 				corev1.LabelHostname:       NodeName(i),
@@ -48,8 +48,7 @@ func (c *Cluster) createNodes(ctx context.Context) error {
 				corev1.LabelTopologyZone:   fmt.Sprintf("zone-%d", i),
 				corev1.LabelTopologyRegion: "lab",
 				"type":                     "kwok",
-			},
-		}}
+			}}
 		if _, err := client.CoreV1().Nodes().Create(ctx, node, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
 			return fmt.Errorf("create Node %s: %w", node.Name, err)
 		}

@@ -16,7 +16,6 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/test/lab/internal/kubeclient"
 )
@@ -159,9 +158,9 @@ func (c *Cluster) awaitRealNodes(ctx context.Context) error {
 		return err
 	}
 	driver := &storagev1.CSIDriver{
-		ObjectMeta: metav1.ObjectMeta{Name: "nfs.csi.k8s.io"},
+		Name: "nfs.csi.k8s.io",
 		Spec: storagev1.CSIDriverSpec{
-			AttachRequired: ptr.To(false), FSGroupPolicy: ptr.To(storagev1.FileFSGroupPolicy),
+			AttachRequired: new(false), FSGroupPolicy: new(storagev1.FileFSGroupPolicy),
 			VolumeLifecycleModes: []storagev1.VolumeLifecycleMode{storagev1.VolumeLifecyclePersistent, storagev1.VolumeLifecycleEphemeral},
 		},
 	}

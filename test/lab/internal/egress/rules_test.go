@@ -7,11 +7,10 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 func pod(namespace string, labels map[string]string) *corev1.Pod {
-	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: labels}}
+	return &corev1.Pod{Namespace: namespace, Labels: labels}
 }
 
 func TestRules_NewestMatchingRuleWins(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // End is how the Jobs of a name end.
@@ -78,7 +77,7 @@ func (e End) example() string { return strings.NewReplacer("*", "x", "?", "x").R
 
 func (e End) configMap() *corev1.ConfigMap {
 	return &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: e.name(), Namespace: paramNamespace, Labels: map[string]string{paramLabel: "true"}},
+		Name: e.name(), Namespace: paramNamespace, Labels: map[string]string{paramLabel: "true"},
 		Data: map[string]string{
 			keyID:        e.id(),
 			keyWeight:    strconv.Itoa(e.weight()),

@@ -87,14 +87,12 @@ func Install(ctx context.Context, kubeconfig string) error {
 func policy() *admissionv1.MutatingAdmissionPolicy {
 	fail := admissionv1.Fail
 	return &admissionv1.MutatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: policyName},
+		Name: policyName,
 		Spec: admissionv1.MutatingAdmissionPolicySpec{
 			ParamKind: &admissionv1.ParamKind{APIVersion: "v1", Kind: "ConfigMap"},
 			MatchConstraints: &admissionv1.MatchResources{ResourceRules: []admissionv1.NamedRuleWithOperations{{
-				RuleWithOperations: admissionv1.RuleWithOperations{
-					Operations: []admissionv1.OperationType{admissionv1.Create},
-					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
-				},
+				Operations: []admissionv1.OperationType{admissionv1.Create},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 			}}},
 			MatchConditions: []admissionv1.MatchCondition{{
 				Name:       "of-a-job",
@@ -114,7 +112,7 @@ func policy() *admissionv1.MutatingAdmissionPolicy {
 func binding() *admissionv1.MutatingAdmissionPolicyBinding {
 	allow := admissionv1.AllowAction
 	return &admissionv1.MutatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: policyName},
+		Name: policyName,
 		Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{
 			PolicyName: policyName,
 			ParamRef: &admissionv1.ParamRef{
@@ -129,7 +127,7 @@ func binding() *admissionv1.MutatingAdmissionPolicyBinding {
 // dryRun asks what a pod of a Job would carry, without creating it.
 func dryRun(ctx context.Context, client kubernetes.Interface, namespace, job string) (*corev1.Pod, error) {
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "lab-probe-", Namespace: namespace, Labels: map[string]string{jobLabel: job}},
+		GenerateName: "lab-probe-", Namespace: namespace, Labels: map[string]string{jobLabel: job},
 		// Restricted, so that no Pod Security level refuses the probe.
 		Spec: restricted(),
 	}

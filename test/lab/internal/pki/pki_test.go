@@ -69,7 +69,7 @@ func TestAClientCertificateCarriesUserAndGroups(t *testing.T) {
 }
 
 func TestAKubeconfigRefersToNoFile(t *testing.T) {
-	content, err := Kubeconfig("edge", "someone", "https://127.0.0.1:1", []byte("ca"), Login{Pair: Pair{Cert: []byte("c"), Key: []byte("k")}, Token: "t"})
+	content, err := Kubeconfig("edge", "someone", "https://127.0.0.1:1", []byte("ca"), Login{Cert: []byte("c"), Key: []byte("k"), Token: "t"})
 	if err != nil {
 		t.Fatal(err)
 	}
