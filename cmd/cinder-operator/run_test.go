@@ -22,7 +22,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/test/testutil/goroutines"
 )
 
 // stopLimit is the maximum time between a SIGTERM and the end of the operator.
@@ -213,7 +212,7 @@ func TestRun_LeavesNoGoroutines(t *testing.T) {
 	var left error
 	err = wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, 10*time.Second, true, func(context.Context) (bool, error) {
 		hub.disconnect()
-		left = goroutines.Find(before)
+		left = goleak.Find(before)
 		return left == nil, nil
 	})
 	if err != nil {

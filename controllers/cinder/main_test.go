@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"go.uber.org/goleak"
 	"go.uber.org/zap/zapcore"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
@@ -30,7 +31,6 @@ import (
 	"c5c3.io/cinder-operator/internal/hubcache"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/projection"
-	"c5c3.io/cinder-operator/test/testutil/goroutines"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
@@ -68,7 +68,7 @@ func setUp(s *testenv.Suite) error {
 	if err := flag.Set("test.parallel", "4"); err != nil {
 		return err
 	}
-	s.Cleanup(func() error { return goroutines.Find() })
+	s.Cleanup(func() error { return goleak.Find() })
 	suite.scheme = testenv.Scheme
 	suite.kubeconfig = map[string][]byte{}
 

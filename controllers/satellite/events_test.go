@@ -22,7 +22,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/pipeline"
-	"c5c3.io/cinder-operator/test/testutil/goroutines"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
@@ -83,7 +82,7 @@ func startControllers(t *testing.T, f *fixture) client.Client {
 			t.Error("the manager does not end")
 		}
 		local.GetHTTPClient().CloseIdleConnections()
-		if err := goroutines.Find(before); err != nil {
+		if err := goleak.Find(before); err != nil {
 			t.Error(err)
 		}
 	})
