@@ -69,7 +69,9 @@ func (c childClient) informersFor(obj runtime.Object, namespace string) (found [
 	case !slices.Contains(c.childKinds, gvk):
 		return nil, &cache.ErrResourceNotCached{GVK: gvk}
 	case reason != nil:
-		return nil, fmt.Errorf("%s is not cached on %s: %w: %w", gvk.Kind, c, &cache.ErrResourceNotCached{GVK: gvk}, reason)
+		// Callers look for a pointer, which controller-runtime's own cache returns too.
+		var notCached error = &cache.ErrResourceNotCached{GVK: gvk}
+		return nil, fmt.Errorf("%s is not cached on %s: %w: %w", gvk.Kind, c, notCached, reason)
 	case len(found) == 0:
 		return nil, fmt.Errorf("the operator does not watch namespace %s on %s", namespace, c)
 	}
