@@ -29,7 +29,7 @@ VOLUME_ID: ContextVar[str] = ContextVar("volume_id", default="")
 EXPIRY = timedelta(minutes=1)
 
 
-def is_released(worker: dict[str, Any]) -> bool:
+def try_to_release(worker: dict[str, Any]) -> bool:
     with contextlib.suppress(Exception):
         load("cinder.db.api").worker_destroy(admin(), **worker)
         return True
@@ -39,7 +39,7 @@ def is_released(worker: dict[str, Any]) -> bool:
 def release_later(worker: dict[str, Any]) -> None:
     """Try until the row expires. A client that repeats its request after a failover is then not refused."""
     end = utc_now() + EXPIRY
-    while utc_now() < end and not is_released(worker):
+    while utc_now() < end and not try_to_release(worker):
         time.sleep(1)
 
 
@@ -62,7 +62,7 @@ def create(
     try:
         return proceed()
     finally:
-        if not is_released(worker):
+        if not try_to_release(worker):
             threading.Thread(target=release_later, args=[worker], daemon=True).start()
 
 

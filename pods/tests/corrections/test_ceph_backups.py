@@ -22,7 +22,7 @@ class CephBackups(unittest.TestCase):
         correct(ceph_backups, BACKUP)
         self.enterContext(mock.patch.object(ceph.rbd_driver, "RADOSClient"))
         self.driver = ceph.CephBackupDriver(CONTEXT)
-        self.driver.rbd = mock.MagicMock(ImageNotFound=KeyError)
+        self.driver.rbd = mock.MagicMock(ImageNotFound=KeyError, ImageBusy=OSError)
         self.driver._transfer_data = mock.Mock()
         self.pool = self.driver.rbd.RBD.return_value
         self.volume = row()
