@@ -30,6 +30,8 @@ from cinder.image import image_utils
 from cinder.objects.base import OBJ_VERSIONS
 from cinder.volume import configuration, volume_types
 from cinder.volume.drivers import nfs
+from sqlalchemy import event
+from sqlalchemy.engine import Engine
 
 from corrections import _database, _loader, _patch
 
@@ -87,6 +89,12 @@ for name in (
     importlib.import_module("cinder." + name)
 _database.database().get_engine().dispose()
 shutil.copy(f"{TOP}/database", f"{TOP}/empty-database")
+
+
+@event.listens_for(Engine, "before_cursor_execute", retval=True)
+def wait_for_other_writers(_connection, _cursor, statement, parameters, *_):
+    """MariaDB lets a transaction wait that reads and then writes. SQLite fails it, unless it locks first."""
+    return "BEGIN IMMEDIATE" if statement == "BEGIN" else statement, parameters
 
 
 def pytest_runtest_setup(item):
