@@ -92,9 +92,14 @@ shutil.copy(f"{TOP}/database", f"{TOP}/empty-database")
 
 
 @event.listens_for(Engine, "before_cursor_execute", retval=True)
-def wait_for_other_writers(_connection, _cursor, statement, parameters, *_):
-    """MariaDB lets a transaction wait that reads and then writes. SQLite fails it, unless it locks first."""
-    return "BEGIN IMMEDIATE" if statement == "BEGIN" else statement, parameters
+def run_one_transaction_at_a_time(_connection, _cursor, statement, parameters, *_):
+    """Otherwise SQLite answers "database is locked" when two threads read and then write, even different rows.
+
+    MariaDB runs such transactions side by side. Only the tests with a real Cinder can show a race between them.
+    """
+    if statement == "BEGIN":
+        statement = "BEGIN IMMEDIATE"
+    return statement, parameters
 
 
 def pytest_runtest_setup(item):
