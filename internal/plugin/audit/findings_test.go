@@ -56,6 +56,7 @@ func TestResult_HasAMessageAndARepairForEachFact(t *testing.T) {
 				{Problem: Unknown, Kind: Volume, ID: "c2", Name: "volume-c2", Location: pool, Actual: gib},
 				{Problem: Leaked, Kind: Volume, ID: "c3", Name: "volume-c3", Location: pool, Paths: []string{"volumes/volume-c3"}},
 				{Problem: Leaked, Kind: Volume, ID: "c9", Name: "volume-c9", Location: pool, Paths: []string{"volumes/volume-c9"}, Detail: halfDeleted},
+				{Problem: Unknown, Kind: Volume, ID: "ca", Name: "volume-ca", Location: pool, Paths: []string{"volumes/volume-ca"}, Detail: halfDeleted},
 				{Problem: WrongSize, Kind: Volume, ID: "c4", Location: pool, Paths: []string{"volumes/volume-c4"}, Expected: 1, Actual: 2*gib + 2<<20, Encrypted: true},
 				{Problem: WrongSize, Kind: Volume, ID: "c5", Location: pool, Paths: []string{"volumes/volume-c5"}, Expected: 2, Actual: gib},
 				{Problem: Missing, Kind: Volume, ID: "c6", Name: "volume-c6", Location: pool},

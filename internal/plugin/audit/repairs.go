@@ -151,6 +151,8 @@ func (r repairs) unknown(f fact) (message, next string) {
 	switch {
 	case f.Detail == otherName:
 		return message + "; if volume " + f.ID + " is Missing, this is its data: clear _name_id in its row, and correct host. Otherwise a migration has left it", ""
+	case f.Detail == halfDeleted && len(f.Paths) > 0:
+		return message + "; its removal has begun, so finish it", r.rbd("rm", f.Paths[0])
 	case f.Kind == Backup:
 		return message + "; only an exported record brings it back, with \"openstack volume backup record import\"", ""
 	case f.Kind == Snapshot && r.onCeph():
@@ -170,7 +172,7 @@ func (r repairs) leaked(f fact) (message, next string) {
 		return message + "it goes with volume " + f.Volume, ""
 	}
 	if f.Detail == halfDeleted {
-		return message + "finish its removal", r.rbd("rm", f.Paths[0])
+		return message + "its removal has begun, so finish it", r.rbd("rm", f.Paths[0])
 	}
 	if f.Kind != Backup {
 		// The row of an unmanaged volume or snapshot looks like that of a deleted one.

@@ -33,6 +33,8 @@ class Image(NamedTuple):
     name: str
     # Empty for an image of format 1.
     id: str
+    # Its removal has begun. A newer image can have the same name.
+    half_deleted: bool = False
 
 
 class Pool:
@@ -48,7 +50,6 @@ class Pool:
         # The arguments with which the program rbd logs in.
         self.login = ["--conf", conf, "--id", user]
         self._images: Table[Image] = Table(lambda image: image.name)
-        self._half_deleted: set[str] = set()
         self._rados: Any = importlib.import_module("rados")
         self._rbd: Any = importlib.import_module("rbd")
         with self._ending_at(self._rados.Error):
@@ -87,17 +88,23 @@ class Pool:
         if has_format_1:
             for image in self._rbd.RBD().list2(self._objects):
                 yield Image(image["name"], image["id"])
-            return
-        for name, value in self._entries("rbd_directory", "name_"):
-            yield Image(name, value[4:].decode())
+        else:
+            for name, value in self._entries("rbd_directory", "name_"):
+                yield Image(name, value[4:].decode())
         # An interrupted deletion leaves its image in the trash.
         with contextlib.suppress(self._rados.ObjectNotFound):
             for image_id, value in self._entries("rbd_trash", "id_"):
                 source, length = TRASHED.unpack_from(value)
                 if source == REMOVING:
                     name = value[TRASHED.size :][:length].decode()
-                    self._half_deleted.add(name)
-                    yield Image(name, image_id)
+                    yield Image(name, image_id, half_deleted=True)
+
+    def _whole_image(self, name: str) -> Image | None:
+        """Return the image with this name whose removal has not begun. `rbd rm` takes that one first."""
+        images = self._images.all(name)
+        # In a pool with images of format 1, the list has a half-deleted image twice.
+        half_deleted = {image.id for image in images if image.half_deleted}
+        return next((image for image in images if image.id not in half_deleted), None)
 
     def _entries(self, name: str, prefix: str) -> Iterator[tuple[str, bytes]]:
         """Yield the keys of an object that have a prefix, without it, and their values."""
@@ -117,7 +124,8 @@ class Pool:
         return f"{self.name}/{name}"
 
     def detail(self, name: str) -> str:
-        return "half-deleted" if name in self._half_deleted else ""
+        half_deleted = self._images.has(name) and not self._whole_image(name)
+        return "half-deleted" if half_deleted else ""
 
     def read(self, name: str) -> Data | None:
         # After a timeout, each further image would take as long.
@@ -129,7 +137,7 @@ class Pool:
 
         None leaves the answer to librbd.
         """
-        image = self._images.get(name)
+        image = self._whole_image(name)
         if not image or not image.id:
             return None
         header = "rbd_header." + image.id
@@ -162,7 +170,7 @@ class Pool:
             image = self._rbd.Image(self._objects, name, read_only=True)
         except self._rbd.ImageNotFound:
             # librbd says the same of an image whose parent is gone.
-            if self._images.has(name):
+            if self._whole_image(name):
                 raise
             return None
         with image:

@@ -232,20 +232,23 @@ class Comparison:
             if all(f.endswith(DELETED) for f in files):
                 if not (with_parents and leaked.has(uuid)):
                     return None
-                if not (unused := [f for f in files if not store.has_clones(f)]):
-                    return None
-                return about._replace(name=unused[0], paths=(store.path(unused[0]),))
+                for file in files:
+                    if (detail := store.detail(file)) or not store.has_clones(file):
+                        path = store.path(file)
+                        return about._replace(name=file, paths=(path,), detail=detail)
+                return None
             paths = tuple(store.path(f) for f in files if not f.endswith(DELETED))
             # A migration after the backup of the database can give a volume its first name again.
             if self.renamed.has(uuid):
                 return about._replace(problem="Unknown", detail="other-name")
+            about = about._replace(paths=paths, detail=store.detail(name))
             if leaked.has(uuid):
-                return about._replace(paths=paths, detail=store.detail(name))
+                return about
             data = store.read(name)
             if data and name == uuid and GLANCE_SNAPSHOT in data.snapshots:
                 return None
             size = data.size if data else 0
-            return about._replace(problem="Unknown", paths=paths, actual=size)
+            return about._replace(problem="Unknown", actual=size)
 
         for group, finding in read_all(judge, strays.groups()):
             if isinstance(finding, Unreadable):

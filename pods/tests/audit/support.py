@@ -9,6 +9,7 @@ from unittest import mock
 
 from storage_audit import ceph, findings
 from storage_audit.storage import GIB, Data
+from storage_audit.table import Table
 from tests.real_cinder import TOP
 
 BACKENDS = {"host@nfs": "a", "host@other": "b", "cluster@nfs": "a"}
@@ -37,11 +38,17 @@ class MockPool(ceph.Pool):
 
     def __init__(self):
         self.name, self.location = "pool", "Ceph pool pool"
-        self.images, self.parents, self._half_deleted = {}, set(), set()
+        self.images, self.parents = {}, set()
+        self._images = Table(lambda image: image.name)
 
     def add(self, name, gib=1, *snapshots):
         size = int(gib * GIB)
         self.images[name] = Data(size, dict.fromkeys(snapshots, size), self.path(name))
+
+    def add_half_deleted(self, name):
+        if self.images.setdefault(name, None):
+            self._images.append(ceph.Image(name, "whole"))
+        self._images.append(ceph.Image(name, "half", half_deleted=True))
 
     def names(self):
         return list(self.images)
@@ -52,4 +59,6 @@ class MockPool(ceph.Pool):
         return data
 
     def has_clones(self, name):
+        if not self.images[name]:
+            raise FileNotFoundError(name)
         return name in self.parents

@@ -193,13 +193,21 @@ class TestCeph(unittest.TestCase):
             ("WrongSize", "Snapshot", larger.id),
         ]
 
-    def test_a_leak_says_that_its_removal_has_begun(self):
-        volume = row()
-        self.pool.add(volume.name)
-        self.pool._half_deleted.add(volume.name)
-        volume.destroy()
-        [leak] = self.audit().findings
-        assert (leak.problem, leak.detail) == ("Leaked", "half-deleted")
+    def test_a_finding_says_that_the_removal_has_begun(self):
+        deleted, source, unmanaged = row(), row(), row()
+        purged = f"volume-{uuid.uuid4()}"
+        self.pool.add(unmanaged.name)
+        for name in deleted.name, source.name + ".deleted", unmanaged.name, purged:
+            self.pool.add_half_deleted(name)
+        for volume in deleted, source, unmanaged:
+            volume.destroy()
+        assert {f.name: (f.problem, f.detail) for f in self.audit().findings} == {
+            deleted.name: ("Leaked", "half-deleted"),
+            source.name + ".deleted": ("Leaked", "half-deleted"),
+            purged: ("Unknown", "half-deleted"),
+            # The command for a half-deleted image would delete the whole one.
+            unmanaged.name: ("Leaked", ""),
+        }
 
     def test_a_deleted_parent_is_a_leak_only_without_clones(self):
         volume = row()
