@@ -21,33 +21,52 @@ from ._states import LOG
 DELETED = r"(\.[0-9a-f]+)?\.deleted"
 
 
-def finish_removal(driver: Any, volume: Any, client: Any) -> bool:
-    """Remove what is left of an image that nobody can open. Return False if nothing was left."""
-    images = driver.RBDProxy()
+def open_image(driver: Any, client: Any, name: str, *, read_only: bool = True) -> Any:
+    return load("cinder.volume.drivers.rbd").RBDVolumeProxy(
+        driver, name, read_only=read_only, client=client.cluster, ioctx=client.ioctx
+    )
+
+
+def can_open(driver: Any, client: Any, name: str) -> bool:
     try:
-        repeat_while_busy(driver, lambda: images.remove(client.ioctx, volume.name))
+        with open_image(driver, client, name):
+            return True
     except driver.rbd.ImageNotFound:
         return False
-    LOG.warning("the interrupted removal of %s is finished", volume.name)
+
+
+def finish_removal(driver: Any, client: Any, name: str) -> bool:
+    """Remove the rest of an image that cannot be opened. Return whether there was a rest, and it is gone."""
+    images = driver.RBDProxy()
+    try:
+        repeat_while_busy(driver, lambda: images.remove(client.ioctx, name))
+    except driver.rbd.ImageNotFound:
+        return False
+    except (driver.rbd.PermissionError, driver.rbd.ImageHasSnapshots) as error:
+        # The user may only read in the pool, or the image has lost its parent. A later try would fail too.
+        LOG.warning("the image %s cannot be opened or removed: %s", name, error)
+        return False
+    LOG.warning("the interrupted removal of %s is finished", name)
     return True
 
 
 def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> None:
     parent = snapshot = spare_name = None
-    open_image = load("cinder.volume.drivers.rbd").RBDVolumeProxy
-    connection = {"client": client.cluster, "ioctx": client.ioctx}
     try:
-        with open_image(self, volume.name, read_only=True, **connection) as image:
+        with open_image(self, client, volume.name) as image:
             # A volume with clones of its own only gets another name, and still needs its parent.
             if self._find_clone_snap(image):
                 spare_name = f"{volume.name}.{image.id()}.deleted"
             else:
                 _, parent, snapshot = self._get_clone_info(image, volume.name)
     except self.rbd.ImageNotFound:
-        if finish_removal(self, volume, client) and volume.source_volid:
-            template = load("oslo_config.cfg").CONF.volume_name_template
-            parent = template % volume.source_volid
-            snapshot = f"{volume.name}.clone_snap"
+        template = load("oslo_config.cfg").CONF.volume_name_template
+        source = volume.source_volid and template % volume.source_volid
+        if finish_removal(self, client, volume.name):
+            parent, snapshot = source, f"{volume.name}.clone_snap"
+        elif source and not can_open(self, client, f"{source}.deleted"):
+            # A deleted source is removed after its last clone, so the kill can have hit that removal.
+            finish_removal(self, client, f"{source}.deleted")
     try:
         proceed()
     except self.rbd.ImageExists:
@@ -68,15 +87,13 @@ def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> Non
 
 def free_if_unused(driver: Any, client: Any, name: str) -> None:
     """Move a deleted source to the trash if it has no clone, not even there, and no other snapshot."""
-    open_image = load("cinder.volume.drivers.rbd").RBDVolumeProxy
-    connection = {"client": client.cluster, "ioctx": client.ioctx}
-    with open_image(driver, name, read_only=True, **connection) as image:
+    with open_image(driver, client, name) as image:
         if list(image.list_children2()):
             return
         snapshots = [snapshot["name"] for snapshot in image.list_snaps()]
     if not all(snapshot.endswith(".clone_snap") for snapshot in snapshots):
         return
-    with open_image(driver, name, **connection) as image:
+    with open_image(driver, client, name, read_only=False) as image:
         for snapshot in snapshots:
             if image.is_protected_snap(snapshot):
                 image.unprotect_snap(snapshot)

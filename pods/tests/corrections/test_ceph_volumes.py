@@ -173,6 +173,29 @@ class CephDeletions(unittest.TestCase):
         self.driver.delete_volume(clone)
         self.assertEqual(len(parent.list_snaps()), 1)
 
+    def test_the_interrupted_removal_of_a_deleted_source_is_finished(self):
+        source = row()
+        clone = row(source_volid=source.id)
+        self.pool.remove.side_effect = librbd.ImageNotFound("", errno.ENOENT), None
+        self.driver.delete_volume(clone)
+        self.pool.remove.assert_called_with(mock.ANY, source.name + ".deleted")
+
+    def test_a_whole_deleted_source_is_not_taken_for_an_interrupted_removal(self):
+        source = row()
+        clone = row(source_volid=source.id)
+        self.image(source.name + ".deleted")
+        self.pool.remove.side_effect = librbd.ImageNotFound("", errno.ENOENT)
+        self.driver.delete_volume(clone)
+        self.pool.remove.assert_called_once_with(mock.ANY, clone.name)
+
+    def test_a_volume_without_an_image_is_deleted_although_ceph_refuses_a_removal(self):
+        """The user may only read in the pool, or the image has snapshots and lacks its parent."""
+        for error in librbd.PermissionError, librbd.ImageHasSnapshots:
+            self.pool.remove.reset_mock()
+            self.pool.remove.side_effect = error("")
+            self.driver.delete_volume(self.volume)
+            self.pool.remove.assert_called_once()
+
     def test_the_purge_frees_deleted_sources_without_clones(self):
         CONF.set_override("deferred_deletion_delay", 60, "ceph")
         names = [row().name + ".deleted" for _ in range(5)]

@@ -16,13 +16,6 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-func (r *region) cloneOf(t *testing.T, source volume) volume {
-	t.Helper()
-	clone := r.requestVolume(t, source.backend, volumes.CreateOpts{SourceVolID: source.id})
-	r.waitStatus(t, "available", clone.resource)
-	return clone
-}
-
 func (r *region) deletesAReimagedSource(t *testing.T) {
 	v := r.createVolume(t, modelCeph)
 	first := r.cloneOf(t, v)

@@ -46,6 +46,7 @@ func TestOneNode(t *testing.T) {
 	f.addModelBackends(t)
 	t.Run("the model", f.followsTheModel)
 	t.Run("the audit", f.repairsWhatTheAuditFinds)
+	t.Run("interrupted removals", f.finishesInterruptedRemovals)
 	t.Run("a data pool", f.writesToADataPool)
 	t.Run("a failing backend", func(t *testing.T) { f.showsAFailingBackend(t, operator) })
 }

@@ -154,6 +154,13 @@ func (f *fixture) requestVolume(t *testing.T, backend string, opts volumes.Creat
 	return volume{resource{"volumes", v.ID}, backend}
 }
 
+func (f *fixture) cloneOf(t *testing.T, source volume) volume {
+	t.Helper()
+	clone := f.requestVolume(t, source.backend, volumes.CreateOpts{SourceVolID: source.id})
+	f.waitStatus(t, "available", clone.resource)
+	return clone
+}
+
 func (f *fixture) createVolume(t *testing.T, backend string) volume {
 	t.Helper()
 	v := f.requestVolume(t, backend, volumes.CreateOpts{})

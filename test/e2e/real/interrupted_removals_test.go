@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package real
+
+import (
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/util/uuid"
+)
+
+// dieInRemoval ends its process when librbd has begun to remove the data of an image.
+const dieInRemoval = `import os, sys, rados, rbd
+cluster = rados.Rados(conffile="")
+cluster.connect()
+rbd.RBD().remove(cluster.open_ioctx("volumes"), sys.argv[1], on_progress=lambda *_: os._exit(0))
+sys.exit("the removal was not interrupted")`
+
+// finishesInterruptedRemovals leaves images as a killed volume service does. Cinder finishes the removals that it
+// repeats, and the commands of the audit finish the others.
+func (f *fixture) finishesInterruptedRemovals(t *testing.T) {
+	rbd := func(args ...string) string {
+		return f.exec(t, "ceph-0", append([]string{"rbd", "--pool", "volumes"}, args...)...)
+	}
+	interrupt := func(name string) { f.exec(t, "ceph-0", "python3", "-c", dieInRemoval, name) }
+
+	leaked, leakedSource, unmanaged := f.createVolume(t, modelCeph), f.createVolume(t, modelCeph), f.createVolume(t, modelCeph)
+	f.delete(t, leaked.resource, leakedSource.resource, unmanaged.resource)
+	purged := volume{resource{"volumes", string(uuid.NewUUID())}, modelCeph}
+	for _, name := range []string{f.storageName(leaked), f.storageName(leakedSource) + ".deleted", f.storageName(purged), f.storageName(unmanaged)} {
+		rbd("create", "--size", "1G", name)
+		interrupt(name)
+	}
+	// A repeated reimage leaves a whole image beside a half-deleted one of the same name.
+	rbd("create", "--size", "1G", f.storageName(unmanaged))
+
+	plain, source := f.createVolume(t, modelCeph), f.createVolume(t, modelCeph)
+	clone := f.cloneOf(t, source)
+	f.delete(t, source.resource)
+	deletedSource := f.storageName(source) + ".deleted"
+	rbd("rm", f.storageName(clone))
+	rbd("snap", "unprotect", deletedSource+"@"+f.storageName(clone)+".clone_snap")
+	rbd("snap", "purge", deletedSource)
+	interrupt(deletedSource)
+	interrupt(f.storageName(plain))
+	// Cinder waits until Ceph forgets the last dead client. The commands of the audit need that too.
+	f.delete(t, plain.resource, clone.resource)
+
+	// The second audit finds the half-deleted image that the whole one has hidden.
+	for _, want := range []int{4, 1} {
+		findings := f.audit(t).Findings
+		if len(findings) != want {
+			t.Fatalf("want %d findings: %+v", want, findings)
+		}
+		for _, finding := range findings {
+			newShell(t, f.lab, "").run(t, pageCommand{text: finding.Next})
+		}
+	}
+	f.expectCleanAudit(t)
+	if trash := rbd("trash", "ls"); !strings.Contains(trash, unmanaged.id) {
+		t.Errorf("the trash lacks the whole image of volume %s:\n%s", unmanaged.id, trash)
+	}
+}
