@@ -22,7 +22,8 @@ spec:
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
           resources: {requests: {cpu: 100m}}
           readinessProbe:
-            exec: {command: [sh, -c, "mariadb --user=root --password=root --execute 'SHOW STATUS LIKE \"wsrep_local_state_comment\"' | grep -q Synced"]}
+            # A member that lags behind a lock is Desynced. It must stay in the Service, because it can be the only one there.
+            exec: {command: [sh, -c, "mariadb --user=root --password=root --execute 'SHOW STATUS LIKE \"wsrep_local_state_comment\"' | grep -qE 'Synced|Desynced'"]}
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 1
