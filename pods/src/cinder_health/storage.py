@@ -15,6 +15,7 @@ import os
 import socket
 import sys
 from collections.abc import Callable
+from typing import BinaryIO
 
 from .configuration import mount_point
 from .settings import DEADLINE, FAILS, REFUSED, UNKNOWN, WORKS
@@ -31,11 +32,20 @@ def tell(**facts: object) -> None:
     print(json.dumps(facts), file=sys.__stdout__, flush=True)
 
 
+def create(path: str) -> BinaryIO:
+    """An interrupted test leaves its file. After a change of the owner or the user, only a new one is writable."""
+    with contextlib.suppress(PermissionError):
+        return open(path, "wb")
+    with contextlib.suppress(FileNotFoundError):
+        os.remove(path)
+    return open(path, "wb")
+
+
 def test_folder(folder: str, host: str) -> Result:
     """Write, read and remove a small file, as the service's own user."""
     path = os.path.join(folder, ".health-" + host)
     try:
-        with open(path, "wb") as new:
+        with create(path) as new:
             new.write(b"cinder")
             new.flush()
             os.fsync(new.fileno())

@@ -53,6 +53,12 @@ def test_one_process_runs_all_tests_and_is_replaced_if_it_dies(pod):
     pod.says("Permission denied")
 
 
+def test_a_file_that_an_earlier_user_has_left_is_replaced(pod):
+    pod.mount()
+    pod.test_file.touch(0o444)
+    pod.start().becomes_ready()
+
+
 def test_a_hung_mount_holds_one_process(pod):
     pod.mount()
     hang(pod.test_file)
