@@ -347,7 +347,7 @@ func (s *storage) changeAndWait(change func(*v1alpha1.Cinder)) {
 		if c == nil || c.ObservedGeneration != now.Generation || now.Status.ObservedGeneration != now.Generation {
 			return fmt.Errorf("generation %d is not observed: %s", now.Generation, conditionsText(now.Status.Conditions))
 		}
-		// This Cinder has never been Ready, so an edit does not wait for its checks. Only the steps do.
+		// This Cinder has never been Ready, so a change begins before its checks end. The new configuration follows later.
 		checking := slices.ContainsFunc(now.Status.Conditions, func(c metav1.Condition) bool {
 			return c.Reason == v1alpha1.ReasonImageCheckInProgress || c.Reason == v1alpha1.ReasonDataCheckInProgress
 		})

@@ -152,7 +152,8 @@ func (r repairs) unknown(f fact) (message, next string) {
 	case f.Detail == otherName:
 		return message + "; if volume " + f.ID + " is Missing, this is its data: clear _name_id in its row, and correct host. Otherwise a migration has left it", ""
 	case f.Detail == halfDeleted && len(f.Paths) > 0:
-		return message + "; its removal has begun, so finish it", r.rbd("rm", f.Paths[0])
+		// Another Cinder can repeat a reimage after the audit. The command would then remove its new image.
+		return message + "; its removal has begun, so finish it, unless another Cinder uses this pool", r.rbd("rm", f.Paths[0])
 	case f.Kind == Backup:
 		return message + "; only an exported record brings it back, with \"openstack volume backup record import\"", ""
 	case f.Kind == Snapshot && r.onCeph():
