@@ -66,7 +66,11 @@ def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> Non
             parent, snapshot = source, f"{volume.name}.clone_snap"
         elif source and not can_open(self, client, f"{source}.deleted"):
             # A deleted source is removed after its last clone, so the kill can have hit that removal.
-            finish_removal(self, client, f"{source}.deleted")
+            try:
+                finish_removal(self, client, f"{source}.deleted")
+            except self.rbd.ImageBusy:
+                # The volume is gone anyway, and the audit finds the source.
+                LOG.warning("the half-deleted image %s.deleted is still in use", source)
     try:
         proceed()
     except self.rbd.ImageExists:

@@ -180,6 +180,18 @@ class CephDeletions(unittest.TestCase):
         self.driver.delete_volume(clone)
         self.pool.remove.assert_called_with(mock.ANY, source.name + ".deleted")
 
+    def test_a_busy_deleted_source_does_not_fail_the_deletion_of_its_clone(self):
+        self.enterContext(mock.patch("time.sleep"))
+        source = row()
+
+        def remove(_, name):
+            busy = name == source.name + ".deleted"
+            raise (librbd.ImageBusy if busy else librbd.ImageNotFound)("")
+
+        self.pool.remove.side_effect = remove
+        self.driver.delete_volume(row(source_volid=source.id))
+        self.pool.remove.assert_called_with(mock.ANY, source.name + ".deleted")
+
     def test_a_whole_deleted_source_is_not_taken_for_an_interrupted_removal(self):
         source = row()
         clone = row(source_volid=source.id)
