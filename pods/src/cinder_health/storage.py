@@ -33,7 +33,7 @@ def tell(**facts: object) -> None:
 
 
 def create(path: str) -> BinaryIO:
-    """An interrupted test leaves its file. After a change of the owner or the user, only a new one is writable."""
+    """Open the file for writing. If an interrupted test has left it with another owner, replace it."""
     with contextlib.suppress(PermissionError):
         return open(path, "wb")
     with contextlib.suppress(FileNotFoundError):
