@@ -22,7 +22,7 @@ const (
 	afterIncrements = ", after the incremental backups that build on it"
 	// otherName is the detail of unknown data that has the ID of a volume.
 	otherName = "other-name"
-	// halfDeleted is the detail of an image whose removal was interrupted. Ceph cannot move it to the trash.
+	// halfDeleted is the detail of an image whose removal was interrupted. It is in Ceph's trash, and its path has its ID.
 	halfDeleted = "half-deleted"
 	// kubectl begins each command that runs in a pod.
 	kubectl = "kubectl "
@@ -152,8 +152,7 @@ func (r repairs) unknown(f fact) (message, next string) {
 	case f.Detail == otherName:
 		return message + "; if volume " + f.ID + " is Missing, this is its data: clear _name_id in its row, and correct host. Otherwise a migration has left it", ""
 	case f.Detail == halfDeleted && len(f.Paths) > 0:
-		// Another Cinder can repeat a reimage after the audit. The command would then remove its new image.
-		return message + "; its removal has begun, so finish it, unless another Cinder uses this pool", r.rbd("rm", f.Paths[0])
+		return message + "; its removal has begun, so finish it", r.rbd("trash", "rm", f.Paths[0])
 	case f.Kind == Backup:
 		return message + "; only an exported record brings it back, with \"openstack volume backup record import\"", ""
 	case f.Kind == Snapshot && r.onCeph():
@@ -173,7 +172,7 @@ func (r repairs) leaked(f fact) (message, next string) {
 		return message + "it goes with volume " + f.Volume, ""
 	}
 	if f.Detail == halfDeleted {
-		return message + "its removal has begun, so finish it", r.rbd("rm", f.Paths[0])
+		return message + "its removal has begun, so finish it", r.rbd("trash", "rm", f.Paths[0])
 	}
 	if f.Kind != Backup {
 		// The row of an unmanaged volume or snapshot looks like that of a deleted one.

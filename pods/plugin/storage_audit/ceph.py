@@ -100,11 +100,17 @@ class Pool:
                     yield Image(name, image_id, half_deleted=True)
 
     def _whole_image(self, name: str) -> Image | None:
-        """Return the image with this name whose removal has not begun. `rbd rm` takes that one first."""
+        """Return the image with this name whose removal has not begun."""
         images = self._images.all(name)
         # In a pool with images of format 1, the list has a half-deleted image twice.
         half_deleted = {image.id for image in images if image.half_deleted}
         return next((image for image in images if image.id not in half_deleted), None)
+
+    def _half_deleted_image(self, name: str) -> Image | None:
+        """Return an image with this name whose removal has begun, unless a whole image has the name too."""
+        if self._whole_image(name):
+            return None
+        return next(iter(self._images.all(name)), None)
 
     def _entries(self, name: str, prefix: str) -> Iterator[tuple[str, bytes]]:
         """Yield the keys of an object that have a prefix, without it, and their values."""
@@ -121,11 +127,12 @@ class Pool:
             after = page[-1][0]
 
     def path(self, name: str) -> str:
-        return f"{self.name}/{name}"
+        """The path of a half-deleted image has its ID, because a new image can take its name at any time."""
+        rest = self._half_deleted_image(name)
+        return f"{self.name}/{rest.id if rest else name}"
 
     def detail(self, name: str) -> str:
-        half_deleted = self._images.has(name) and not self._whole_image(name)
-        return "half-deleted" if half_deleted else ""
+        return "half-deleted" if self._half_deleted_image(name) else ""
 
     def read(self, name: str) -> Data | None:
         # After a timeout, each further image would take as long.

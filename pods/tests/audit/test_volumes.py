@@ -201,12 +201,12 @@ class TestCeph(unittest.TestCase):
             self.pool.add_half_deleted(name)
         for volume in deleted, source, unmanaged:
             volume.destroy()
-        assert {f.name: (f.problem, f.detail) for f in self.audit().findings} == {
-            deleted.name: ("Leaked", "half-deleted"),
-            source.name + ".deleted": ("Leaked", "half-deleted"),
-            purged: ("Unknown", "half-deleted"),
-            # The command for a half-deleted image would delete the whole one.
-            unmanaged.name: ("Leaked", ""),
+        findings = self.audit().findings
+        assert {f.name: (f.problem, f.detail, *f.paths) for f in findings} == {
+            deleted.name: ("Leaked", "half-deleted", "pool/half"),
+            source.name + ".deleted": ("Leaked", "half-deleted", "pool/half"),
+            purged: ("Unknown", "half-deleted", "pool/half"),
+            unmanaged.name: ("Leaked", "", "pool/" + unmanaged.name),
         }
 
     def test_a_deleted_parent_is_a_leak_only_without_clones(self):

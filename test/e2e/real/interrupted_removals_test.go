@@ -47,16 +47,22 @@ func (f *fixture) finishesInterruptedRemovals(t *testing.T) {
 	// Cinder waits until Ceph forgets the last dead client. The commands of the audit need that too.
 	f.delete(t, plain.resource, clone.resource)
 
-	// The second audit finds the half-deleted image that the whole one has hidden.
-	for _, want := range []int{4, 1} {
+	auditAndRepair := func(want int, between func()) {
 		findings := f.audit(t).Findings
 		if len(findings) != want {
 			t.Fatalf("want %d findings: %+v", want, findings)
 		}
+		between()
 		for _, finding := range findings {
 			newShell(t, f.lab, "").run(t, pageCommand{text: finding.Next})
 		}
 	}
+	// Another Cinder in the pool can take a name again after the audit. Its image must remain.
+	auditAndRepair(4, func() { rbd("create", "--size", "1G", f.storageName(purged)) })
+	rbd("info", f.storageName(purged))
+	rbd("rm", f.storageName(purged))
+	// The second audit finds the half-deleted image that the whole one has hidden.
+	auditAndRepair(1, func() {})
 	f.expectCleanAudit(t)
 	if trash := rbd("trash", "ls"); !strings.Contains(trash, unmanaged.id) {
 		t.Errorf("the trash lacks the whole image of volume %s:\n%s", unmanaged.id, trash)
