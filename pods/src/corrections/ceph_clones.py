@@ -69,7 +69,7 @@ def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> Non
             try:
                 finish_removal(self, client, f"{source}.deleted")
             except self.rbd.ImageBusy:
-                # The volume is gone anyway, and the audit finds the source.
+                # Another replica can be removing a large source. The volume is gone anyway.
                 LOG.warning("the half-deleted image %s.deleted is still in use", source)
     try:
         proceed()
