@@ -86,11 +86,10 @@ class Pool:
         except self._rados.ObjectNotFound:
             return
         if has_format_1:
-            for image in self._rbd.RBD().list2(self._objects):
-                yield Image(image["name"], image["id"])
-        else:
-            for name, value in self._entries("rbd_directory", "name_"):
-                yield Image(name, value[4:].decode())
+            images = self._rbd.RBD().list2(self._objects)
+            yield from (Image(image["name"], "") for image in images if not image["id"])
+        for name, value in self._entries("rbd_directory", "name_"):
+            yield Image(name, value[4:].decode())
         # An interrupted deletion leaves its image in the trash.
         with contextlib.suppress(self._rados.ObjectNotFound):
             for image_id, value in self._entries("rbd_trash", "id_"):
@@ -100,11 +99,8 @@ class Pool:
                     yield Image(name, image_id, half_deleted=True)
 
     def _whole_image(self, name: str) -> Image | None:
-        """Return the image with this name whose removal has not begun."""
-        images = self._images.all(name)
-        # In a pool with images of format 1, the list has a half-deleted image twice.
-        half_deleted = {image.id for image in images if image.half_deleted}
-        return next((image for image in images if image.id not in half_deleted), None)
+        """An image is whole as long as the directory has it, even if its move to the trash has begun."""
+        return next((i for i in self._images.all(name) if not i.half_deleted), None)
 
     def _half_deleted_image(self, name: str) -> Image | None:
         """Return an image with this name whose removal has begun, unless a whole image has the name too."""

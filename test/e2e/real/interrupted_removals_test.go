@@ -17,6 +17,16 @@ cluster.connect()
 rbd.RBD().remove(cluster.open_ioctx("volumes"), sys.argv[1], on_progress=lambda *_: os._exit(0))
 sys.exit("the removal was not interrupted")`
 
+// dieInMove does only the first step of a removal in librbd: it adds the image to the trash, in the state "moving".
+const dieInMove = `import struct, sys, rados, rbd
+cluster = rados.Rados(conffile="")
+cluster.connect()
+pool = cluster.open_ioctx("volumes")
+text = lambda value: struct.pack("<I", len(value)) + value.encode()
+with rbd.Image(pool, sys.argv[1]) as image:
+    entry = bytes([3]) + text(sys.argv[1]) + bytes(16) + bytes([1])
+    pool.execute("rbd_trash", "rbd", "trash_add", text(image.id()) + struct.pack("<BBI", 2, 1, len(entry)) + entry)`
+
 // finishesInterruptedRemovals leaves images as a killed volume service does. Cinder finishes the removals that it
 // repeats, and the commands of the audit finish the others.
 func (f *fixture) finishesInterruptedRemovals(t *testing.T) {
@@ -34,6 +44,13 @@ func (f *fixture) finishesInterruptedRemovals(t *testing.T) {
 	}
 	// A repeated reimage leaves a whole image beside a half-deleted one of the same name.
 	rbd("create", "--size", "1G", f.storageName(unmanaged))
+
+	moving := f.createVolume(t, modelCeph)
+	f.delete(t, moving.resource)
+	rbd("create", "--size", "1G", f.storageName(moving))
+	f.exec(t, "ceph-0", "python3", "-c", dieInMove, f.storageName(moving))
+	// The audit lists a pool in another way if it has an image of format 1.
+	f.exec(t, "ceph-0", "env", "RBD_FORCE_ALLOW_V1=1", "rbd", "create", "--size", "1M", "--image-format", "1", "volumes/old-format")
 
 	plain, source := f.createVolume(t, modelCeph), f.createVolume(t, modelCeph)
 	clone := f.cloneOf(t, source)
@@ -58,11 +75,12 @@ func (f *fixture) finishesInterruptedRemovals(t *testing.T) {
 		}
 	}
 	// Another Cinder in the pool can take a name again after the audit. Its image must remain.
-	auditAndRepair(4, func() { rbd("create", "--size", "1G", f.storageName(purged)) })
+	auditAndRepair(5, func() { rbd("create", "--size", "1G", f.storageName(purged)) })
 	rbd("info", f.storageName(purged))
 	rbd("rm", f.storageName(purged))
-	// The second audit finds the half-deleted image that the whole one has hidden.
-	auditAndRepair(1, func() {})
+	rbd("rm", "old-format")
+	// The second audit finds the half-deleted image that the whole one has hidden, and the image whose move has ended.
+	auditAndRepair(2, func() {})
 	f.expectCleanAudit(t)
 	if trash := rbd("trash", "ls"); !strings.Contains(trash, unmanaged.id) {
 		t.Errorf("the trash lacks the whole image of volume %s:\n%s", unmanaged.id, trash)
