@@ -4,13 +4,18 @@
 package faults
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
+	"fmt"
 	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -30,27 +35,14 @@ const unusedIP = "192.0.2.7"
 func (f *caseFixture) health() {
 	typ := v1alpha1.ConditionCinderAPIReady
 	f.setAPIResponse("503")
-	binding := f.allowOnlyUnusedIP()
-	f.cluster.Create(f, f.endpoints(""))
+	binding := f.denyEndpointsOfPods()
 	f.createCinder()
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonEndpointNotReady))
-	f.setUnusedEndpoint()
+	unused := f.createUnusedEndpoint()
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonConnectionFailed))
+	f.cluster.Delete(f, unused)
 	f.cluster.Delete(f, binding)
-	harness.Eventually(f, harness.ReadyTimeout, "the endpoints have the address of a pod", func(ctx context.Context) error {
-		live := f.endpoints("")
-		if err := f.cluster.Client.Get(ctx, client.ObjectKeyFromObject(live), live); client.IgnoreNotFound(err) != nil {
-			return err
-		}
-		if len(live.Subsets) > 0 && len(live.Subsets[0].Addresses) > 0 && live.Subsets[0].Addresses[0].IP != unusedIP {
-			return nil
-		}
-		// The controller creates the object again with the addresses of the pods.
-		if err := f.cluster.Client.Delete(ctx, live); client.IgnoreNotFound(err) != nil {
-			return err
-		}
-		return errors.New("the controller has not created them yet")
-	})
+	f.waitEndpointsOfPods()
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonAPIUnhealthy))
 	f.setAPIResponse("silent")
 	f.waitCinder(isFalse(typ, v1alpha1.ReasonHealthCheckTimeout))
@@ -58,9 +50,9 @@ func (f *caseFixture) health() {
 	f.waitCinder(isTrue(typ, v1alpha1.ReasonAPIHealthy))
 }
 
-// setUnusedEndpoint sets an endpoint that belongs to an ended pod. The API server accepts the
+// createUnusedEndpoint gives the Service an endpoint that belongs to an ended pod. The API server accepts the
 // address, but no connection succeeds.
-func (f *caseFixture) setUnusedEndpoint() {
+func (f *caseFixture) createUnusedEndpoint() client.Object {
 	f.Helper()
 	pod := &corev1.Pod{
 		Namespace: f.ns, Name: "ended",
@@ -71,12 +63,26 @@ func (f *caseFixture) setUnusedEndpoint() {
 	if err := f.cluster.Client.Status().Update(f.Context(), pod); err != nil {
 		f.Fatal(err)
 	}
-	patch := client.RawPatch("application/merge-patch+json", []byte(`{"subsets":[{
-		"addresses":[{"ip":"`+unusedIP+`","targetRef":{"kind":"Pod","namespace":"`+f.ns+`","name":"ended"}}],
-		"ports":[{"name":"api","port":8776}]}]}`))
-	if err := f.cluster.Client.Patch(f.Context(), f.endpoints(""), patch); err != nil {
-		f.Fatal(err)
-	}
+	slice := f.endpointSlice(unusedIP)
+	slice.Endpoints[0].TargetRef = &corev1.ObjectReference{Kind: "Pod", Namespace: f.ns, Name: pod.Name}
+	f.cluster.Create(f, slice)
+	return slice
+}
+
+// waitEndpointsOfPods waits until Kubernetes has created an EndpointSlice for the API's Service.
+func (f *caseFixture) waitEndpointsOfPods() {
+	f.Helper()
+	harness.Eventually(f, harness.ReadyTimeout, "the Service has an EndpointSlice", harness.Seldom(func(ctx context.Context) error {
+		var list discoveryv1.EndpointSliceList
+		err := f.cluster.Client.List(ctx, &list, client.InNamespace(f.ns), client.MatchingLabels{discoveryv1.LabelServiceName: "cinder"})
+		if err != nil || len(list.Items) > 0 {
+			return err
+		}
+		// The controller pauses longer after each denied write. A change of the Service ends the pause.
+		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{"example.org/retry":%q}}}`, rand.Text()))
+		err = f.cluster.Client.Patch(ctx, &corev1.Service{Namespace: f.ns, Name: "cinder"}, patch)
+		return cmp.Or(err, errors.New("the controller has not created one yet"))
+	}))
 }
 
 // setAPIResponse sets the response of the API's pods to the health check.
@@ -85,17 +91,19 @@ func (f *caseFixture) setAPIResponse(response string) {
 	f.lab.Run(f, "health", f.target, "--namespace", f.ns, "--pods", "app.kubernetes.io/component=api", response)
 }
 
-func (f *caseFixture) endpoints(ip string) *corev1.Endpoints { //nolint:staticcheck // the API server's proxy reads this kind
-	e := &corev1.Endpoints{Namespace: f.ns, Name: "cinder"} //nolint:staticcheck // as above
-	if ip != "" {
-		e.Subsets = []corev1.EndpointSubset{{Addresses: []corev1.EndpointAddress{{IP: ip}}}} //nolint:staticcheck // as above
+// endpointSlice returns an EndpointSlice of the API's Service. The API server's proxy reads this kind.
+func (f *caseFixture) endpointSlice(ip string) *discoveryv1.EndpointSlice {
+	return &discoveryv1.EndpointSlice{
+		Namespace: f.ns, Name: "of-the-test", Labels: map[string]string{discoveryv1.LabelServiceName: "cinder"},
+		AddressType: discoveryv1.AddressTypeIPv4,
+		Endpoints:   []discoveryv1.Endpoint{{Addresses: []string{ip}}},
+		Ports:       []discoveryv1.EndpointPort{{Name: new("api"), Port: new(int32(8776))}},
 	}
-	return e
 }
 
-// allowOnlyUnusedIP makes the API server reject all endpoints in the namespace except those with
+// denyEndpointsOfPods makes the API server reject all EndpointSlices in the namespace except those with
 // unusedIP. It returns the binding of the policy.
-func (f *caseFixture) allowOnlyUnusedIP() client.Object {
+func (f *caseFixture) denyEndpointsOfPods() client.Object {
 	f.Helper()
 	name, message := f.ns+".example.org", "only the unused address is allowed"
 	policy := &admissionv1.ValidatingAdmissionPolicy{
@@ -106,10 +114,10 @@ func (f *caseFixture) allowOnlyUnusedIP() client.Object {
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.ns}},
 				ResourceRules: []admissionv1.NamedRuleWithOperations{{
 					Operations: []admissionv1.OperationType{admissionv1.Create, admissionv1.Update},
-					APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"endpoints"}}},
+					APIGroups:  []string{discoveryv1.GroupName}, APIVersions: []string{"v1"}, Resources: []string{"endpointslices"}}},
 			},
 			Validations: []admissionv1.Validation{{
-				Expression: `!has(object.subsets) || object.subsets.all(s, !has(s.addresses) || s.addresses.all(a, a.ip == "` + unusedIP + `"))`,
+				Expression: `object.endpoints != null && object.endpoints.exists(e, e.addresses == ["` + unusedIP + `"])`,
 				Message:    message,
 			}},
 		},
@@ -123,7 +131,7 @@ func (f *caseFixture) allowOnlyUnusedIP() client.Object {
 	f.cluster.Create(f, policy)
 	f.cluster.Create(f, binding)
 	harness.Eventually(f, harness.ReadyTimeout, "the API server enforces the policy", func(ctx context.Context) error {
-		err := f.cluster.Client.Create(ctx, f.endpoints("192.0.2.8"), client.DryRunAll)
+		err := f.cluster.Client.Create(ctx, f.endpointSlice("192.0.2.8"), client.DryRunAll)
 		if err != nil && strings.Contains(err.Error(), message) {
 			return nil
 		}

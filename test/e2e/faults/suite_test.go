@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
-	// API servers send warnings, for example about Endpoints. Without a logger, controller-runtime
+	// API servers can send warnings. Without a logger, controller-runtime
 	// prints a stack trace for the first one.
 	log.SetLogger(logr.Discard())
 	os.Exit(harness.Main(m, harness.Options{Targets: 2}, &lab))

@@ -177,7 +177,7 @@ var controllers = []string{
 	"daemonset-controller",
 	"deployment-controller",
 	"disruption-controller",
-	"endpoints-controller", // the way to a Service through the API server goes by them
+	"endpoints-controller", // older API servers reach a Service through its Endpoints
 	"endpointslice-controller",
 	"endpointslice-mirroring-controller",
 	"garbage-collector-controller",
