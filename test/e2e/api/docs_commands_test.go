@@ -34,7 +34,7 @@ func TestEveryCommandOfTheDocumentationWorks(t *testing.T) {
 			resetClusters(t)
 			if page == fleetPage {
 				prepareSites(t)
-				commands = append(commands, removeCanary)
+				defer runPage(t, dir, []command{removeCanary}) // also after a failure, or all later pages fail
 			}
 			defer renewTokens(t, commands)
 			runPage(t, dir, commands)
