@@ -322,6 +322,9 @@ func TestOperator_RecoversWhenTheTargetIsKilledAtAnyWrite(t *testing.T) {
 	t.Cleanup(func() {
 		m.edge.Set(nil)
 		lab.Run(t, "start", matrixTarget)
+		if t.Failed() { // shows whether the operator or the target has stopped working
+			t.Log(lab.Run(t, "kubectl", matrixTarget, "--", "get", "jobs,pods", "--namespace", m.namespace))
+		}
 	})
 	m.run(t, victim{
 		kill:       func() error { return lab.Command("kill", matrixTarget) },

@@ -49,6 +49,10 @@ spec:
       - {type: DiskPressure, status: "False", reason: Fake, message: fake, lastHeartbeatTime: {{ $now | Quote }}, lastTransitionTime: {{ $now | Quote }}}
 ---
 # A scheduled pod runs and is ready at once.
+#
+# After its start, kwok can see an old state of a pod. It then cancels the pod's next stage and repeats this one. That
+# patch must succeed, or no event follows and the pod never ends. So the API server fills in podIPs: a patch would add a
+# second address to the list, which is invalid.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -71,7 +75,6 @@ spec:
       {{ $ip := PodIPWith .spec.nodeName ( or .spec.hostNetwork false ) ( or .metadata.uid "" ) ( or .metadata.name "" ) ( or .metadata.namespace "" ) }}
       hostIP: {{ NodeIPWith .spec.nodeName | Quote }}
       podIP: {{ $ip | Quote }}
-      podIPs: [{ip: {{ $ip | Quote }}}]
       conditions:
       {{ range $type := list "PodReadyToStartContainers" "Initialized" "ContainersReady" "Ready" }}
       - {type: {{ $type }}, status: "True", lastTransitionTime: {{ $now | Quote }}}
