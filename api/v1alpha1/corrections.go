@@ -71,6 +71,10 @@ func Corrections() []Correction {
 			Risk: "If an NFS server is full or does not answer, a copy or a backup can succeed with wrong data, and a volume can become unusable.",
 		},
 		{
+			Name: "own-project", Guard: true, Components: []Component{ComponentAPI},
+			Risk: "Users can see messages and attachments of other projects, and a user with only the role reader can change volumes.",
+		},
+		{
 			Name: "restore", Guard: true, Components: []Component{ComponentBackup},
 			Risk: "A restore can succeed with wrong data or a wrong size.",
 		},

@@ -83,7 +83,7 @@ var runBy = []struct {
 	// The class of a backend of the type Driver may be any subclass of the NFS driver.
 	{"corrections/_nfs* corrections/nfs_*", func(p Pod) bool { return p.Component == volume && p.Storage != storage.ProbeCephPool }},
 	{"corrections/driver_failure.py", func(p Pod) bool { return p.Storage != storage.ProbeCephPool }},
-	{"corrections/keystone_url.py corrections/access_rules.py corrections/memcached_ipv6.py", func(p Pod) bool { return p.Keystone }},
+	{"corrections/keystone_url.py corrections/access_rules.py corrections/memcached_ipv6.py corrections/own_project.py", func(p Pod) bool { return p.Keystone }},
 	{"cinder_audit/*", func(p Pod) bool { return p.AuditLog }},
 	{"corrections/notification_queue.py", func(p Pod) bool { return p.Notifications }},
 	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination || p.Component != api }},
