@@ -5,6 +5,9 @@
 Before each operation, Cinder changes the group and the mode of all files, unless the export has the
 service's own group. That fails for files of other users. A service with host access is root, which
 many servers map to nobody. It then cannot write to the folders that it has made without host access.
+
+A user names the folder of a backup, and Cinder accepts a path that leaves the export. Such a backup
+is available, and its data goes with the pod.
 """
 
 from __future__ import annotations
@@ -30,6 +33,10 @@ def _init_backup_repo_path(proceed: Proceed, self: Any) -> Any:
 
 
 def put_container(proceed: Proceed, self: Any, container: str) -> None:
+    if os.path.isabs(container) or ".." in container.split("/"):
+        raise load("cinder.exception").InvalidBackup(
+            reason="its container must be a relative path without '..'"
+        )
     try:
         proceed()
     except PermissionError:

@@ -4,11 +4,13 @@
 
 import contextlib
 import errno
+import io
 import os
 import tempfile
 import unittest
 from unittest import mock
 
+from cinder import exception
 from cinder.backup.drivers import nfs as backup_nfs
 from oslo_concurrency import processutils
 
@@ -140,6 +142,19 @@ class Backups(unittest.TestCase):
                 driver.put_container("ab/cd")
         made = os.stat(f"{folder}/ab/cd")
         self.assertEqual((made.st_uid, made.st_mode & 0o777), (42424, 0o770))
+
+    def test_no_backup_leaves_the_export(self):
+        top = tempfile.mkdtemp(dir=TOP)
+        os.mkdir(f"{top}/export")
+        driver = self.driver_on(f"{top}/export")
+        for container in f"{top}/absolute", "../beside", "ab/../../beside", "..":
+            backup = backup_row(row(), container=container)
+            with self.assertRaisesRegex(exception.InvalidBackup, "relative path"):
+                driver.backup(backup, io.BytesIO(b"data"))
+            driver.delete_backup(backup)
+        driver.backup(backup_row(row(), container="a..b/c"), io.BytesIO(b"data"))
+        self.assertEqual(os.listdir(top), ["export"])
+        self.assertTrue(os.listdir(f"{top}/export/a..b/c"))
 
     @shows_fault("failed-backups", "'creating' != 'error'")
     def test_a_backup_ends_if_its_storage_fails_at_the_start(self):
