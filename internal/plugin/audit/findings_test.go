@@ -119,6 +119,16 @@ func TestResult_HasNoCommandThatCouldLoseData(t *testing.T) {
 	}
 }
 
+func TestRepairs_NameTheRightThatAHalfDeletedImageNeeds(t *testing.T) {
+	for _, problem := range []Problem{Leaked, Unknown} {
+		image := fact{Problem: problem, Kind: Volume, ID: "a", Paths: []string{"volumes/1f9c"}, Detail: halfDeleted}
+		f := resultOf(t, map[string]report{"backend ceph": {Findings: []fact{image}}}).Findings[0]
+		if !strings.Contains(f.Message, "mon 'profile rbd'") {
+			t.Errorf("got %+v", f)
+		}
+	}
+}
+
 func TestRepairs_HaveNoQuotaSyncWhereItSavesNothing(t *testing.T) {
 	c := rendertest.Cinder()
 	c.Status.InstalledRelease = "2025.1"

@@ -24,6 +24,10 @@ const (
 	otherName = "other-name"
 	// halfDeleted is the detail of an image whose removal was interrupted. It is in Ceph's trash, and its path has its ID.
 	halfDeleted = "half-deleted"
+	// finishRemoval is the advice for a half-deleted image. The client that died can still hold its lock.
+	// A user that may not blocklist that client cannot take the lock, and rbd then blames watchers.
+	finishRemoval = "its removal has begun, so finish it; if rbd keeps reporting watchers, " +
+		"give the Ceph user the capability mon 'profile rbd', which lets it blocklist a dead client"
 	// kubectl begins each command that runs in a pod.
 	kubectl = "kubectl "
 )
@@ -152,7 +156,7 @@ func (r repairs) unknown(f fact) (message, next string) {
 	case f.Detail == otherName:
 		return message + "; if volume " + f.ID + " is Missing, this is its data: clear _name_id in its row, and correct host. Otherwise a migration has left it", ""
 	case f.Detail == halfDeleted && len(f.Paths) > 0:
-		return message + "; its removal has begun, so finish it", r.rbd("trash", "rm", f.Paths[0])
+		return message + "; " + finishRemoval, r.rbd("trash", "rm", f.Paths[0])
 	case f.Kind == Backup:
 		return message + "; only an exported record brings it back, with \"openstack volume backup record import\"", ""
 	case f.Kind == Snapshot && r.onCeph():
@@ -172,7 +176,7 @@ func (r repairs) leaked(f fact) (message, next string) {
 		return message + "it goes with volume " + f.Volume, ""
 	}
 	if f.Detail == halfDeleted {
-		return message + "its removal has begun, so finish it", r.rbd("trash", "rm", f.Paths[0])
+		return message + finishRemoval, r.rbd("trash", "rm", f.Paths[0])
 	}
 	if f.Kind != Backup {
 		// The row of an unmanaged volume or snapshot looks like that of a deleted one.
