@@ -32,11 +32,15 @@ func Corrections() []Correction {
 	return []Correction{
 		{
 			Name: "ceph-backups", Guard: true, Components: []Component{ComponentBackup},
-			Risk: "The second backup of a volume's snapshots on Ceph fails, and the deletion of a failed backup destroys the first one.",
+			Risk: "A backup on Ceph can restore wrong data, and the deletion of a failed backup can destroy a good one.",
+		},
+		{
+			Name: "ceph-clones", Guard: true, Components: []Component{ComponentVolume},
+			Risk: "The deletion of a snapshot on Ceph can make a server read wrong data, and a deleted volume skips the trash or keeps its space.",
 		},
 		{
 			Name: "keep-data", Guard: true, Components: []Component{ComponentAPI, ComponentVolume, ComponentBackup},
-			Risk: "A volume can lose its end, its snapshots on Ceph, or its encryption key.",
+			Risk: "A volume can lose its end, its snapshots on Ceph, or its encryption key, and a backup its source or its parent.",
 		},
 		{
 			Name: "luks-length", Guard: true, Components: []Component{ComponentVolume, ComponentBackup},
@@ -76,7 +80,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "restore", Guard: true, Components: []Component{ComponentBackup},
-			Risk: "A restore can succeed with wrong data or a wrong size.",
+			Risk: "A restore can succeed with wrong data or a wrong size, or overwrite a volume and then fail.",
 		},
 		{
 			Name: "access-rules", Components: []Component{ComponentAPI},
@@ -97,10 +101,6 @@ func Corrections() []Correction {
 		{
 			Name: "backup-zones", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
 			Risk: "Volumes in another zone than the backup service cannot be backed up.",
-		},
-		{
-			Name: "ceph-clones", Components: []Component{ComponentVolume},
-			Risk: "A deleted volume on Ceph keeps its space for ever if it has had a clone.",
 		},
 		{
 			Name: "ceph-monitors", Components: []Component{ComponentVolume},

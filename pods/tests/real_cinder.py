@@ -152,7 +152,8 @@ def row(**fields):
     """Return a volume that exists only in the database."""
     usual = {"size": 1, "status": "available", "attach_status": "detached"}
     usual |= {"host": "host@nfs#pool", "availability_zone": "nova"}
-    volume = objects.Volume(CONTEXT, volume_type_id=TYPE, **OWNER, **(usual | fields))
+    usual |= OWNER | {"volume_type_id": TYPE}
+    volume = objects.Volume(CONTEXT, **(usual | fields))
     volume.create()
     return fresh(volume)
 
@@ -172,7 +173,7 @@ def service_row(host, binary, **fields):
 
 def backup_row(volume, **fields):
     usual = {"volume_id": volume.id, "status": "creating", "size": volume.size}
-    backup = objects.Backup(CONTEXT, **OWNER, **(usual | fields))
+    backup = objects.Backup(CONTEXT, **(OWNER | usual | fields))
     backup.create()
     return backup
 

@@ -47,6 +47,17 @@ def delete(proceed: Proceed, self: Any) -> Any:
         return proceed()
 
 
+def open_image(driver: Any, client: Any, name: str, *, read_only: bool = True) -> Any:
+    return load("cinder.volume.drivers.rbd").RBDVolumeProxy(
+        driver, name, read_only=read_only, client=client.cluster, ioctx=client.ioctx
+    )
+
+
+def connect(driver: Any, pool: str | None = None) -> Any:
+    """Without a pool, the driver takes its own."""
+    return load("cinder.volume.drivers.rbd").RADOSClient(driver, pool)
+
+
 def repeat_while_busy(driver: Any, removal: Callable[[], None]) -> None:
     """Try for a minute. By default, Ceph counts a dead client as a user of its image for 30 seconds."""
     retry = load("cinder.utils").retry

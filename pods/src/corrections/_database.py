@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import datetime, timezone
 from typing import Any
 
-from ._patch import load
+from ._patch import Patch, load
 
 
 def admin(read_deleted: str = "no") -> Any:
@@ -23,6 +24,13 @@ def database() -> Any:
     """Return the module with Cinder's transactions, which has moved in 2026.2."""
     module = load("cinder.db.api")
     return load("cinder.db.sqlalchemy.api") if hasattr(module, "IMPL") else module
+
+
+def wrap_database(patch: Patch, wrapper: Callable[..., Any]) -> None:
+    """Cinder calls the function in the first module before 2026.2, and in the second one since then."""
+    for module in load("cinder.db"), load("cinder.db.api"):
+        if hasattr(module, wrapper.__name__):
+            patch.wrap(module, wrapper)
 
 
 def sql(statement: str, **parameters: object) -> Any:

@@ -33,6 +33,8 @@ class Operation(enum.Enum):
     BACKUP = "backup"
     RESTORE = "restore"
     MIGRATE = "migration"
+    RETYPE = "retype"
+    DELETE = "deletion"
 
 
 COPIES = (Operation.CLONE, Operation.FROM_SNAPSHOT)
@@ -49,12 +51,14 @@ class Request:
     """An operation on a volume."""
 
     operation: Operation
-    # For a copy, this is its source.
+    # For a copy, this is its source. The new volume of a restore has no ID yet.
     volume: Any
     # The GiB of the copy, or of the backup to restore. 0 means unknown.
     size: int = 0
     # The GiB of the snapshot to copy. Its volume may have grown since.
     snapshot_size: int = 0
+    # The backup to restore. Only the backup service gets it.
+    backup_id: str = ""
 
 
 # Gets the driver and a request. Returns why the request is refused, or None.
@@ -79,8 +83,13 @@ def reason(owner: Any, request: Request) -> str | None:
     """Return why a driver or the backup manager refuses a request, or None."""
     for operations, check in getattr(owner, "refusal_checks", ()):
         if request.operation in operations and (text := check(owner, request)):
-            return f"the {request.operation.value} of volume {request.volume.id} is refused: {text}"
+            return explain(request, text)
     return None
+
+
+def explain(request: Request, why: str) -> str:
+    volume = f"volume {request.volume.id}" if request.volume.id else "a new volume"
+    return f"the {request.operation.value} of {volume} is refused: {why}"
 
 
 def refusal(text: str) -> Exception:

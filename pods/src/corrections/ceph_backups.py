@@ -1,41 +1,50 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Gives each backup of a snapshot its own image on Ceph.
+"""Keeps each backup on Ceph equal to its source, and lets its owner delete it.
 
-Cinder stores all such backups of a volume under one name, so the second one fails. It also takes that
-name for the image of any backup that has none. The deletion of a failed backup then destroys a good one.
+An incremental backup is a diff, which Ceph applies to the image of the parent backup, whatever that
+image holds. After a failed or deleted backup, it holds more than the parent. So the backup becomes a
+full one, unless the volume and the image both have the exact state of the parent.
 
-Cinder also fails an incremental backup if the volume lacks the RBD snapshot of the parent backup.
-This correction makes a full backup instead.
+The diff is read from an RBD snapshot. If that snapshot or one from which the volume was cloned is
+removed meanwhile, Ceph reports no error, and returns other data.
 
-Cinder removes old snapshots also while another backup reads them, which corrupts that backup.
+Cinder stores all backups of a volume's snapshots under one name, so the second one fails. It also takes
+that name for the image of any backup that has none. The deletion of a failed backup then destroys a good one.
 
-Cinder can delete no backup in a full pool, and no failed one whose container is a pool without rights.
+Cinder looks for a part of each backup in the configured pool, although the backup names its own.
+It can delete no backup in a full pool, and no failed one whose container is a pool without rights.
 """
 
 from __future__ import annotations
 
 import contextlib
 import json
+from collections.abc import Iterator
 from contextvars import ContextVar
 from types import SimpleNamespace
 from typing import Any
 
-from ._ceph import delete_in_full_pools, repeat_while_busy
+from ._backups import make_full, running_backups
+from ._ceph import connect, delete_in_full_pools, open_image, repeat_while_busy
 from ._correction import BACKUP, Correction
 from ._database import sql
-from ._patch import Patch, Proceed, load, need, setting
+from ._patch import Patch, Proceed, load, need, need_attribute, setting
 from ._refusals import missing_guard, refusal
 from ._states import LOG
 
 # The backups that can have their data under the shared name.
 OWNERS = """SELECT id FROM backups WHERE volume_id = :volume AND id <> :id AND deleted = 0
 AND snapshot_id IS NOT NULL AND service_metadata IS NULL AND status IN ('available', 'restoring')"""
-# A detachment resets the status of a volume, so a second backup can begin during the first.
-RUNNING = """SELECT id, snapshot_id FROM backups
-WHERE volume_id = :volume AND deleted = 0 AND status = 'creating'"""
+# Cinder takes the parent of a backup from the same project, so each project has a chain of its own.
+OF_OTHER_PROJECTS = "SELECT id FROM backups WHERE volume_id = :volume AND project_id <> :project AND deleted = 0"
 
-CURRENT_BACKUP: ContextVar[Any] = ContextVar("current_backup")
+# This key in the metadata of an image has the ID of the last backup that has begun to write to it.
+# An image without the key may have the damage of an earlier chain.
+LAST_WRITER = "cinder-operator.last-backup"
+
+# The backup that runs, the image of its volume, and the parent that this image had at the start.
+CURRENT: ContextVar[Any] = ContextVar("current", default=None)
 
 
 def _full_backup(proceed: Proceed, self: Any, backup: Any) -> None:
@@ -49,61 +58,119 @@ def _full_backup(proceed: Proceed, self: Any, backup: Any) -> None:
     of_a_volume.snapshot_id = None
     proceed(backup=of_a_volume)
     # A restore tries the shared name first, also without this correction. That image lacks this snapshot.
-    rados = load("cinder.volume.drivers.rbd").RADOSClient(self, backup.container)
-    with rados as client, self.rbd.Image(client.ioctx, name) as image:
+    with open_base(self, backup.container, name, read_only=False) as image:
         image.create_snap(self._get_new_snap_name(backup.id))
 
 
-def has_snapshot_of(driver: Any, volume_file: Any, backup_id: str) -> bool:
-    """Only the backup of a volume on Ceph leaves an RBD snapshot, and a migration loses it."""
-    if not driver._file_is_rbd(volume_file):
+@contextlib.contextmanager
+def open_base(
+    driver: Any, pool: str | None, name: str, *, read_only: bool = True
+) -> Iterator[Any]:
+    with (
+        connect(driver, pool) as client,
+        open_image(driver, client, name, read_only=read_only) as image,
+    ):
+        yield image
+
+
+def equals_parent(driver: Any, backup: Any, snapshot: str) -> bool:
+    """Tell whether the image that would get the diff has the data of the parent, and nothing else."""
+    name = driver._get_backup_base_name(backup.volume_id, backup=backup)
+    changes: set[bool] = set()
+    try:
+        with open_base(driver, backup.container, name) as image:
+            if dict(image.metadata_list()).get(LAST_WRITER) != backup.parent_id:
+                return False
+            # A service without this correction writes without changing the key.
+            image.diff_iterate(
+                0, image.size(), snapshot, lambda *_: changes.add(True), True, True
+            )
+    except driver.rbd.ImageNotFound:
         return False
-    return bool(driver._get_backup_snap_name(volume_file.rbd_image, None, backup_id))
+    return not changes
 
 
 def can_be_incremental(driver: Any, backup: Any, volume_file: Any) -> bool:
-    """Another backup can remove the snapshot of the parent until it ends. So look for that one first."""
-    running = sql(RUNNING, volume=backup.volume_id)
-    if any(other.id != backup.id and not other.snapshot_id for other in running):
+    """Another backup can write to the image, or remove the parent's snapshot. So look for that one first."""
+    if running_backups(backup.volume_id) != [backup.id]:
         return False
-    return has_snapshot_of(driver, volume_file, backup.parent_id)
+    # Only the backup of a volume on Ceph leaves an RBD snapshot, and a migration loses it.
+    if not driver._file_is_rbd(volume_file):
+        return False
+    image = volume_file.rbd_image
+    snapshot = driver._get_backup_snap_name(image, None, backup.parent_id)
+    return bool(snapshot) and equals_parent(driver, backup, snapshot)
+
+
+def parent_of(driver: Any, image: Any) -> str | None:
+    """Return the ID of the image from which a volume was cloned. Cinder flattens it before it removes that."""
+    try:
+        return str(image.parent_id()) if image else None
+    except driver.rbd.ImageNotFound:
+        return None
 
 
 def full_if_needed(proceed: Proceed, self: Any, backup: Any, volume_file: Any) -> Any:
     incremental = backup.parent_id and not backup.snapshot_id
     if incremental and not can_be_incremental(self, backup, volume_file):
-        backup.parent = backup.parent_id = None
-        backup.save()
-        fields = load("cinder.message.message_field")
-        self.message_api.create(
-            self.context,
-            fields.Action.BACKUP_CREATE,
-            resource_uuid=backup.volume_id,
-            detail=fields.Detail.INCREMENTAL_BACKUP_FORCES_FULL_BACKUP,
-            level="WARNING",
-        )
-    return proceed()
+        make_full(self.context, backup)
+    image = getattr(volume_file, "rbd_image", None)
+    parent = parent_of(self, image)
+    try:
+        with setting(CURRENT, (backup, image, parent)):
+            return proceed()
+    except load("cinder.exception").BackupRBDOperationFailed:
+        if parent_of(self, image) == parent:
+            raise
+    LOG.warning(
+        "the backup %s begins again, because its volume was flattened", backup.id
+    )
+    return full_if_needed(proceed, self, backup, volume_file)
 
 
-def _backup_rbd(proceed: Proceed, self: Any, backup: Any) -> Any:
-    with setting(CURRENT_BACKUP, backup):
-        return proceed()
+def _rbd_diff_transfer(
+    proceed: Proceed, self: Any, *, dest_name: str, dest_pool: str, src_snap: str
+) -> None:
+    """A restore calls this method too."""
+    if not (current := CURRENT.get()):
+        proceed()
+        return
+    backup, source, parent = current
+    with open_base(self, dest_pool, dest_name, read_only=False) as image:
+        image.metadata_set(LAST_WRITER, backup.id)
+    proceed()
+    failed = load("cinder.exception").BackupRBDOperationFailed
+    if not self._get_backup_snap_name(source, None, backup.id):
+        # Cinder removes this snapshot now, and would report only that error.
+        source.create_snap(src_snap)
+        raise failed("the volume was deleted or replaced during the backup")
+    if parent_of(self, source) != parent:
+        raise failed("the volume was flattened during the backup")
 
 
 def _remove_last_snapshots(proceed: Proceed, self: Any, source_rbd_image: Any) -> None:
     """A backup that begins after the check has no snapshot in the earlier list, and is a full one."""
-    backup, image = CURRENT_BACKUP.get(), source_rbd_image
+    backup, image = CURRENT.get()[0], source_rbd_image
     try:
-        snapshots = list(image.list_snaps())
-        running = [other.id for other in sql(RUNNING, volume=backup.volume_id)]
+        snapshots = self.get_backup_snaps(image)
+        if running_backups(backup.volume_id) != [backup.id]:
+            return
+        rows = sql(
+            OF_OTHER_PROJECTS, volume=backup.volume_id, project=backup.project_id
+        )
     except Exception:  # noqa: BLE001 - this backup is good, and the next one tries again
         LOG.exception("the volume %s keeps its old snapshots", backup.volume_id)
         return
-    if running == [backup.id]:
-        listed = SimpleNamespace(
-            list_snaps=lambda: snapshots, remove_snap=image.remove_snap
-        )
-        proceed(source_rbd_image=listed)
+    foreign = {row.id for row in rows}
+    own = [snapshot for snapshot in snapshots if snapshot["backup_id"] not in foreign]
+    listed = SimpleNamespace(list_snaps=lambda: own, remove_snap=image.remove_snap)
+    proceed(source_rbd_image=listed)
+
+
+def restore(proceed: Proceed, self: Any, backup: Any) -> None:
+    """Each operation has a driver of its own."""
+    self._ceph_backup_pool = backup.container or self._ceph_backup_pool
+    proceed()
 
 
 def _try_delete_base_image(proceed: Proceed, self: Any, backup: Any) -> None:
@@ -149,7 +216,7 @@ def delete_backup(proceed: Proceed, self: Any, backup: Any) -> None:
 
 
 def backup(proceed: Proceed, self: Any, backup: Any) -> Any:
-    if backup.snapshot_id:
+    if backup.snapshot_id or backup.parent_id:
         raise refusal(missing_guard(Patch("ceph-backups", BACKUP)))
     return proceed()
 
@@ -161,10 +228,13 @@ def apply(patch: Patch) -> None:
     need(driver, "_try_delete_base_image", "base_name")
     need(driver, "_file_is_rbd", "volume_file")
     need(driver, "_get_backup_snap_name", "rbd_image", "name", "backup_id")
+    need(driver, "get_backup_snaps", "rbd_image")
+    need_attribute(driver, "_ceph_backup_pool")
     patch.wrap(driver, _full_backup)
     patch.wrap(driver, full_if_needed, name="backup")
     patch.wrap(driver, note_failure, name="backup")
-    patch.wrap(driver, _backup_rbd)
+    patch.wrap(driver, _rbd_diff_transfer)
+    patch.wrap(driver, restore)
     patch.wrap(driver, _remove_last_snapshots)
     patch.wrap(driver, _try_delete_base_image)
     patch.wrap(driver, _delete_backup_snapshot)

@@ -8,6 +8,7 @@ request goes on: the guard then refuses it in the service, and the object gets a
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 from ._correction import API, BACKUP, VOLUME, Correction
@@ -28,10 +29,14 @@ TIMEOUT = 10
 
 
 def why_refused(
-    self: Any, context: Any, operation: str, volume_id: str, **sizes: int
+    self: Any, context: Any, operation: str, volume_id: str | None, **facts: Any
 ) -> str | None:
     """Answer the API. This is a method of the volume manager and of the backup manager."""
-    request = Request(Operation(operation), read_volume(context, volume_id), **sizes)
+    if volume_id:
+        volume = read_volume(context, volume_id)
+    else:
+        volume = SimpleNamespace(id=None, provider_location=None, **facts.pop("new"))
+    request = Request(Operation(operation), volume, **facts)
     return reason(getattr(self, "driver", self), request)
 
 
@@ -55,9 +60,23 @@ def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: int) ->
     overwrites = operation in (Operation.REIMAGE, Operation.RESTORE)
     if volume.host and (on_nfs(volume) or overwrites):
         topic = "cinder-volume." + volume.service_topic_queue.partition("#")[0]
-        # A service of release 0.2.0 requires the size.
-        facts = {"volume_id": volume.id, "size": 0} | sizes
-        ask(topic, "3.0", context, operation, **facts)
+        ask(topic, "3.0", context, operation, volume_id=volume.id, **sizes)
+
+
+def ask_backup_service(context: Any, backup: Any, **target: Any) -> None:
+    facts = {"backup_id": backup.id, "size": backup.size or 0} | target
+    ask("cinder-backup", "2.0", context, Operation.RESTORE, **facts)
+
+
+def ask_for_new_volume(context: Any, backup: Any, volume_type: Any, gib: int) -> None:
+    types = load("cinder.volume.volume_types")
+    type_id = (volume_type or types.get_default_volume_type(context))["id"]
+    new = {
+        "size": gib,
+        "volume_type_id": type_id,
+        "encryption_key_id": types.is_encrypted(context, type_id),
+    }
+    ask_backup_service(context, backup, volume_id=None, new=new)
 
 
 def before(patch: Patch, api: Any, method: str, operation: Operation) -> None:
@@ -101,7 +120,14 @@ def retype(
 
 
 def create_volume(
-    proceed: Proceed, *, context: Any, size: Any, snapshot: Any, source_volume: Any
+    proceed: Proceed,
+    *,
+    context: Any,
+    size: Any,
+    snapshot: Any,
+    source_volume: Any,
+    backup: Any,
+    volume_type: Any,
 ) -> Any:
     # Cinder reports an invalid size itself.
     gib = int(size) if str(size).isdecimal() else 0
@@ -110,6 +136,8 @@ def create_volume(
         ask_driver(context, Operation.FROM_SNAPSHOT, snapshot.volume, **sizes)
     elif source_volume:
         ask_driver(context, Operation.CLONE, source_volume, size=gib)
+    elif backup:
+        ask_for_new_volume(context, backup, volume_type, gib)
     return proceed()
 
 
@@ -125,8 +153,11 @@ def correct_volume_api(patch: Patch) -> None:
         ("migrate_volume", Operation.MIGRATE),
     ):
         before(patch, api, method, operation)
-    need(load("cinder.volume.volume_types"), "get_by_name_or_id")
-    need(load("cinder.volume.volume_types"), "volume_types_diff")
+    types = load("cinder.volume.volume_types")
+    need(types, "get_by_name_or_id")
+    need(types, "volume_types_diff")
+    need(types, "get_default_volume_type")
+    need(types, "is_encrypted")
     patch.wrap(api, delete_snapshot)
     patch.wrap(api, reimage)
     patch.wrap(api, retype)
@@ -144,13 +175,13 @@ def create_backup(
 def restore(
     proceed: Proceed, self: Any, *, context: Any, backup_id: str, volume_id: Any
 ) -> Any:
+    backup = self.get(context, backup_id)
     if volume_id:
-        size = self.get(context, backup_id).size or 0
         volume = self.volume_api.get(context, volume_id)
-        ask_driver(context, Operation.RESTORE, volume, size=size)
-        if volume.size > size:
-            facts = {"volume_id": volume.id, "size": size}
-            ask("cinder-backup", "2.0", context, Operation.RESTORE, **facts)
+        ask_driver(context, Operation.RESTORE, volume, size=backup.size or 0)
+        ask_backup_service(context, backup, volume_id=volume.id)
+    else:
+        ask_for_new_volume(context, backup, None, 0)
     return proceed()
 
 

@@ -9,21 +9,28 @@ creating if the backup service cannot reach its own storage at the start.
 
 At its end, a backup writes the earlier status even if the volume has been detached meanwhile. The
 volume is then in-use without an attachment, and its owner can neither use nor delete it.
+A second backup can also have begun since the detachment, and then needs the status backing-up.
 """
 
 from __future__ import annotations
 
+from contextvars import ContextVar
 from typing import Any
 
 from ._correction import BACKUP, SCHEDULER, Correction
-from ._database import admin, database, sql
-from ._patch import Patch, Proceed, extension, load, need
+from ._database import admin, database, sql, wrap_database
+from ._patch import Patch, Proceed, extension, load, need, setting
 
 # Cinder notes one of these as the earlier status when a backup releases its volume.
 AFTER_A_BACKUP = ("backing-up", "error_backing-up")
 LEFT_IN_USE = """SELECT id FROM volumes v WHERE deleted + 0 = 0 AND status = 'in-use'
 AND attach_status = 'detached' AND previous_status IN ('backing-up', 'error_backing-up')
 AND NOT EXISTS (SELECT 1 FROM volume_attachment a WHERE a.volume_id = v.id AND a.deleted = 0)"""
+LATER_BACKUPS = """SELECT later.id FROM backups own JOIN backups later ON later.volume_id = own.volume_id
+WHERE own.id = :id AND later.id <> :id AND later.deleted = 0 AND later.snapshot_id IS NULL
+AND later.status = 'creating' AND later.created_at >= own.created_at"""
+
+BACKUP_ID: ContextVar[str] = ContextVar("backup_id", default="")
 
 
 def source_volume(context: Any, backup: Any) -> Any:
@@ -36,7 +43,7 @@ def release_source(context: Any, backup: Any) -> None:
             context, backup.snapshot_id
         )
         snapshot.update_single_status_where("available", "backing-up")
-    else:
+    elif not sql(LATER_BACKUPS, id=backup.id):
         volume = source_volume(context, backup)
         volume.update_single_status_where(volume.previous_status, "backing-up")
 
@@ -60,7 +67,8 @@ def get_backup_device(proceed: Proceed, self: Any, context: Any, backup: Any) ->
 
 def continue_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> Any:
     try:
-        return proceed()
+        with setting(BACKUP_ID, backup.id):
+            return proceed()
     except Exception as error:
         # The volume service may have noted a temporary volume.
         with backup.as_read_deleted():
@@ -86,6 +94,8 @@ def volume_update(proceed: Proceed, context: Any, volume_id: str, values: Any) -
     """A detachment has set the right status. Another backup can have begun since then."""
     if values.get("previous_status") not in AFTER_A_BACKUP:
         return proceed()
+    if sql(LATER_BACKUPS, id=BACKUP_ID.get()):
+        return None
     volume = load("cinder.objects").Volume.get_by_id(context, volume_id)
     released = values | {"status": volume.previous_status}
     return volume.conditional_update(released, {"status": "backing-up"})
@@ -115,10 +125,7 @@ def apply(patch: Patch) -> None:
         need(manager, "_cleanup_temp_volumes_snapshots_when_backup_created")
         patch.wrap(manager, continue_backup)
         patch.wrap(manager, init_host)
-        # The manager uses the first module before 2026.2, and the second one since then.
-        for module in load("cinder.db"), load("cinder.db.api"):
-            if hasattr(module, "volume_update"):
-                patch.wrap(module, volume_update)
+        wrap_database(patch, volume_update)
         return
     base = load("cinder.volume.driver").BaseVD
     patch.wrap(patch.driver, get_backup_device, like=base)

@@ -1,18 +1,24 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Keeps the end of a volume, its snapshots and its key.
+"""Keeps the end of a volume, its snapshots and its key, and the data that a backup needs.
 
 Cinder trusts the size in a row, which is too small after a restore of the database. The RBD driver
 deletes an image with its snapshots before it writes a new one. And a key is deleted with the first row
 that names it, although the copy of a migration and a snapshot have the key of their volume.
+
+Only the status backing-up protects a volume during its backup, and a detachment resets that status.
+Before the deletion of a backup, Cinder looks for its incremental ones only in the caller's project.
 """
 
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
+from collections.abc import Callable
 from typing import Any
 
+from ._backups import running_backups
 from ._correction import API, BACKUP, VOLUME, Correction
 from ._database import sql
 from ._patch import Patch, Proceed, extension, load, need
@@ -22,6 +28,7 @@ from ._refusals import (
     Request,
     add_check,
     enforce,
+    explain,
     missing_guard,
     on_nfs,
     refusal,
@@ -31,6 +38,16 @@ from ._states import LOG
 # A row in one of these states is the one that gives the key up. A new clone changes its key.
 KEY_USERS = """SELECT id FROM {} WHERE encryption_key_id = :key AND deleted + 0 = 0
 AND status NOT IN ('deleting', 'creating') LIMIT 1"""
+CHILDREN = "SELECT id FROM backups WHERE parent_id = :id AND deleted = 0 LIMIT 1"
+# The methods of the API that change or remove the data of a volume, except the restore.
+CHANGES = {
+    "delete": Operation.DELETE,
+    "reimage": Operation.REIMAGE,
+    "revert_to_snapshot": Operation.REVERT,
+    "_extend": Operation.EXTEND,
+    "retype": Operation.RETYPE,
+    "migrate_volume": Operation.MIGRATE,
+}
 
 
 def rbd() -> Any:
@@ -121,16 +138,92 @@ def belongs_to_a_user(snapshot: dict[str, Any]) -> bool:
 
 
 def _copy_image_to_volume(proceed: Proceed, self: Any, *, volume: Any) -> Any:
-    """A new volume has no earlier status."""
+    """A new volume has no earlier status.
+
+    With disable_sparse, Cinder 29 writes over the old image. That keeps the old data after the end of
+    the new one, and needs a module of qemu-img that few images have.
+    """
     if not volume.previous_status:
         return proceed()
-    return enforce(proceed, self, Request(Operation.REIMAGE, volume))
+    replace = functools.partial(proceed, disable_sparse=False)
+    return enforce(replace, self, Request(Operation.REIMAGE, volume))
+
+
+def have_one_key(api: Any, context: Any, *subjects: Any) -> bool:
+    """A copy has the key of its source under another ID."""
+    ids = {subject.encryption_key_id for subject in subjects}
+    if len(ids) == 1 or None in ids:
+        return len(ids) == 1
+    return len({api.key_manager.get(context, key).get_encoded() for key in ids}) == 1
+
+
+def reimage(
+    proceed: Proceed, self: Any, context: Any, volume: Any, *, image_snap: Any
+) -> Any:
+    """The image of a server can stand for a snapshot. Cinder copies its bytes, and keeps the volume's key."""
+    if not image_snap:
+        return proceed()
+    if not have_one_key(self, context, image_snap, volume):
+        why = "has another encryption than the volume"
+    elif image_snap.volume_size > volume.size:
+        why = "is larger than the volume"
+    else:
+        return proceed()
+    raise refusal(f"the snapshot of the image {why}; create a volume from the image")
+
+
+def backup_runs(_: Any, request: Request) -> str | None:
+    if request.volume.id and running_backups(request.volume.id):
+        return "a backup of it is running; try again after that backup"
+    return None
+
+
+def unless_backup_runs(proceed: Proceed, request: Request) -> Any:
+    if text := backup_runs(None, request):
+        raise refusal(explain(request, text))
+    return proceed()
+
+
+def change(operation: Operation) -> Callable[..., Any]:
+    def wrapper(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
+        return unless_backup_runs(proceed, Request(operation, volume))
+
+    return wrapper
+
+
+def restore(proceed: Proceed, self: Any, context: Any, *, volume_id: Any) -> Any:
+    if not volume_id:
+        return proceed()
+    volume = self.volume_api.get(context, volume_id)
+    return unless_backup_runs(proceed, Request(Operation.RESTORE, volume))
+
+
+def delete_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> Any:
+    """The answer is the one that Cinder gives to the owner."""
+    if sql(CHILDREN, id=backup.id):
+        context.authorize("backup:delete", target_obj=backup)
+        raise load("cinder.exception").InvalidBackup(
+            reason="Incremental backups exist for this backup."
+        )
+    return proceed()
 
 
 def apply(patch: Patch) -> None:
     patch.wrap(load("cinder.volume.volume_utils"), delete_encryption_key)
-    if patch.service != VOLUME:
-        return
+    if patch.service == API:
+        for method, operation in CHANGES.items():
+            patch.wrap(extension("volume_api_class"), change(operation), name=method)
+        patch.wrap(extension("volume_api_class"), reimage)
+        patch.wrap(extension("backup_api_class"), restore)
+        patch.wrap(extension("backup_api_class"), delete_backup, name="delete")
+    elif patch.service == BACKUP:
+        # The API can accept a backup and a restore at the same moment.
+        add_check(patch, extension("backup_manager"), backup_runs, Operation.RESTORE)
+    else:
+        correct_volume_service(patch)
+
+
+def correct_volume_service(patch: Patch) -> None:
     need(rbd(), "RBDVolumeProxy", "read_only")
     patch.wrap(rbd().RBDDriver, _resize)
     patch.wrap(rbd().RBDDriver, _copy_image_to_volume)
@@ -151,8 +244,14 @@ def refuse_without(patch: Patch) -> None:
             raise refusal(missing_guard(patch))
         return proceed()
 
+    def create(proceed: Proceed, *, force: bool, incremental: bool) -> Any:
+        if force or incremental:
+            raise refusal(missing_guard(patch))
+        return proceed()
+
     if patch.service == API:
         patch.wrap(extension("volume_api_class"), delete)
+        patch.wrap(extension("backup_api_class"), create)
     elif patch.service == VOLUME:
         patch.wrap(rbd().RBDDriver, refuse, name="extend_volume")
         for method in "copy_image_to_volume", "copy_image_to_encrypted_volume":

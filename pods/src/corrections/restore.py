@@ -1,10 +1,12 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Makes a restore give the bytes of the backup, and keep the size of the volume.
+"""Makes a restore give the bytes of the backup and keep the size of the volume, or refuses it before it writes.
 
 Cinder empties the file of an NFS volume, so it ends after the last data. A restore from Ceph can
 shrink an image to the size of the backup. For a new volume Cinder skips empty blocks, which is wrong
 if an incremental backup has emptied them, and which misplaces later data of a backup on Ceph.
+
+Cinder also builds an incremental backup on a parent that it could not restore into the same volume.
 """
 
 from __future__ import annotations
@@ -12,41 +14,33 @@ from __future__ import annotations
 import os
 from typing import Any
 
+from ._backups import is_usable, make_full
 from ._correction import BACKUP, Correction
-from ._patch import Patch, Proceed, extension, load, load_class, need
+from ._patch import Patch, Proceed, extension, load, need
 from ._refusals import (
     GIB,
     Operation,
     Request,
     add_check,
+    explain,
     missing_guard,
     on_nfs,
     read_volume,
     reason,
     refusal,
 )
+from ._restorable import (
+    backup_driver,
+    chain_of,
+    from_ceph,
+    has_data,
+    need_driver,
+    obstacle,
+    read_backup,
+)
 
 # A key in the metadata of a backup on Ceph. Without it, data that starts like qcow2 may be such a file.
 FORMAT_KEY = "data_format"
-
-
-def backup_driver() -> Any:
-    # This module registers the option.
-    load("cinder.backup.manager")
-    return load_class(load("oslo_config.cfg").CONF.backup_driver)
-
-
-def driver_is(name: str) -> bool:
-    return any(base.__name__ == name for base in backup_driver().__mro__)
-
-
-def from_ceph() -> bool:
-    return driver_is("CephBackupDriver")
-
-
-def in_chunks() -> bool:
-    """The drivers for NFS, S3 and Swift keep a list of the chunks of each backup."""
-    return driver_is("ChunkedBackupDriver")
 
 
 def may_skip_zeros(backup: Any) -> bool:
@@ -90,24 +84,27 @@ def may_hold_image(driver: Any, backup: Any, volume: Any) -> bool:
     if from_ceph():
         marked = backup.metadata.get(FORMAT_KEY) == "raw"
         return not marked and volume.admin_metadata.get("format") == "qcow2"
-    if not in_chunks():
-        return False
-    while backup.parent_id:
-        backup = backup.get_by_id(driver.context, backup.parent_id)
-    entries = driver._read_metadata(backup)["objects"]
+    full = chain_of(backup)[-1]
+    entries = driver._read_metadata(full)["objects"]
     length = sum(part["length"] for entry in entries for part in entry.values())
-    return bool(length != backup.size * GIB)
+    return bool(length != full.size * GIB)
+
+
+def fail(backup: Any, why: str) -> Exception:
+    """Show the owner why a restore has failed. The column has room for 255 characters."""
+    backup.fail_reason = why[:255]
+    backup.save()
+    return refusal(why)
 
 
 def accept_image(backup: Any, volume: Any) -> None:
     """Fail the restore of a qcow2 file, unless the volume was such a file too."""
     if volume.admin_metadata.get("format") != "qcow2" or volume.size != backup.size:
-        backup.fail_reason = (
+        raise fail(
+            backup,
             f"the backup contains a qcow2 file; restore it into a new volume of {backup.size} GiB "
-            "on the NFS backend that it came from"
+            "on the NFS backend that it came from",
         )
-        backup.save()
-        raise refusal(backup.fail_reason)
 
 
 def restore(
@@ -136,30 +133,87 @@ def restore(
         volume_file.rbd_image.resize(size)
 
 
+def unless_deleted(proceed: Proceed, self: Any, backup: Any) -> None:
+    """The end of another restore lets the owner delete the backup. Ceph then returns other data."""
+    proceed()
+    if not is_usable(backup.id):
+        raise refusal(f"the backup {backup.id} was deleted or reset during its restore")
+
+
+def does_not_fit(manager: Any, request: Request) -> str | None:
+    backup = read_backup(request.backup_id)
+    if not manager._is_our_backup(backup):
+        return "the backup is on a target of another type; ask the administrator"
+    return obstacle(lambda: manager.service(backup.obj_context), backup, request.volume)
+
+
+def _run_restore(
+    proceed: Proceed, self: Any, context: Any, backup: Any, volume: Any
+) -> None:
+    request = Request(Operation.RESTORE, volume, backup.size, backup_id=backup.id)
+    if why := reason(self, request):
+        raise fail(backup, why)
+    if not has_data(self.service(context), backup):
+        why = "the target lacks data of the backup; ask the administrator"
+        raise fail(backup, explain(request, why))
+    proceed()
+
+
+def on_a_good_parent(proceed: Proceed, self: Any, backup: Any) -> Any:
+    """The API can accept an incremental backup and the deletion of its parent at the same moment."""
+    if backup.parent_id and not can_build_on_parent(self, backup):
+        make_full(self.context, backup)
+    updates = proceed()
+    if backup.parent_id and not is_usable(backup.parent_id):
+        raise refusal(f"the parent of the backup {backup.id} was deleted meanwhile")
+    return updates
+
+
+def can_build_on_parent(driver: Any, backup: Any) -> bool:
+    if not is_usable(backup.parent_id):
+        return False
+    parent = read_backup(backup.parent_id)
+    volume = read_volume(driver.context, backup.volume_id)
+    same_target = parent.service == backup.service
+    return same_target and not obstacle(lambda: driver, parent, volume)
+
+
 def apply(patch: Patch) -> None:
     need(load("cinder.objects.volume").Volume, "admin_metadata_update")
     need(load("cinder.version"), "version_string")
-    if in_chunks():
-        need(backup_driver(), "_read_metadata", "backup")
+    need_driver()
     base = load("cinder.backup.driver").BackupDriver
     patch.wrap(backup_driver(), restore, like=base)
+    patch.wrap(backup_driver(), unless_deleted, like=base, name="restore")
     if from_ceph():
         patch.wrap(backup_driver(), backup, like=base)
+    else:
+        patch.wrap(backup_driver(), on_a_good_parent, like=base, name="backup")
+    manager = extension("backup_manager")
+    need(manager, "_is_our_backup", "backup")
+    add_check(patch, manager, does_not_fit, Operation.RESTORE)
+    patch.wrap(manager, _run_restore)
 
 
 def refuse_without(patch: Patch) -> None:
-    """A restore into an existing volume of the backup's size stays possible."""
+    """The restore of an unencrypted backup into an existing volume of its size stays possible."""
     text = "use an empty volume of the backup's size; " + missing_guard(patch)
 
     def loses_size(_: Any, request: Request) -> str | None:
         larger = request.volume.size > request.size
         return text if larger and (on_nfs(request.volume) or from_ceph()) else None
 
+    def is_encrypted(_: Any, request: Request) -> str | None:
+        subjects = request.volume, read_backup(request.backup_id)
+        encrypted = any(subject.encryption_key_id for subject in subjects)
+        return missing_guard(patch) if encrypted else None
+
     def restore_backup(
         proceed: Proceed, self: Any, *, backup: Any, volume_id: str, **arguments: Any
     ) -> Any:
         volume = read_volume(backup.obj_context, volume_id)
-        why = reason(self, Request(Operation.RESTORE, volume, backup.size))
+        request = Request(Operation.RESTORE, volume, backup.size, backup_id=backup.id)
+        why = reason(self, request)
         skips_wrongly = on_nfs(volume) or backup.parent_id or from_ceph()
         if arguments.get("volume_is_new") and skips_wrongly:
             why = f"the restore into a new volume is refused: {text}"
@@ -167,12 +221,12 @@ def refuse_without(patch: Patch) -> None:
             return proceed()
         volume.status = "error_restoring"
         volume.save()
-        backup.status, backup.fail_reason = "available", why[:255]
-        backup.save()
-        raise refusal(why)
+        backup.status = "available"
+        raise fail(backup, why)
 
     manager = extension("backup_manager")
     add_check(patch, manager, loses_size, Operation.RESTORE)
+    add_check(patch, manager, is_encrypted, Operation.RESTORE)
     patch.wrap(manager, restore_backup)
 
 

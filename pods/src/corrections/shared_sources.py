@@ -8,6 +8,7 @@ backup, which a reset does not.
 
 The API checks the status of a source, and sets backing-up later. It can accept two backups in between.
 The first one that ends then releases the source, and the other fails, or reads a volume that changes.
+It can also accept a deletion, a revert or an attachment in between, and then overwrites that status.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from datetime import timedelta
 from typing import Any
 
 from ._correction import API, BACKUP, Correction
-from ._database import admin, utc_now
+from ._database import admin, utc_now, wrap_database
 from ._patch import Patch, Proceed, extension, load, setting
 from ._refusals import refusal
 
@@ -66,6 +67,14 @@ def create(
             threading.Thread(target=release_later, args=[worker], daemon=True).start()
 
 
+def volume_update(proceed: Proceed, context: Any, volume_id: str, values: Any) -> Any:
+    """Without the status backing-up, the backup service fails the backup."""
+    if values.get("status") != "backing-up" or "previous_status" not in values:
+        return proceed()
+    volume = load("cinder.objects").Volume.get_by_id(context, volume_id)
+    return volume.conditional_update(values, {"status": values["previous_status"]})
+
+
 def restore_backup(proceed: Proceed, self: Any, *, volume_id: str) -> None:
     with setting(VOLUME_ID, volume_id):
         proceed()
@@ -92,6 +101,7 @@ def refresh(proceed: Proceed, self: Any) -> None:
 def apply(patch: Patch) -> None:
     if patch.service == API:
         patch.wrap(extension("backup_api_class"), create)
+        wrap_database(patch, volume_update)
         return
     patch.wrap(extension("backup_manager"), restore_backup)
     patch.wrap(load("cinder.objects.backup").Backup, save)

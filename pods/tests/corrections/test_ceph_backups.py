@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""A mock stands for Ceph, which the model test has."""
+"""Backups on a real Ceph. Mocks stand for it only in deletions, for a full pool, a kill and missing rights."""
 
 import errno
 import io
@@ -9,119 +9,189 @@ from unittest import mock
 
 import rados
 import rbd
+from cinder import exception
 from cinder.backup.drivers import ceph
 
 from corrections import ceph_backups
 from corrections._correction import BACKUP
+from corrections._patch import Patch
 from tests.faults import shows_fault
-from tests.real_cinder import CONTEXT, backup_row, correct, fresh, row
+from tests.real_ceph import CephBackupCase
+from tests.real_cinder import CONF, CONTEXT, backup_row, change, correct, fresh, row
+
+OTHER = {"project_id": "other"}
 
 
-class CephBackups(unittest.TestCase):
+class IncrementalBackups(CephBackupCase):
     def setUp(self):
-        correct(ceph_backups, BACKUP)
-        self.enterContext(mock.patch.object(ceph.rbd_driver, "RADOSClient"))
-        self.driver = ceph.CephBackupDriver(CONTEXT)
-        self.driver.rbd = mock.MagicMock(ImageNotFound=KeyError, ImageBusy=OSError)
-        self.driver._transfer_data = mock.Mock()
-        self.pool = self.driver.rbd.RBD.return_value
-        self.volume = row()
+        super().setUp()
+        self.source = self.volume()
+        self.write(self.source)
 
-    def of_a_snapshot(self, **fields):
-        return fresh(backup_row(self.volume, snapshot_id=self.volume.id, **fields))
+    def expect_next(self, parent, incremental, **fields):
+        backup = self.back_up(self.source, parent_id=parent.id, **fields)
+        self.assertEqual(self.data(self.restore(backup)), self.data(self.source))
+        self.assertEqual(backup.parent_id, parent.id if incremental else None)
+        return backup
 
-    @shows_fault("ceph-backups", "'base', 'base'")
-    def test_each_backup_of_a_snapshot_has_its_own_image(self):
-        backups = self.of_a_snapshot(), self.of_a_snapshot()
-        for backup in backups:
-            self.driver._full_backup(backup, None, "volume", 1)
-        names = [call.kwargs["name"] for call in self.pool.create.call_args_list]
-        # unittest would shorten whole names in its message, at a place that depends on the IDs.
-        ends = [name.removeprefix(f"volume-{self.volume.id}.backup.") for name in names]
-        self.assertEqual(ends, [backup.id for backup in backups])
+    def test_a_chain_has_writes_discards_and_extensions(self):
+        full = self.back_up(self.source)
+        self.write(self.source, 8)
+        second = self.expect_next(full, incremental=True)
+        self.discard(self.source, 0)
+        self.driver.extend_volume(self.source, 2)
+        self.source = change(self.source, size=2)
+        last = self.expect_next(second, incremental=True)
+        self.assertEqual(self.backups_with_a_snapshot(), [last.id])
 
-    def test_a_backup_is_incremental_only_with_the_snapshot_of_its_parent(self):
-        parent = backup_row(self.volume, status="available")
-        self.driver._backup_rbd = mock.Mock()
+    def backups_with_a_snapshot(self):
+        return [name.split(".")[1] for name in self.snapshots(self.source)]
 
-        def on_ceph(backup_id):
-            file = mock.Mock()
-            file.rbd_image.list_snaps.return_value = [
-                {"name": self.driver._get_new_snap_name(backup_id)}
-            ]
-            return file
+    def test_the_data_of_a_broken_backup_is_not_passed_on(self):
+        full = self.back_up(self.source)
+        self.write(self.source, 8)
 
-        for name, file, parent_id in (
-            ("with the snapshot", on_ceph(parent.id), parent.id),
-            ("with another one", on_ceph("another"), None),
-            ("on NFS", io.BytesIO(), None),
+        def cut_off(driver, export, apply):
+            half = ["sh", "-c", '"$@" | head -c -1', "sh", *export]
+            return piped(driver, half, apply)
+
+        piped = ceph.CephBackupDriver._piped_execute
+        with (
+            mock.patch.object(ceph.CephBackupDriver, "_piped_execute", cut_off),
+            self.assertRaises(exception.BackupRBDOperationFailed),
         ):
-            with self.subTest(name):
-                backup = fresh(backup_row(self.volume, parent_id=parent.id))
-                self.driver.backup(backup, file, backup_metadata=False)
-                self.assertEqual(fresh(backup).parent_id, parent_id)
-                backup.destroy()
-        messages = self.driver.message_api.get_all(
-            CONTEXT, filters={"resource_uuid": self.volume.id}
-        )
-        self.assertEqual([m["message_level"] for m in messages], ["WARNING"] * 2)
+            self.back_up(self.source, parent_id=full.id)
+        self.discard(self.source, 8)
+        self.expect_next(full, incremental=False)
+        messages = self.backups().message_api.get_all(CONTEXT)
+        self.assertEqual([m["message_level"] for m in messages], ["WARNING"])
 
-    def back_up(self, *snapshots, **fields):
-        """Return a new backup of a volume with these snapshots."""
-        file, names = mock.Mock(), list(snapshots)
-        self.snapshots = names
-        file.rbd_image.list_snaps = lambda: [{"name": name} for name in names]
-        file.rbd_image.create_snap = names.append
-        file.rbd_image.remove_snap = names.remove
-        self.driver._rbd_diff_transfer = mock.Mock()
-        backup = fresh(backup_row(self.volume, **fields))
-        self.driver.backup(backup, file, backup_metadata=False)
-        return fresh(backup)
+    @shows_fault("ceph-backups", "Lists differ")
+    def test_the_data_of_a_deleted_backup_is_not_passed_on(self):
+        CONF.set_override("backup_ceph_max_snapshots", 0)
+        full = self.back_up(self.source)
+        self.write(self.source, 8)
+        self.backups().delete_backup(self.back_up(self.source, parent_id=full.id))
+        self.discard(self.source, 8)
+        self.expect_next(full, incremental=False)
 
-    def test_a_volume_keeps_only_the_snapshot_of_its_last_backup(self):
-        backup = self.back_up("snapshot-of-a-user", "backup.old.snap.1")
-        self.assertEqual(len(self.snapshots), 2)
-        self.assertEqual(self.snapshots[0], "snapshot-of-a-user")
-        self.assertIn(backup.id, self.snapshots[1])
+    def test_a_chain_from_a_service_without_the_guard_ends(self):
+        with self.without_corrections():
+            old = self.back_up(self.source)
+        self.expect_next(self.expect_next(old, incremental=False), incremental=True)
 
-    def test_snapshots_stay_while_another_backup_runs(self):
-        snapshot = f"backup.{backup_row(self.volume).id}.snap.1"
-        self.back_up(snapshot)
-        self.assertIn(snapshot, self.snapshots)
+    def test_a_write_of_a_service_without_the_guard_is_found(self):
+        CONF.set_override("backup_ceph_max_snapshots", 0)
+        full = self.back_up(self.source)
+        self.write(self.source, 8)
+        with self.without_corrections():
+            self.backups().delete_backup(self.back_up(self.source, parent_id=full.id))
+        self.discard(self.source, 8)
+        self.expect_next(full, incremental=False)
+
+    def test_two_projects_keep_their_chains(self):
+        own, theirs = self.back_up(self.source), self.back_up(self.source, **OTHER)
+        self.write(self.source, 8)
+        own = self.expect_next(own, incremental=True)
+        theirs = self.expect_next(theirs, incremental=True, **OTHER)
+        self.assertEqual(self.backups_with_a_snapshot(), [own.id, theirs.id])
+
+    def test_a_backup_beside_another_one_is_full_and_removes_no_snapshot(self):
+        full = self.back_up(self.source)
+        backup_row(self.source, parent_id=full.id)
+        beside = self.expect_next(full, incremental=False)
+        self.assertEqual(self.backups_with_a_snapshot(), [full.id, beside.id])
 
     def test_snapshots_stay_if_the_other_backups_are_unknown(self):
+        first = self.back_up(self.source)
         with mock.patch.object(ceph_backups, "sql", side_effect=OSError):
-            self.back_up("backup.old.snap.1")
-        self.assertIn("backup.old.snap.1", self.snapshots)
+            self.back_up(self.source)
+        self.assertIn(first.id, self.backups_with_a_snapshot())
 
     def test_backups_that_begin_after_the_check_keep_their_snapshots(self):
-        late, sql = ["backup.b.snap.2", "backup.c.snap.3"], ceph_backups.sql
+        def begin_two(*_, **__):
+            with self.image(self.source) as image:
+                image.create_snap("backup.b.snap.2")
+                image.create_snap("backup.c.snap.3")
+            return []
 
-        def check(*args, **kwargs):
-            self.snapshots.extend(late)
-            return sql(*args, **kwargs)
+        self.back_up(self.source)
+        with mock.patch.object(ceph_backups, "sql", begin_two):
+            last = self.back_up(self.source)
+        self.assertEqual(self.backups_with_a_snapshot(), [last.id, "b", "c"])
 
-        with mock.patch.object(ceph_backups, "sql", check):
-            self.back_up("backup.old.snap.1")
-        self.assertEqual(self.snapshots[1:], late)
+    def test_a_backup_fails_if_its_snapshot_is_removed_meanwhile(self):
+        def delete_volume():
+            with self.image(self.source) as image:
+                self.driver._delete_backup_snaps(image)
 
-    def test_a_backup_needs_no_snapshot_that_a_running_one_can_remove(self):
-        parent = backup_row(self.volume, status="available")
-        self.driver._incremental_rbd_backup = lambda *_: ("snapshot", False)
-        self.of_a_snapshot()
-        snapshot = f"backup.{parent.id}.snap.1"
-        first, second = (self.back_up(snapshot, parent_id=parent.id) for _ in range(2))
-        self.assertEqual((first.parent_id, second.parent_id), (parent.id, None))
+        with (
+            self.during_the_transfer(delete_volume),
+            self.assertRaisesRegex(exception.CinderException, "deleted or replaced"),
+        ):
+            self.back_up(self.source)
+
+    def test_a_backup_begins_again_if_an_ancestor_of_its_volume_is_deleted(self):
+        snapshot, copy = self.copy_of_a_snapshot()
+        clone, transfers = self.clone(copy), []
+
+        def delete():
+            transfers.append(self.driver.delete_snapshot(snapshot))
+
+        with self.during_the_transfer(delete):
+            backup = self.back_up(clone)
+        self.assertEqual(len(transfers), 2)
+        self.assertEqual(self.data(self.restore(backup)), self.data(clone))
+
+    def test_a_backup_in_an_earlier_pool_is_restored_and_ends_its_chain(self):
+        self.source = change(self.source, metadata={"owner": "team"})
+        full = self.back_up(self.source)
+        CONF.set_override("backup_ceph_pool", "archive")
+        copy = self.restore(full)
+        self.assertEqual(self.data(copy), self.data(self.source))
+        self.assertEqual(fresh(copy).metadata, {"owner": "team"})
+        self.assertEqual(self.expect_next(full, incremental=False).container, "archive")
+
+    def test_the_missing_guard_refuses_incremental_backups(self):
+        full = self.back_up(self.source)
+        ceph_backups.refuse_without(Patch("ceph-backups", BACKUP))
+        with self.assertRaisesRegex(exception.InvalidVolume, "does not fit"):
+            self.back_up(self.source, parent_id=full.id)
+
+
+class FullCopies(CephBackupCase):
+    """The volumes are short files, to save time."""
+
+    def setUp(self):
+        super().setUp()
+        CONF.set_override("restore_discard_excess_bytes", False)
+        self.source = row()
+
+    def copy(self, **fields):
+        backup = fresh(backup_row(self.source, **fields))
+        self.backups().backup(backup, io.BytesIO(b"data"))
+        return change(backup, status="available")
+
+    def images(self):
+        with self.cluster.open_ioctx("backups") as pool:
+            names = [name for name in rbd.RBD().list(pool) if self.source.id in name]
+        return {name.rpartition(".")[2] for name in names}
+
+    def test_each_backup_of_a_snapshot_has_its_own_image(self):
+        backups = [self.copy(snapshot_id=self.source.id) for _ in range(2)]
+        self.assertEqual(self.images(), {backup.id for backup in backups})
+
+    def test_the_backup_of_a_file_is_a_full_one(self):
+        self.assertIsNone(self.copy(parent_id=self.copy().id).parent_id)
 
     def test_only_its_owner_deletes_the_image_with_the_shared_name(self):
-        good = self.of_a_snapshot(status="available")
-        self.pool.list.return_value = [f"volume-{self.volume.id}.backup.base"]
-        self.driver._delete_backup_snapshot = lambda *_: (None, 0)
-        with self.assertRaises(KeyError):
-            self.driver._try_delete_base_image(self.of_a_snapshot(status="deleting"))
-        self.pool.remove.assert_not_called()
-        self.driver._try_delete_base_image(good)
-        self.pool.remove.assert_called_once()
+        with self.without_corrections():
+            good = self.copy(snapshot_id=self.source.id)
+        failed = backup_row(self.source, snapshot_id=self.source.id, status="deleting")
+        self.backups().delete_backup(fresh(failed))
+        self.assertEqual(self.images(), {"base"})
+        self.backups().delete_backup(good)
+        self.assertEqual(self.images(), set())
 
 
 class DeletionOfBackups(unittest.TestCase):

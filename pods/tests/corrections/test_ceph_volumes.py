@@ -86,7 +86,7 @@ class CephDeletions(unittest.TestCase):
             raise librbd.ImageNotFound(name)
         return self.images[name]
 
-    def image(self, name, *snapshots, children=()):
+    def image(self, name, *snapshots, children=("clone",)):
         image = self.images[name] = mock.Mock()
         left = list(snapshots)
         image.id.return_value = "1f"
@@ -212,10 +212,10 @@ class CephDeletions(unittest.TestCase):
         CONF.set_override("deferred_deletion_delay", 60, "ceph")
         names = [row().name + ".deleted" for _ in range(5)]
         self.images[names[0]] = None
-        self.image(names[1], "clone.clone_snap")
-        self.image(names[2])
+        self.image(names[1], "clone.clone_snap", children=())
+        self.image(names[2], children=())
         used = self.image(names[3], "clone.clone_snap", children=[{"trash": True}])
-        self.image(names[4], "snapshot-of-a-user")
+        self.image(names[4], "snapshot-of-a-user", children=())
         self.image(self.volume.name)
         self.image("foreign.deleted")
         self.driver._trash_purge()

@@ -11,7 +11,7 @@ from cinder.volume import volume_utils
 from corrections import failed_backups
 from corrections._correction import BACKUP
 from corrections._patch import load_class
-from tests.real_cinder import CONF, CONTEXT, backup_row, correct, fresh, row
+from tests.real_cinder import CONF, CONTEXT, backup_row, change, correct, fresh, row
 
 
 class VolumeAfterItsBackup(unittest.TestCase):
@@ -24,7 +24,7 @@ class VolumeAfterItsBackup(unittest.TestCase):
             mock.patch.object(volume_utils, "brick_get_connector_properties")
         )
 
-    def back_up(self, detach, error=None):
+    def back_up(self, detach, error=None, second_backup=False):
         volume = row(
             status="backing-up", previous_status="in-use", attach_status="attached"
         )
@@ -33,6 +33,10 @@ class VolumeAfterItsBackup(unittest.TestCase):
         def copy(*_):
             if detach:
                 fresh(volume).finish_detach(attachment.id)
+            if second_backup:
+                backup_row(
+                    change(volume, status="backing-up", previous_status="available")
+                )
             if error:
                 raise error
 
@@ -47,6 +51,11 @@ class VolumeAfterItsBackup(unittest.TestCase):
         self.assertEqual(self.back_up(False, OSError()), ("in-use", "error"))
         self.assertEqual(self.back_up(True), ("available", "available"))
         self.assertEqual(self.back_up(True, OSError()), ("available", "error"))
+
+    def test_a_later_backup_keeps_its_source(self):
+        for error in None, OSError():
+            status, _ = self.back_up(True, error, second_backup=True)
+            self.assertEqual(status, "backing-up")
 
     def test_the_start_releases_volumes_that_a_backup_has_left_in_use(self):
         stuck = {"status": "in-use", "previous_status": "backing-up"}

@@ -84,6 +84,40 @@ class KeepData(DriverCase):
                 api.reimage(CONTEXT, volume, "image")
         self.assertEqual(fresh(volume).status, "available")
 
+    def test_a_reimage_on_ceph_makes_a_new_image(self):
+        correct(keep_data, VOLUME)
+        volume, driver = row(previous_status="available"), self.ceph(GIB)
+        driver.delete_volume, driver._try_execute = mock.Mock(), mock.Mock()
+        driver._setup_volume = mock.Mock()
+        with mock.patch.object(rbd.image_utils, "fetch_to_raw"):
+            driver.copy_image_to_volume(
+                CONTEXT, volume, None, "image", disable_sparse=True
+            )
+        driver.delete_volume.assert_called_once()
+        self.assertEqual(driver._try_execute.call_args.args[:2], ("rbd", "import"))
+
+    def test_a_reimage_from_a_snapshot_needs_its_key_and_room(self):
+        correct(keep_data, API)
+        api = self.api()
+        api.image_service = mock.Mock()
+        api.image_service.show.return_value = {"id": "a", "status": "active", "size": 0}
+        a, b, like_a = (f"00000000-0000-4000-8000-00000000000{n}" for n in (1, 2, 3))
+        api.key_manager.get = lambda _, key: mock.Mock(get_encoded=lambda: key == b)
+
+        def reimage(key, snapshot_key, gib=1):
+            snapshot = mock.Mock(encryption_key_id=snapshot_key, volume_size=gib)
+            api.reimage(CONTEXT, row(encryption_key_id=key), "a", False, snapshot)
+
+        for keys in (a, None), (None, a), (a, b):
+            with self.refused("another encryption"):
+                reimage(*keys)
+        with self.refused("is larger"):
+            reimage(None, None, gib=2)
+        api.volume_rpcapi.reimage.assert_not_called()
+        reimage(a, like_a)
+        reimage(None, None)
+        self.assertEqual(api.volume_rpcapi.reimage.call_count, 2)
+
     def test_a_key_goes_with_its_last_row(self):
         """CinderWorkStuck.md resets and deletes the copy of an interrupted migration."""
         correct(keep_data, API)

@@ -1,0 +1,93 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+"""The API keeps what a backup needs. A mock stands for the message bus."""
+
+import unittest
+from unittest import mock
+
+from cinder import context, exception, quota
+
+from corrections import early_refusals, keep_data, shared_sources
+from corrections._correction import API, BACKUP
+from corrections._patch import Patch, load_class
+from tests.real_cinder import (
+    CONF,
+    CONTEXT,
+    backup_row,
+    change,
+    correct,
+    fresh,
+    row,
+    service_row,
+)
+
+
+class WhatABackupNeeds(unittest.TestCase):
+    def setUp(self):
+        correct(keep_data, API)
+        correct(shared_sources, API)
+        service_row("backups", "cinder-backup")
+        self.enterContext(mock.patch("cinder.rpc.get_client"))
+        self.volumes = load_class(CONF.volume_api_class)()
+        self.backups = load_class(CONF.backup_api_class)()
+
+    def test_a_volume_that_was_detached_during_its_backup_keeps_its_data(self):
+        volume, api = row(), self.volumes
+        earlier, running = backup_row(volume, status="available"), backup_row(volume)
+        for name, request in {
+            "deletion": lambda: api.delete(CONTEXT, volume, force=True),
+            "reimage": lambda: api.reimage(CONTEXT, volume, "image"),
+            "revert": lambda: api.revert_to_snapshot(CONTEXT, volume, mock.Mock()),
+            "extension": lambda: api.extend(CONTEXT, volume, 2),
+            "retype": lambda: api.retype(CONTEXT, volume, "other"),
+            "migration": lambda: api.migrate_volume(CONTEXT, volume, "a@b", None, 0, 0),
+            "restore": lambda: self.backups.restore(CONTEXT, earlier.id, volume.id),
+        }.items():
+            with self.assertRaisesRegex(exception.InvalidVolume, f"{name} .* running"):
+                request()
+        self.assertEqual(fresh(volume).status, "available")
+        change(running, status="available")
+        api.delete(CONTEXT, volume)
+        self.assertEqual(fresh(volume).status, "deleting")
+
+    def test_the_backup_of_a_snapshot_does_not_hold_its_volume(self):
+        volume = row()
+        backup_row(volume, snapshot_id=volume.id)
+        self.volumes.extend(CONTEXT, volume, 2)
+        self.assertEqual(fresh(volume).status, "extending")
+
+    def test_the_backup_service_refuses_a_restore_into_such_a_volume_too(self):
+        correct(keep_data, BACKUP)
+        volume, manager = row(), load_class(CONF.backup_manager)()
+        backup_row(volume)
+        why = early_refusals.why_refused(manager, CONTEXT, "restore", volume.id)
+        self.assertIn("a backup of it is running", why)
+
+    def test_a_backup_does_not_hide_a_request_that_has_just_begun(self):
+        volume, reserve = row(), quota.QUOTAS.reserve
+
+        def revert_first(*args, **kwargs):
+            change(volume, status="reverting")
+            return reserve(*args, **kwargs)
+
+        with mock.patch.object(quota.QUOTAS, "reserve", revert_first):
+            self.backups.create(CONTEXT, "", "", volume.id, None)
+        self.assertEqual(fresh(volume).status, "reverting")
+        self.backups.create(CONTEXT, "", "", (other := row()).id, None)
+        self.assertEqual(fresh(other).status, "backing-up")
+
+    def test_an_administrator_of_another_project_cannot_delete_a_parent(self):
+        admin = context.RequestContext("admin", "other", roles=["admin"])
+        full = backup_row(volume := row(), status="available")
+        child = backup_row(volume, status="available", parent_id=full.id)
+        with self.assertRaisesRegex(exception.InvalidBackup, "Incremental backups"):
+            self.backups.delete(admin, fresh(full))
+        child.destroy()
+        self.backups.delete(admin, fresh(full))
+        self.assertEqual(fresh(full).status, "deleting")
+
+    def test_the_missing_guard_refuses_forced_and_incremental_backups(self):
+        keep_data.refuse_without(Patch("keep-data", API))
+        for option in "force", "incremental":
+            with self.assertRaisesRegex(exception.InvalidVolume, "does not fit"):
+                self.backups.create(CONTEXT, "", "", row().id, None, **{option: True})
