@@ -68,6 +68,8 @@ func base(c *v1alpha1.Cinder, f render.Facts) *ini.Document {
 		// header, because it changes the path that access rules are compared with.
 		doc.Set("oslo_middleware", "enable_proxy_headers_parsing", "true")
 	}
+	// The deprecated rules, which apply by default before 2026.2, let any role of a project delete its volumes.
+	doc.Set("oslo_policy", "enforce_new_defaults", "true")
 	// Without spec.policyOverrides these paths do not exist, and the default rules of Cinder apply.
 	// The options must be set anyway: otherwise the API reads rules from /etc/cinder and
 	// /etc/policy.d of its image.

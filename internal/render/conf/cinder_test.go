@@ -83,6 +83,26 @@ func TestTheImageBringsNoPolicies(t *testing.T) {
 	}
 }
 
+func TestCinder_EnforcesTheNewPolicyDefaults(t *testing.T) {
+	for want, extraConfig := range map[string]map[string]map[string]string{
+		"true":  nil,
+		"false": {"oslo_policy": {"enforce_new_defaults": "false"}},
+	} {
+		c := rendertest.KeystoneCinder()
+		c.Spec.ExtraConfig = extraConfig
+		text, extra, err := conf.Cinder(c, rendertest.Facts())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if line := "[oslo_policy]\nenforce_new_defaults = " + want + "\n"; !strings.Contains(text, line) {
+			t.Errorf("cinder.conf lacks %q", line)
+		}
+		if len(extra.Overridden) > 0 {
+			t.Errorf("the value %s is reported as a conflict: %v", want, extra.Overridden)
+		}
+	}
+}
+
 func TestCinderConfIsTheSameForEveryRelease(t *testing.T) {
 	first := rendertest.FullCinder()
 	second := rendertest.FullCinder()

@@ -39,7 +39,7 @@ var tunable = []string{
 	"[glance] auth_section", "[glance] region_name",
 	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] service_type",
 	"[oslo_messaging_notifications] retry", "[oslo_messaging_rabbit] heartbeat_timeout_threshold",
-	"[oslo_middleware] enable_proxy_headers_parsing",
+	"[oslo_middleware] enable_proxy_headers_parsing", "[oslo_policy] enforce_new_defaults",
 }
 
 // setting is an option with its value.
