@@ -126,6 +126,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/memcached_ipv6.py":     "api-company api-keystone",
 		"corrections/keystone_url.py":       "api-company api-keystone",
 		"corrections/access_rules.py":       "api-company api-keystone",
+		"corrections/own_project.py":        "api-company api-keystone",
 	}
 	byComponent := map[v1alpha1.Component]string{
 		v1alpha1.ComponentAPI: api, v1alpha1.ComponentScheduler: scheduler, v1alpha1.ComponentVolume: volume, v1alpha1.ComponentBackup: backup,
