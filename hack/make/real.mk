@@ -77,6 +77,12 @@ e2e-model-others: lab-assets e2e-operator ## The corrections and the model on th
 	@$(call model-test,2025.1,1,5)
 	@$(call model-test,2026.2,11,15)
 
+.PHONY: e2e-backup-chains
+e2e-backup-chains: RELEASE = 2026.1
+e2e-backup-chains: lab-assets e2e-operator ## Random backups on Ceph, NFS and S3 that overlap with other steps, break off or are deleted (RELEASE picks the Cinder).
+	@images="$$(test/e2e/real/images.sh node servers radosgw $(RELEASE))"; \
+	  CINDER_E2E_IMAGES="$${images}" CINDER_MODEL_RELEASE=$(RELEASE) $(FLEET_TEST) -run TestBackupChains $(TESTFLAGS)
+
 .PHONY: e2e-ipv6
 e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
 	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \

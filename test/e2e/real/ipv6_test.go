@@ -39,7 +39,7 @@ func TestIPv6Only(t *testing.T) {
 	nfs.Spec.NFS.Server = nfsServer
 	ceph.Spec.Type, ceph.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.smallPool(t, "volumes")}
-	backups := f.modelBackups(t, true)
+	backups := f.modelBackups(t, toCeph)
 	backups.Spec.RBD.Monitors[0] = "[v2:[" + backups.Spec.RBD.Monitors[0] + "]:3300/0]"
 	ceph.Spec.RBD.ClusterName = "volumes" // its list of monitors has another form
 	f.lab.Hub.Create(t, backups)

@@ -10,6 +10,7 @@ import (
 	"crypto/sha256"
 	_ "embed"
 	"encoding/binary"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -46,6 +47,28 @@ func (d disk) resized(gib int) disk {
 
 func (d disk) equal(other disk) bool {
 	return d.Size == other.Size && maps.Equal(d.Blocks, other.Blocks)
+}
+
+// wrongBlocks returns the sorted numbers of the blocks that differ.
+func (d disk) wrongBlocks(want disk) []int {
+	both := d.resized(0).Blocks
+	maps.Copy(both, want.Blocks)
+	return filter(slices.Sorted(maps.Keys(both)), func(block int) bool { return d.Blocks[block] != want.Blocks[block] })
+}
+
+// edited returns a copy that has the blocks of after where the edits have touched it. A model with hashes
+// cannot compute these blocks, and Ceph may ignore a part of a discard.
+func (d disk) edited(edits []edit, after disk) disk {
+	d = d.resized(0)
+	for _, e := range edits {
+		for block := e.offset / blockSize; block*blockSize < e.offset+e.length; block++ {
+			delete(d.Blocks, block)
+			if hash, used := after.Blocks[block]; used {
+				d.Blocks[block] = hash
+			}
+		}
+	}
+	return d
 }
 
 // with returns a copy with a block that has this start, and zeros after it.
@@ -92,6 +115,19 @@ var (
 
 func text(s string) data { return data{strconv.Quote(s), []byte(s)} }
 
+// edit is a write or a discard of a guest. testdata/disk.py lists the verbs. The offset and the length are in bytes.
+type edit struct {
+	verb           string
+	offset, length int
+	value          string
+}
+
+func (e edit) String() string { return fmt.Sprintf("%s:%d:%d:%s", e.verb, e.offset, e.length, e.value) }
+
+func (d data) at(block int) edit {
+	return edit{"write", block * blockSize, blockSize, hex.EncodeToString(d.start)}
+}
+
 // qcow2Header returns the header of an empty image of 1 GiB, in version 3 of the format.
 func qcow2Header(backingFile string) []byte {
 	const length = 112
@@ -111,17 +147,20 @@ func qcow2Header(backingFile string) []byte {
 //go:embed testdata/disk.py
 var diskScript string
 
-// readDisk runs testdata/disk.py on a volume, with the connection that Cinder gives a server. The
-// arguments make it write a block first.
-func (f *fixture) readDisk(t *testing.T, v volume, arguments ...string) disk {
+// readDisk runs testdata/disk.py on a volume, with the connection that Cinder gives a server. It makes the edits first.
+func (f *fixture) readDisk(t *testing.T, v volume, edits ...edit) disk {
 	t.Helper()
-	var d disk
-	must(t, json.Unmarshal([]byte(f.kubectl(t, f.diskCommand(v, f.connect(t, v), arguments)...)), &d))
+	return f.readConnected(t, v, f.connect(t, v), edits)
+}
+
+func (f *fixture) readConnected(t *testing.T, v volume, c connection, edits []edit) (d disk) {
+	t.Helper()
+	must(t, json.Unmarshal([]byte(f.kubectl(t, f.diskCommand(v, c, edits)...)), &d))
 	return d
 }
 
 // tryDisk is readDisk for a volume or a service that may not work.
-func (f *fixture) tryDisk(ctx context.Context, t *testing.T, v volume, arguments ...string) (d disk, err error) {
+func (f *fixture) tryDisk(ctx context.Context, t *testing.T, v volume, edits ...edit) (d disk, err error) {
 	var answer struct {
 		Info struct{ Data connection } `json:"connection_info"`
 	}
@@ -129,7 +168,7 @@ func (f *fixture) tryDisk(ctx context.Context, t *testing.T, v volume, arguments
 	if err := volumes.InitializeConnection(ctx, f.api, v.id, opts).ExtractInto(&answer); err != nil {
 		return d, fmt.Errorf("connect to %s: %w", v.id, err)
 	}
-	out, err := f.slowKubectl(t, f.diskCommand(v, answer.Info.Data, arguments)...).CombinedOutput()
+	out, err := f.slowKubectl(t, f.diskCommand(v, answer.Info.Data, edits)...).CombinedOutput()
 	if err == nil {
 		err = json.Unmarshal(out, &d)
 	}
@@ -140,10 +179,14 @@ func (f *fixture) tryDisk(ctx context.Context, t *testing.T, v volume, arguments
 }
 
 // diskCommand returns the arguments of kubectl.
-func (f *fixture) diskCommand(v volume, c connection, arguments []string) []string {
+func (f *fixture) diskCommand(v volume, c connection, edits []edit) []string {
 	pod := "deployment/" + render.VolumeName(f.cinder.Name, v.backend)
 	if v.onCeph() {
 		pod = "ceph-0"
 	}
-	return append([]string{"exec", "--quiet", pod, "--", "timeout", "120", "python3", "-c", diskScript, cmp.Or(c.Format, "rbd"), c.Name}, arguments...)
+	arguments := []string{"exec", "--quiet", pod, "--", "timeout", "120", "python3", "-c", diskScript, cmp.Or(c.Format, "rbd"), c.Name}
+	for _, e := range edits {
+		arguments = append(arguments, e.String())
+	}
+	return arguments
 }

@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,19 +27,25 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
+// backupTarget is the storage of the backups.
+type backupTarget string
+
+const toNFS, toCeph, toS3 backupTarget = "NFS", "Ceph", "S3"
+
+// backupTargets has the order in which a Cinder can change between them.
+var backupTargets = []backupTarget{toNFS, toCeph, toS3}
+
 // modelSetup is the part of the Cinder that differs between the runs of the model.
 type modelSetup struct {
 	// replicas is for the scheduler, the Ceph backend and the backup service.
-	replicas                 int32
-	cephBackups, uncorrected bool
+	replicas    int32
+	backups     backupTarget
+	uncorrected bool
 }
 
 // rank orders the setups. A Cinder can only change to a higher one.
 func (s modelSetup) rank() int {
-	rank := int(s.replicas) * 2
-	if s.cephBackups {
-		rank++
-	}
+	rank := int(s.replicas)*len(backupTargets) + slices.Index(backupTargets, s.backups)
 	if s.uncorrected {
 		rank += 10
 	}
@@ -57,7 +64,7 @@ func (s modelSetup) overridden(t *testing.T) modelSetup {
 	switch backups := os.Getenv("CINDER_MODEL_BACKUPS"); backups {
 	case "":
 	case "NFS", "Ceph":
-		s.cephBackups = backups == "Ceph"
+		s.backups = backupTarget(backups)
 	default:
 		t.Fatalf("CINDER_MODEL_BACKUPS is %q; want NFS or Ceph", backups)
 	}
@@ -103,7 +110,7 @@ func (l *modelLab) expectNoNewFindings(t *testing.T) {
 }
 
 // newModelLab starts a Cinder that has its first setup from the beginning, which saves restarts.
-func newModelLab(t *testing.T, release string, setup modelSetup) *modelLab {
+func newModelLab(t *testing.T, release string, setup modelSetup, changes ...func(*v1alpha1.Cinder)) *modelLab {
 	t.Helper()
 	// The node copies each image into its memory.
 	t.Setenv("CINDER_E2E_IMAGES", strings.Join(filter(strings.Fields(os.Getenv("CINDER_E2E_IMAGES")), func(folder string) bool {
@@ -111,6 +118,9 @@ func newModelLab(t *testing.T, release string, setup modelSetup) *modelLab {
 	}), " "))
 	f, _ := newSmallLab(t, harness.Options{}, withModelQuotas, setup.apply, func(c *v1alpha1.Cinder) {
 		c.Spec.OpenStackRelease, c.Spec.Image.Tag, c.Spec.VolumeTypes = release, release, nil
+		for _, change := range changes {
+			change(c)
+		}
 	})
 	t.Cleanup(func() {
 		if hold, err := time.ParseDuration(os.Getenv("CINDER_MODEL_HOLD")); err == nil && t.Failed() {
@@ -125,7 +135,7 @@ func newModelLab(t *testing.T, release string, setup modelSetup) *modelLab {
 	}
 	f.lab.Hub.Create(t, f.cinder)
 	f.startCeph(t)
-	f.lab.Hub.Create(t, f.modelBackups(t, setup.cephBackups))
+	f.lab.Hub.Create(t, f.modelBackups(t, setup.backups))
 	f.attachModelBackends(t, setup.replicas)
 	return f.asModelLab(t, setup)
 }
@@ -166,10 +176,10 @@ func (l *modelLab) use(t *testing.T, next modelSetup) {
 		component := pod.Labels[render.LabelComponent]
 		return component == render.ComponentReporter || !all && (next == last || component != render.ComponentBackup)
 	})
-	if next.cephBackups != last.cephBackups {
+	if next.backups != last.backups {
 		l.giveUpOldBackups(t)
-		l.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named(smallBackups)})
-		l.lab.Hub.Create(t, l.modelBackups(t, true))
+		l.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named(last.backups.name())})
+		l.lab.Hub.Create(t, l.modelBackups(t, next.backups))
 	}
 	if next.replicas != last.replicas {
 		l.startLockServer(t)
@@ -248,7 +258,7 @@ func (f *fixture) addModelBackends(t *testing.T) {
 	t.Helper()
 	f.startCeph(t)
 	harness.Change(t, f.lab.Hub, &v1alpha1.CinderBackupBackend{ObjectMeta: named(smallBackups)}, func(b *v1alpha1.CinderBackupBackend) {
-		b.Spec.Compression = f.modelBackups(t, false).Spec.Compression
+		b.Spec.Compression = f.modelBackups(t, toNFS).Spec.Compression
 	})
 	f.attachModelBackends(t, 1)
 }
@@ -256,7 +266,7 @@ func (f *fixture) addModelBackends(t *testing.T) {
 func (f *fixture) startCeph(t *testing.T) {
 	t.Helper()
 	createExports(t, f.export(modelNFS), f.lab.Path("exports", "disks", "ceph"))
-	f.kubectl(t, "create", "configmap", "start", "--from-file", "hack/tilt/servers/ceph.sh")
+	f.kubectl(t, "create", "configmap", "start", "--from-file", "hack/tilt/servers/ceph.sh", "--from-file", "test/e2e/real/testdata/start/radosgw.sh")
 	f.kubectl(t, "label", "node", hubNode, "lab/ceph=true")
 	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/ceph.yaml")
 	if out, err := f.slowKubectl(t, "rollout", "status", "statefulset/ceph", "--timeout", timeout.String()).CombinedOutput(); err != nil {
@@ -313,16 +323,27 @@ func (f *fixture) smallPool(t *testing.T, name string) v1alpha1.RBDPoolSpec {
 	}
 }
 
-func (f *fixture) modelBackups(t *testing.T, onCeph bool) *v1alpha1.CinderBackupBackend {
+func (b backupTarget) name() string {
+	return map[backupTarget]string{toNFS: smallBackups, toCeph: "rbd-backups", toS3: "s3"}[b]
+}
+
+// modelBackups prepares the storage of a backup target, and returns the target. It does not exist yet.
+func (f *fixture) modelBackups(t *testing.T, target backupTarget) *v1alpha1.CinderBackupBackend {
 	t.Helper()
-	if !onCeph {
-		b := harness.BackupBackend(f.cinder, smallBackups)
-		// The default, zlib, takes most of the time for the zeros of a volume.
-		b.Spec.Compression = "zstd"
+	b := harness.BackupBackend(f.cinder, target.name())
+	if target == toCeph {
+		b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackupBackendTypeRBD, nil
+		b.Spec.RBD = &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: f.smallPool(t, "backups")}
 		return b
 	}
-	b := harness.BackupBackend(f.cinder, "rbd-backups")
-	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackupBackendTypeRBD, nil
-	b.Spec.RBD = &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: f.smallPool(t, "backups")}
+	// The default, zlib, takes most of the time for the zeros of a volume.
+	b.Spec.Compression = v1alpha1.BackupCompressionZstd
+	if target == toS3 {
+		b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackupBackendTypeS3, nil
+		b.Spec.S3 = &v1alpha1.S3BackupBackendSpec{
+			Endpoint: v1alpha1.ServerURL("https://" + f.startGatewayForS3(t)), Bucket: "bucket",
+			CredentialsSecretRef: v1alpha1.SecretNameRefSpec{Name: "objects"}, CABundleSecretRef: &v1alpha1.KeyRefSpec{Name: "objects"},
+		}
+	}
 	return b
 }

@@ -6,14 +6,12 @@ package real
 import (
 	"cmp"
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -89,7 +87,7 @@ func (s *seedRun) begin(title string, next script) {
 			d := text(fmt.Sprint(s.seed, " ", v.name, " ", title))
 			s.note("  write block %d of %s", block, v.name)
 			v.content = v.content.with(block, d.start)
-			s.read(v, []disk{v.content}, strconv.Itoa(block), hex.EncodeToString(d.start))
+			s.read(v, []disk{v.content}, d.at(block))
 		}
 	}
 	for _, r := range s.requests {
@@ -261,11 +259,11 @@ func (s *seedRun) readAll(items []*item) {
 	}
 }
 
-// read reports whether a volume has one of the contents. The arguments are those of readDisk.
-func (s *seedRun) read(v *item, allowed []disk, arguments ...string) bool {
+// read reports whether a volume has one of the contents. It makes the edits first.
+func (s *seedRun) read(v *item, allowed []disk, edits ...edit) bool {
 	var got disk
 	try := func(ctx context.Context) (err error) {
-		got, err = s.tryDisk(ctx, s.t, volume{v.resource, v.backend}, arguments...)
+		got, err = s.tryDisk(ctx, s.t, volume{v.resource, v.backend}, edits...)
 		return err
 	}
 	if s.uncorrected {

@@ -50,10 +50,10 @@ func TestModel(t *testing.T) {
 
 // followsTheModel is the part of TestModel that runs for each change.
 func (f *fixture) followsTheModel(t *testing.T) {
-	fault := modelRun{"a fault", modelSetup{replicas: 1, cephBackups: true}, func(l *modelLab, t *testing.T, setup modelSetup) {
+	fault := modelRun{"a fault", modelSetup{replicas: 1, backups: toCeph}, func(l *modelLab, t *testing.T, setup modelSetup) {
 		l.survivesFaults(t, setup, []int{1}, 1)
 	}}
-	l := f.asModelLab(t, modelSetup{replicas: 1})
+	l := f.asModelLab(t, modelSetup{replicas: 1, backups: toNFS})
 	l.fewAudits = true
 	l.runAll(t, append(stepRuns([]int{1}), fault))
 }
@@ -116,7 +116,7 @@ func groupName(mode string, seeds []int) string {
 func faultRuns(seeds []int) (runs []modelRun) {
 	for _, seeds := range groupsOf(seeds) {
 		index := (seeds[0] - 1) % len(modelFaults) / groupSize
-		setup := modelSetup{replicas: int32(1 + index/2), cephBackups: index > 0}
+		setup := modelSetup{replicas: int32(1 + index/2), backups: backupTargets[min(index, 1)]}
 		runs = append(runs, modelRun{groupName("faults", seeds), setup, func(l *modelLab, t *testing.T, setup modelSetup) {
 			l.survivesFaults(t, setup, seeds, groupSize)
 		}})
@@ -130,8 +130,8 @@ func comparedRuns(seeds []int) (runs []modelRun) {
 	for _, seeds := range groupsOf(seeds) {
 		test := func(l *modelLab, t *testing.T, setup modelSetup) { l.compares(t, setup, seeds, corrected) }
 		runs = append(runs,
-			modelRun{groupName("compare on", seeds), modelSetup{replicas: 2, cephBackups: true}, test},
-			modelRun{groupName("compare off", seeds), modelSetup{replicas: 2, cephBackups: true, uncorrected: true}, test})
+			modelRun{groupName("compare on", seeds), modelSetup{replicas: 2, backups: toCeph}, test},
+			modelRun{groupName("compare off", seeds), modelSetup{replicas: 2, backups: toCeph, uncorrected: true}, test})
 	}
 	return runs
 }
@@ -154,7 +154,7 @@ func stepRuns(seeds []int) []modelRun {
 				slots <- struct{}{}
 				all.Go(func() {
 					defer func() { <-slots }()
-					l.runModel(t, name, steps)
+					l.runModel(t, name, &model{}, steps)
 				})
 			}
 			for name, steps := range known {
@@ -173,17 +173,18 @@ func stepRuns(seeds []int) []modelRun {
 		}
 	}
 	return []modelRun{
-		{"steps NFS", modelSetup{replicas: 1}, test(true, faultsWithBackupsOnNFS)},
-		{"steps Ceph", modelSetup{replicas: 1, cephBackups: true}, test(false, faultsWithBackupsOnCeph)},
+		{"steps NFS", modelSetup{replicas: 1, backups: toNFS}, test(true, faultsWithBackupsOnNFS)},
+		{"steps Ceph", modelSetup{replicas: 1, backups: toCeph}, test(false, faultsWithBackupsOnCeph)},
 	}
 }
 
-func (f *fixture) runModel(t *testing.T, name string, steps func(*model)) {
+func (f *fixture) runModel(t *testing.T, name string, m *model, steps func(*model)) {
 	t.Helper()
 	t.Run(name, func(t *testing.T) {
 		own := *f
 		own.api = blockStorage(t, f.lab.Hub, f.cinder, projectOf(t))
-		m := &model{fixture: &own, t: t}
+		m.fixture, m.t, m.counts = &own, t, counts{}
+		defer func() { t.Log(m.counts) }()
 		steps(m)
 		m.finish()
 	})
@@ -305,7 +306,7 @@ func (m *model) possibleSteps(r *rand.Rand, v *modelVolume) []func() {
 	add(true, func() { m.backUpVolume(v, false) })
 	add(true, func() { m.migrate(v) })
 	add(v.gib() < maxGiB, func() { m.extend(v) })
-	add(v.backedUpGiB > 0, func() { m.backUpVolume(v, true) })
+	add(len(m.backupsOf(v)) > 0, func() { m.backUpVolume(v, true) })
 	add(room, func() { m.clone(v, grown(v.disk)) })
 	add(len(m.volumes) > 2, func() { m.deleteVolume(v) })
 	if len(v.snapshots) > 0 {

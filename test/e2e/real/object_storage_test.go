@@ -72,13 +72,26 @@ func (f *fixture) usesObjectStorage(t *testing.T) {
 	}
 }
 
-// startObjectGateway starts the gateway with a certificate of a private CA, and creates a user for
-// each protocol. The Secret "objects" has their credentials and the CA.
+// startObjectGateway starts the gateway with a user for S3 and one for Swift.
 func (f *fixture) startObjectGateway(t *testing.T) {
 	t.Helper()
-	if f.kubectl(t, "get", "secret", "objects", "--ignore-not-found") != "" {
+	if f.has(t, "secret/objects") {
 		return // an environment that is kept has all this already
 	}
+	if err := projects.Create(t.Context(), f.keystone, projects.CreateOpts{Name: "backups", DomainID: "default"}).Err; err != nil {
+		t.Fatal(err)
+	}
+	f.createUser(t, "backups", objectsKey, "backups", "member")
+	f.addToCatalog(t, "swift", "object-store", "https://"+gatewayHost+"/swift/v1/AUTH_$(project_id)s")
+	f.startGatewayForS3(t)
+}
+
+// startGatewayForS3 starts the gateway with a certificate of a private CA. The Secret "objects" has the
+// credentials and the CA. It returns the address of the Service, for a cluster without DNS.
+func (f *fixture) startGatewayForS3(t *testing.T) string {
+	t.Helper()
+	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/radosgw.yaml")
+	address := f.kubectl(t, "get", "service", "radosgw", "--output", "jsonpath={.spec.clusterIP}")
 	dir := t.TempDir()
 	certify := func(name string, flags ...string) {
 		command(t, "openssl", append([]string{
@@ -88,20 +101,14 @@ func (f *fixture) startObjectGateway(t *testing.T) {
 	}
 	certify("ca", "-addext", "keyUsage=keyCertSign")
 	certify("tls", "-CA", filepath.Join(dir, "ca.crt"), "-CAkey", filepath.Join(dir, "ca.key"),
-		"-addext", "basicConstraints=CA:FALSE", "-addext", "subjectAltName=DNS:"+gatewayHost)
+		"-addext", "basicConstraints=CA:FALSE", "-addext", "subjectAltName=DNS:"+gatewayHost+",IP:"+address)
 	key := f.exec(t, "ceph-0", "ceph", "auth", "get-or-create-key", "client.radosgw", "mon", "allow *", "osd", "allow *", "mgr", "allow *")
 	f.kubectl(t, "create", "secret", "generic", "radosgw", "--from-file", dir, "--from-literal", "userKey="+key)
-	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/radosgw.yaml")
-
-	if err := projects.Create(t.Context(), f.keystone, projects.CreateOpts{Name: "backups", DomainID: "default"}).Err; err != nil {
-		t.Fatal(err)
-	}
-	f.createUser(t, "backups", objectsKey, "backups", "member")
-	f.addToCatalog(t, "swift", "object-store", "https://"+gatewayHost+"/swift/v1/AUTH_$(project_id)s")
 	f.waitObjectGateway(t)
 	f.exec(t, "ceph-0", "radosgw-admin", "user", "create", "--uid", "cinder", "--display-name", "Cinder", "--access-key", "CINDERBACKUPS", "--secret-key", objectsKey)
 	f.kubectl(t, "create", "secret", "generic", "objects", "--from-file", filepath.Join(dir, "ca.crt"), "--from-literal", "accessKey=CINDERBACKUPS\n",
 		"--from-literal", "secretKey="+objectsKey, "--from-literal", "swiftPassword="+objectsKey)
+	return address
 }
 
 func (f *fixture) waitObjectGateway(t *testing.T) {

@@ -89,7 +89,7 @@ func newRegion(t *testing.T) *region {
 	nfs, ceph := f.modelBackends(t)
 	f.lab.Hub.Create(t, nfs)
 	f.lab.Hub.Create(t, ceph)
-	f.lab.Hub.Create(t, f.modelBackups(t, true))
+	f.lab.Hub.Create(t, f.modelBackups(t, toCeph))
 	l := f.asModelLab(t, modelSetup{replicas: 1})
 	l.waitServices(t)
 	f.waitSetUp(t, v1alpha1.ConditionVolumeTypesReady)

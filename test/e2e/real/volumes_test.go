@@ -44,11 +44,14 @@ func (f *fixture) storageName(v volume) string {
 	return "volume-" + v.id
 }
 
-// state has the fields that all three kinds of resources share.
+// state has fields of all three kinds of resources.
 type state struct {
 	ID, Name, Status string
 	FailReason       string `json:"fail_reason"`
 	Size             int
+	Encrypted        bool
+	Container        string
+	IsIncremental    bool   `json:"is_incremental"`
 	Host             string `json:"os-vol-host-attr:host"`
 }
 

@@ -2,8 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Plays a server that has a volume. It opens the disk as Cinder's connection says.
 
-    disk.py FORMAT NAME             prints the size, and a hash of each block that is not empty
-    disk.py FORMAT NAME BLOCK HEX   first writes a block that starts with these bytes
+    disk.py FORMAT NAME EDIT...
+
+It makes the edits, and prints the size and a hash of each block that is not empty. The edits are:
+
+    write:OFFSET:LENGTH:HEX    writes these bytes, and zeros after them
+    fill:OFFSET:LENGTH:SEED    writes random bytes
+    discard:OFFSET:LENGTH:
 
 FORMAT is rbd, or the format of a file on the pod's NFS export. Like a guest with fstrim, it discards
 the zeros that it has read, so that the next read is short.
@@ -14,6 +19,7 @@ import glob
 import hashlib
 import json
 import os
+import random
 import subprocess
 import sys
 import tempfile
@@ -35,13 +41,14 @@ def describe(size, extents, read, discard):
             discard(chunk, CHUNK)
             continue
         for start in range(0, len(data), BLOCK):
-            block = data[start : start + BLOCK]
+            # A LUKS header makes a disk end within a block.
+            block = data[start : start + BLOCK].ljust(BLOCK, b"\0")
             if block != ZEROS[:BLOCK]:
                 blocks[(chunk + start) // BLOCK] = hashlib.sha256(block).hexdigest()[:8]
     print(json.dumps({"size": size, "blocks": blocks}))
 
 
-def use_image(name, offset, data):
+def use_image(name, edits):
     import rados
     import rbd
 
@@ -50,20 +57,23 @@ def use_image(name, offset, data):
         rados.Rados(conffile="") as ceph,
         rbd.Image(ceph.open_ioctx(pool), name) as image,
     ):
-        if data:
-            image.write(data, offset)
+        for offset, length, data in edits:
+            if data:
+                image.write(data, offset)
+            else:
+                image.discard(offset, length)
         extents = []
         image.diff_iterate(0, image.size(), None, lambda *e: extents.append(e[:2]))
         describe(image.size(), extents, image.read, image.discard)
 
 
-def use_file(file_format, name, offset, data):
+def use_file(file_format, name, edits):
     path = glob.glob("/var/lib/cinder/mnt/*/" + name)[0]
-    with tempfile.NamedTemporaryFile() as file:
-        if data:
-            file.write(data)
-            file.flush()
-            write = f"write -q -s {file.name} {offset} {BLOCK}"
+    with tempfile.NamedTemporaryFile(buffering=0) as file:
+        for offset, length, data in edits:
+            os.pwrite(file.fileno(), data, 0)
+            source = f"-s {file.name}" if data else "-z -u"
+            write = f"write -q {source} {offset} {length}"
             subprocess.run(
                 ["qemu-io", "-f", file_format, "-c", write, path], check=True
             )
@@ -88,12 +98,21 @@ def data_of(file):
             yield start, end - start
 
 
-def main(disk_format, name, block="0", start=""):
-    data = bytes.fromhex(start).ljust(BLOCK, b"\0") if start else None
+def parse(edit):
+    verb, offset, length, value = edit.split(":")
+    data = b""
+    if verb == "write":
+        data = bytes.fromhex(value).ljust(int(length), b"\0")
+    elif verb == "fill":
+        data = random.Random(value).randbytes(int(length))
+    return int(offset), int(length), data
+
+
+def main(disk_format, name, *edits):
     if disk_format == "rbd":
-        use_image(name, int(block) * BLOCK, data)
+        use_image(name, map(parse, edits))
     else:
-        use_file(disk_format, name, int(block) * BLOCK, data)
+        use_file(disk_format, name, map(parse, edits))
 
 
 main(*sys.argv[1:])

@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-
-# What TestObjectStorage adds to servers.yaml.
+# Ceph's object gateway runs beside Ceph. The ConfigMap "start" has its script.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: radosgw}
@@ -11,7 +10,7 @@ spec:
   template:
     metadata: {labels: {app: radosgw}}
     spec:
-      nodeSelector: {kubernetes.io/hostname: node-2}
+      nodeSelector: {lab/ceph: "true"}
       terminationGracePeriodSeconds: 1
       containers:
         - name: radosgw
