@@ -88,11 +88,12 @@ class CephCase(unittest.TestCase):
         self.driver.create_cloned_volume(clone, source)
         return clone
 
-    def copy_of_a_snapshot(self):
+    def copy_of_a_snapshot(self, source=None):
         """Return a snapshot and a volume from it. The source has changed since."""
-        source, snapshot = self.volume(), mock.Mock(id=row().id, volume_size=1)
-        snapshot.name, snapshot.volume_name = "snapshot", source.name
-        self.write(source)
+        if not source:
+            self.write(source := self.volume())
+        snapshot = mock.Mock(id=row().id, volume_name=source.name, volume_size=1)
+        snapshot.name = "snapshot"
         self.driver.create_snapshot(snapshot)
         self.write(source)
         copy = row(snapshot_id=snapshot.id)

@@ -119,6 +119,8 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/_nfs.py":               maybeNFS,
 		"corrections/driver_failure.py":     maybeNFS,
 		"corrections/_refusals.py":          api + volume + backup,
+		"corrections/_backups.py":           api + volume + backup,
+		"corrections/_restorable.py":        backup,
 		"corrections/_ceph.py":              volume + backup,
 		"corrections/ceph_backups.py":       "backup-ceph backup-company",
 		"corrections/swift_login.py":        "backup-swift",

@@ -12,7 +12,8 @@ that it runs: api/v1alpha1/corrections.go has the list.
     _states      writes their states to the log and to the database
     _memory      finds kills for lack of memory, which _states writes too
     _refusals    the operations that a guard can refuse
-    _ceph        deletions in a full pool
+    _ceph        connections, images, and deletions in a full pool
+    _backups     the running backups of a volume; _restorable checks a backup before its restore
     _database    the context, the transactions and the time of Cinder's database
     _replicas    the heartbeats that decide which replica gets work
     _lost_work   what a scheduler does for lost-requests, with _lost_quota

@@ -10,8 +10,9 @@ Cinder then thinks that the image is gone. A second removal frees the space.
 
 from __future__ import annotations
 
+import contextlib
 import errno
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextvars import ContextVar
 from typing import Any
 
@@ -47,10 +48,24 @@ def delete(proceed: Proceed, self: Any) -> Any:
         return proceed()
 
 
-def open_image(driver: Any, client: Any, name: str, *, read_only: bool = True) -> Any:
-    return load("cinder.volume.drivers.rbd").RBDVolumeProxy(
-        driver, name, read_only=read_only, client=client.cluster, ioctx=client.ioctx
+def threaded(target: Any) -> Any:
+    """Run the methods of an object in native threads. Otherwise one that waits for Ceph stops the service."""
+    wrap = getattr(load("cinder.utils"), "tpool_wrap", None)
+    return (wrap or load("eventlet.tpool").Proxy)(target)
+
+
+@contextlib.contextmanager
+def open_image(
+    driver: Any, client: Any, name: str, *, read_only: bool = True
+) -> Iterator[Any]:
+    """In a full pool, even the opening for writes waits."""
+    image = threaded(
+        threaded(driver.rbd).Image(client.ioctx, name, read_only=read_only)
     )
+    try:
+        yield image
+    finally:
+        image.close()
 
 
 def connect(driver: Any, pool: str | None = None) -> Any:

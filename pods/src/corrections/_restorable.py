@@ -17,6 +17,7 @@ from ._budget import Budget
 from ._ceph import connect, open_image
 from ._database import admin
 from ._patch import load, load_class, need
+from ._states import LOG
 
 # Each read has its own connection to the storage, and the API can ask for many restores at once.
 READS = Budget(lambda: 2)
@@ -70,8 +71,13 @@ def obstacle(new_driver: Callable[[], Any], backup: Any, volume: Any) -> str | N
         if part.encryption_key_id:
             with READS.share():
                 type_id = stored_type(new_driver(), part)
-            if type_id != volume.volume_type_id:
+            if type_id == volume.volume_type_id:
+                continue
+            if part is backup:
                 return f"the backup is encrypted; use a volume of its type {type_id}"
+            return (
+                "the backup is incremental, and builds on one with another encryption"
+            )
     return None
 
 
@@ -81,18 +87,30 @@ def has_chunks(driver: Any, backup: Any) -> bool:
     return all(name in stored for entry in entries for name in entry)
 
 
+def backups_in(driver: Any, backup: Any, name: str) -> list[str] | None:
+    """Return the IDs of the backups that have a snapshot in an image, or None without that image."""
+    try:
+        with (
+            connect(driver, backup.container) as client,
+            open_image(driver, client, name) as image,
+        ):
+            return [item["backup_id"] for item in driver.get_backup_snaps(image)]
+    except driver.rbd.ImageNotFound:
+        return None
+
+
 def has_image(driver: Any, backup: Any) -> bool:
-    """A backup that records the name of its image has a snapshot there."""
+    """Only a backup that records the name of its image, or a very old one, has a snapshot there."""
     name = driver._get_backup_base_name(backup.volume_id, backup)
-    recorded = bool(backup.service_metadata)
-    with connect(driver, backup.container) as client:
-        exists, name = driver._rbd_image_exists(
-            name, backup.volume_id, client, try_diff_format=not recorded
-        )
-        if not exists or not recorded:
-            return bool(exists)
-        with open_image(driver, client, name) as image:
-            return bool(driver._get_backup_snap_name(image, name, backup.id))
+    own = backups_in(driver, backup, name)
+    if backup.service_metadata:
+        return backup.id in (own or ())
+    if own is not None:
+        return True
+    shared = backups_in(driver, backup, driver._get_backup_base_name(backup.volume_id))
+    if backup.snapshot_id:
+        return shared is not None
+    return backup.id in (shared or ())
 
 
 def has_data(driver: Any, backup: Any) -> bool:
@@ -101,14 +119,25 @@ def has_data(driver: Any, backup: Any) -> bool:
     return all(has_chunks(driver, part) for part in chain_of(backup))
 
 
+def has_key(context: Any, backup: Any) -> bool:
+    """Cinder reads this key only after it has deleted that of the volume."""
+    if backup.encryption_key_id:
+        keys = load("castellan.key_manager").API(load("oslo_config.cfg").CONF)
+        try:
+            keys.get(context, backup.encryption_key_id)
+        except Exception:  # noqa: BLE001 - each key manager has its own errors
+            LOG.exception("cannot read the key of the backup %s", backup.id)
+            return False
+    return True
+
+
 def need_driver() -> None:
     """Check that the driver has the methods that this module calls."""
     driver = backup_driver()
     if from_ceph():
         need(load("cinder.backup.drivers.ceph").VolumeMetadataBackup, "get")
         need(driver, "_get_backup_base_name", "volume_id", "backup")
-        need(driver, "_rbd_image_exists", "try_diff_format")
-        need(driver, "_get_backup_snap_name", "rbd_image", "name", "backup_id")
+        need(driver, "get_backup_snaps", "rbd_image")
     else:
         need(driver, "_read_metadata", "backup")
         need(driver, "_generate_object_names", "backup")

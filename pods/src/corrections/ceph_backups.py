@@ -26,7 +26,13 @@ from types import SimpleNamespace
 from typing import Any
 
 from ._backups import make_full, running_backups
-from ._ceph import connect, delete_in_full_pools, open_image, repeat_while_busy
+from ._ceph import (
+    connect,
+    delete_in_full_pools,
+    open_image,
+    repeat_while_busy,
+    threaded,
+)
 from ._correction import BACKUP, Correction
 from ._database import sql
 from ._patch import Patch, Proceed, load, need, need_attribute, setting
@@ -90,14 +96,11 @@ def equals_parent(driver: Any, backup: Any, snapshot: str) -> bool:
     return not changes
 
 
-def can_be_incremental(driver: Any, backup: Any, volume_file: Any) -> bool:
-    """Another backup can write to the image, or remove the parent's snapshot. So look for that one first."""
-    if running_backups(backup.volume_id) != [backup.id]:
-        return False
+def can_be_incremental(driver: Any, backup: Any, image: Any) -> bool:
+    """Another backup can write to the base, or remove the parent's snapshot. So look for that one first."""
     # Only the backup of a volume on Ceph leaves an RBD snapshot, and a migration loses it.
-    if not driver._file_is_rbd(volume_file):
+    if not image or running_backups(backup.volume_id) != [backup.id]:
         return False
-    image = volume_file.rbd_image
     snapshot = driver._get_backup_snap_name(image, None, backup.parent_id)
     return bool(snapshot) and equals_parent(driver, backup, snapshot)
 
@@ -111,10 +114,10 @@ def parent_of(driver: Any, image: Any) -> str | None:
 
 
 def full_if_needed(proceed: Proceed, self: Any, backup: Any, volume_file: Any) -> Any:
+    image = threaded(volume_file.rbd_image) if self._file_is_rbd(volume_file) else None
     incremental = backup.parent_id and not backup.snapshot_id
-    if incremental and not can_be_incremental(self, backup, volume_file):
+    if incremental and not can_be_incremental(self, backup, image):
         make_full(self.context, backup)
-    image = getattr(volume_file, "rbd_image", None)
     parent = parent_of(self, image)
     try:
         with setting(CURRENT, (backup, image, parent)):

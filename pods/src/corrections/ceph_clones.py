@@ -14,7 +14,6 @@ With deferred deletion, Cinder moves an image to the trash only if it cannot rem
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import re
 from typing import Any
@@ -93,12 +92,10 @@ def stays_in_trash(driver: Any, volume: Any) -> bool:
 
 
 def move_to_trash(driver: Any, client: Any, name: str) -> None:
-    """As a clone, the image would block the deletion of its source's snapshot for the whole delay."""
+    """With the clone format 2, a deleted snapshot can still have clones."""
     with open_image(driver, client, name, read_only=False) as image:
         driver._delete_backup_snaps(image)
-        with contextlib.suppress(driver.rbd.ImageNotFound):
-            if image.parent_info()[0] == driver.configuration.rbd_pool:
-                image.flatten()
+    driver._flatten_children(client.ioctx, name)
     delay = driver.configuration.deferred_deletion_delay
     driver._move_volume_to_trash(client.ioctx, name, delay)
 
@@ -106,6 +103,9 @@ def move_to_trash(driver: Any, client: Any, name: str) -> None:
 def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> None:
     parent = snapshot = spare_name = None
     remove = proceed
+    if stays_in_trash(self, volume):
+        # As a clone, the image would block the deletion of its source's snapshot for the whole delay.
+        detach(self, client, volume.name)
     try:
         with open_image(self, client, volume.name, read_only=False) as image:
             try:
@@ -155,27 +155,39 @@ def release_parent(
             return
 
 
+def detach(driver: Any, client: Any, name: str) -> None:
+    """Flatten an image if its parent is in the same pool, and free what only this image has needed."""
+    try:
+        with open_image(driver, client, name) as image:
+            pool = image.parent_info()[0]
+            _, parent, snapshot = driver._get_clone_info(image, name)
+    except driver.rbd.ImageNotFound:
+        # The image is gone, or has no parent.
+        return
+    if pool == driver.configuration.rbd_pool:
+        driver._flatten(pool, name)
+        release_parent(driver, client, parent, snapshot)
+
+
+def is_open(driver: Any, client: Any, name: str) -> bool:
+    try:
+        with open_image(driver, client, name) as image:
+            return any(image.watchers_list())
+    except driver.rbd.ImageNotFound:
+        return False
+
+
 def flatten_open_clones(driver: Any, pool: str, name: str) -> None:
     """Flatten each clone of an image that a client has open, and each such clone of a clone."""
     with connect(driver, pool) as client:
-        clones = []
-        with (
-            contextlib.suppress(driver.rbd.ImageNotFound),
-            open_image(driver, client, name) as image,
-        ):
-            clones = [c["image"] for c in image.list_descendants() if c["pool"] == pool]
+        try:
+            with open_image(driver, client, name) as image:
+                clones = list(image.list_descendants())
+        except driver.rbd.ImageNotFound:
+            return
         for clone in clones:
-            try:
-                with open_image(driver, client, clone) as image:
-                    if not any(image.watchers_list()):
-                        continue
-                    image.parent_info()
-                    _, parent, snapshot = driver._get_clone_info(image, clone)
-            except driver.rbd.ImageNotFound:
-                # The clone is gone, or has been flattened with an earlier one.
-                continue
-            driver._flatten(pool, clone)
-            release_parent(driver, client, parent, snapshot)
+            if clone["pool"] == pool and is_open(driver, client, clone["image"]):
+                detach(driver, client, clone["image"])
 
 
 def _flatten(proceed: Proceed, self: Any, pool: str, volume_name: str) -> None:
@@ -221,6 +233,7 @@ def apply(patch: Patch) -> None:
     need(patch.driver, "_delete_clone_parent_refs", "parent_name", "parent_snap")
     need(patch.driver, "_delete_backup_snaps", "rbd_image")
     need(patch.driver, "_move_volume_to_trash", "client_ioctx", "volume_name", "delay")
+    need(patch.driver, "_flatten_children", "client_ioctx", "volume_name")
     patch.wrap(patch.driver, _delete_volume)
     patch.wrap(patch.driver, _flatten)
     patch.wrap(patch.driver, _trash_purge)
@@ -235,7 +248,7 @@ def refuse_without(patch: Patch) -> None:
         return proceed()
 
     def delete_volume(proceed: Proceed, self: Any, volume: Any) -> Any:
-        if stays_in_trash(self, volume):
+        if volume.status == "deleting" and stays_in_trash(self, volume):
             raise refusal(missing_guard(patch))
         return proceed()
 

@@ -39,6 +39,7 @@ from ._states import LOG
 KEY_USERS = """SELECT id FROM {} WHERE encryption_key_id = :key AND deleted + 0 = 0
 AND status NOT IN ('deleting', 'creating') LIMIT 1"""
 CHILDREN = "SELECT id FROM backups WHERE parent_id = :id AND deleted = 0 LIMIT 1"
+IN_GROUP = "SELECT id FROM volumes WHERE group_id = :id AND deleted = 0"
 # The methods of the API that change or remove the data of a volume, except the restore.
 CHANGES = {
     "delete": Operation.DELETE,
@@ -178,24 +179,31 @@ def backup_runs(_: Any, request: Request) -> str | None:
     return None
 
 
-def unless_backup_runs(proceed: Proceed, request: Request) -> Any:
+def refuse_during_backup(request: Request) -> None:
     if text := backup_runs(None, request):
         raise refusal(explain(request, text))
-    return proceed()
 
 
 def change(operation: Operation) -> Callable[..., Any]:
     def wrapper(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
-        return unless_backup_runs(proceed, Request(operation, volume))
+        refuse_during_backup(Request(operation, volume))
+        return proceed()
 
     return wrapper
 
 
 def restore(proceed: Proceed, self: Any, context: Any, *, volume_id: Any) -> Any:
-    if not volume_id:
-        return proceed()
-    volume = self.volume_api.get(context, volume_id)
-    return unless_backup_runs(proceed, Request(Operation.RESTORE, volume))
+    if volume_id:
+        volume = self.volume_api.get(context, volume_id)
+        refuse_during_backup(Request(Operation.RESTORE, volume))
+    return proceed()
+
+
+def delete_group(proceed: Proceed, *, group: Any, delete_volumes: bool) -> Any:
+    """Here Cinder does not even look at the status of the volumes."""
+    for volume in sql(IN_GROUP, id=group.id) if delete_volumes else ():
+        refuse_during_backup(Request(Operation.DELETE, volume))
+    return proceed()
 
 
 def delete_backup(proceed: Proceed, self: Any, context: Any, backup: Any) -> Any:
@@ -216,6 +224,7 @@ def apply(patch: Patch) -> None:
         patch.wrap(extension("volume_api_class"), reimage)
         patch.wrap(extension("backup_api_class"), restore)
         patch.wrap(extension("backup_api_class"), delete_backup, name="delete")
+        patch.wrap(load("cinder.group.api").API, delete_group, name="delete")
     elif patch.service == BACKUP:
         # The API can accept a backup and a restore at the same moment.
         add_check(patch, extension("backup_manager"), backup_runs, Operation.RESTORE)

@@ -34,10 +34,12 @@ from ._restorable import (
     chain_of,
     from_ceph,
     has_data,
+    has_key,
     need_driver,
     obstacle,
     read_backup,
 )
+from ._states import LOG
 
 # A key in the metadata of a backup on Ceph. Without it, data that starts like qcow2 may be such a file.
 FORMAT_KEY = "data_format"
@@ -156,6 +158,9 @@ def _run_restore(
     if not has_data(self.service(context), backup):
         why = "the target lacks data of the backup; ask the administrator"
         raise fail(backup, explain(request, why))
+    if not has_key(context, backup):
+        why = "the key manager does not give you the key of the backup"
+        raise fail(backup, explain(request, why))
     proceed()
 
 
@@ -174,8 +179,13 @@ def can_build_on_parent(driver: Any, backup: Any) -> bool:
         return False
     parent = read_backup(backup.parent_id)
     volume = read_volume(driver.context, backup.volume_id)
-    same_target = parent.service == backup.service
-    return same_target and not obstacle(lambda: driver, parent, volume)
+    if parent.service != backup.service or parent.size < backup.size:
+        return False
+    try:
+        return not obstacle(lambda: driver, parent, volume) and has_data(driver, parent)
+    except Exception:  # noqa: BLE001 - a full backup needs no other one
+        LOG.exception("cannot read the backups before %s", backup.id)
+        return False
 
 
 def apply(patch: Patch) -> None:

@@ -48,8 +48,11 @@ def create(
     proceed: Proceed, self: Any, context: Any, *, volume_id: str, snapshot_id: Any
 ) -> Any:
     """The table workers has one row for an object. That of an API that has died expires."""
-    # This fails for the volume of another project.
-    self.volume_api.get(context, volume_id)
+    # A request that Cinder forbids must not hold the source.
+    volume = self.volume_api.get(context, volume_id)
+    context.authorize("backup:create", target_obj=volume)
+    if snapshot_id:
+        self.volume_api.get_snapshot(context, snapshot_id)
     db = load("cinder.db.api")
     source = {"resource_type": "BackupSource", "resource_id": snapshot_id or volume_id}
     db.worker_destroy(admin(), until=utc_now() - EXPIRY, **source)

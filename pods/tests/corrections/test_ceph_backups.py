@@ -4,6 +4,7 @@
 
 import errno
 import io
+import threading
 import unittest
 from unittest import mock
 
@@ -151,6 +152,20 @@ class IncrementalBackups(CephBackupCase):
         self.assertEqual(self.data(copy), self.data(self.source))
         self.assertEqual(fresh(copy).metadata, {"owner": "team"})
         self.assertEqual(self.expect_next(full, incremental=False).container, "archive")
+
+    def test_the_service_goes_on_while_an_image_is_opened(self):
+        """That waits in a full pool."""
+        full, threads, image = self.back_up(self.source), [], rbd.Image
+
+        def open_image(pool, name, read_only=False, **options):
+            if ".backup." in name and not read_only:
+                threads.append(threading.current_thread())
+            return image(pool, name, read_only=read_only, **options)
+
+        with mock.patch.object(rbd, "Image", open_image):
+            self.back_up(self.source, parent_id=full.id)
+        self.assertTrue(threads)
+        self.assertNotIn(threading.current_thread(), threads)
 
     def test_the_missing_guard_refuses_incremental_backups(self):
         full = self.back_up(self.source)

@@ -50,12 +50,11 @@ class Deletions(CephCase):
         self.defer()
         snapshot, copy = self.copy_of_a_snapshot()
         data, clone = self.data(copy), self.clone(copy)
-        self.driver.delete_volume(clone)
-        self.assertEqual(self.snapshots(copy), [])
         self.driver.delete_volume(copy)
+        self.driver.delete_volume(clone)
         self.driver.delete_snapshot(snapshot)
-        for volume in clone, copy:
-            rbd.RBD().trash_restore(self.pool, self.trash()[volume.name], volume.name)
+        for volume, name in (clone, clone.name), (copy, f"{copy.name}.deleted"):
+            rbd.RBD().trash_restore(self.pool, self.trash()[name], volume.name)
             self.assertEqual(self.data(volume), data)
 
     def test_an_open_clone_keeps_its_data_when_an_ancestor_is_deleted(self):
@@ -68,6 +67,27 @@ class Deletions(CephCase):
             self.assertEqual(hash(server.read(0, MIB)), data[0])
         with self.image(unused) as image:
             self.assertEqual(image.parent_info()[1], copy.name)
+
+    def test_the_trash_keeps_the_data_of_an_open_clone_of_the_format_2(self):
+        self.defer()
+        connect = self.driver._connect_to_rados
+
+        def with_format_2(*args, **kwargs):
+            cluster, pool = connect(*args, **kwargs)
+            cluster.conf_set("rbd_default_clone_format", "2")
+            return cluster, pool
+
+        self.driver._connect_to_rados = with_format_2
+        source = self.volume()
+        self.write(source)
+        data, middle = self.data(source), self.clone(source)
+        self.write(source)
+        snapshot, copy = self.copy_of_a_snapshot(middle)
+        with self.image(copy) as server:
+            self.driver.delete_snapshot(snapshot)
+            self.driver.delete_volume(middle)
+            self.await_trimming()
+            self.assertEqual(hash(server.read(0, MIB)), data[0])
 
     def await_trimming(self):
         """Ceph frees the data of a removed snapshot in the background."""
@@ -92,7 +112,7 @@ class Deletions(CephCase):
         with self.assertRaisesRegex(exception.InvalidVolume, "does not fit"):
             self.driver.delete_snapshot(snapshot)
         with self.assertRaisesRegex(exception.InvalidVolume, "does not fit"):
-            self.driver.delete_volume(copy)
+            self.driver.delete_volume(change(copy, status="deleting"))
 
     def test_a_temporary_clone_does_not_stay_in_the_trash(self):
         self.defer()

@@ -78,6 +78,12 @@ class Checks:
             self.expect_refusal(backup, target, f"use a volume of its type {own}")
         self.assertIsNone(self.why_refused(backup, row(**encrypted(own))))
 
+    def test_a_backup_whose_key_cannot_be_read_is_refused(self):
+        """No key manager runs here."""
+        own = encrypted_type()
+        backup, target = self.stored(**encrypted(own)), row(**encrypted(own))
+        self.expect_refusal(backup, target, "the key of the backup")
+
     def test_a_backup_that_has_lost_data_is_refused(self):
         backup = self.stored()
         self.damage(backup)
@@ -93,6 +99,12 @@ class OnCeph(Checks, CephBackupCase):
         name = f"volume-{backup.volume_id}.backup.{backup.id}"
         with self.cluster.open_ioctx("backups") as pool, rbd.Image(pool, name) as image:
             image.remove_snap(next(iter(image.list_snaps()))["name"])
+
+    def test_the_image_of_another_backup_does_not_stand_for_a_lost_one(self):
+        lost = backup_row(row(), container="backups", service=CONF.backup_driver)
+        with self.cluster.open_ioctx("backups") as pool:
+            rbd.RBD().create(pool, f"volume-{lost.volume_id}.backup.base", 1)
+        self.expect_refusal(lost, row(), "lacks data")
 
     def test_a_restore_fails_if_its_backup_is_deleted_meanwhile(self):
         backup = self.stored()
@@ -125,10 +137,16 @@ class InChunks(Checks, unittest.TestCase):
         full = self.back_up(volume)
         return volume, full, self.back_up(volume, parent_id=full.id)
 
-    def test_a_backup_whose_parent_has_lost_data_is_refused(self):
-        _, full, child = self.chain()
+    def test_a_backup_whose_parent_has_lost_data_is_refused_and_ends_its_chain(self):
+        volume, full, child = self.chain()
         self.damage(full)
         self.expect_refusal(child, row(), "lacks data")
+        self.assertIsNone(self.back_up(volume, parent_id=child.id).parent_id)
+
+    def test_a_chain_ends_with_an_extension(self):
+        volume, _, child = self.chain()
+        larger = change(volume, size=2)
+        self.assertIsNone(self.back_up(larger, parent_id=child.id).parent_id)
 
     def test_a_backup_without_its_parent_is_refused_and_ends_its_chain(self):
         volume, full, child = self.chain()

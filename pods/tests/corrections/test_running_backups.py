@@ -3,9 +3,11 @@
 """The API keeps what a backup needs. A mock stands for the message bus."""
 
 import unittest
+import uuid
 from unittest import mock
 
-from cinder import context, exception, quota
+import cinder.group
+from cinder import context, exception, objects, policy, quota
 
 from corrections import early_refusals, keep_data, shared_sources
 from corrections._correction import API, BACKUP
@@ -13,6 +15,8 @@ from corrections._patch import Patch, load_class
 from tests.real_cinder import (
     CONF,
     CONTEXT,
+    OWNER,
+    TYPE,
     backup_row,
     change,
     correct,
@@ -32,10 +36,13 @@ class WhatABackupNeeds(unittest.TestCase):
         self.backups = load_class(CONF.backup_api_class)()
 
     def test_a_volume_that_was_detached_during_its_backup_keeps_its_data(self):
-        volume, api = row(), self.volumes
+        group = objects.Group(CONTEXT, status="available", group_type_id=TYPE, **OWNER)
+        group.create()
+        volume, api = row(group_id=group.id), self.volumes
         earlier, running = backup_row(volume, status="available"), backup_row(volume)
         for name, request in {
             "deletion": lambda: api.delete(CONTEXT, volume, force=True),
+            "the deletion": lambda: cinder.group.API().delete(CONTEXT, group, True),
             "reimage": lambda: api.reimage(CONTEXT, volume, "image"),
             "revert": lambda: api.revert_to_snapshot(CONTEXT, volume, mock.Mock()),
             "extension": lambda: api.extend(CONTEXT, volume, 2),
@@ -47,7 +54,7 @@ class WhatABackupNeeds(unittest.TestCase):
                 request()
         self.assertEqual(fresh(volume).status, "available")
         change(running, status="available")
-        api.delete(CONTEXT, volume)
+        api.delete(CONTEXT, change(volume, group_id=None))
         self.assertEqual(fresh(volume).status, "deleting")
 
     def test_the_backup_of_a_snapshot_does_not_hold_its_volume(self):
@@ -75,6 +82,20 @@ class WhatABackupNeeds(unittest.TestCase):
         self.assertEqual(fresh(volume).status, "reverting")
         self.backups.create(CONTEXT, "", "", (other := row()).id, None)
         self.assertEqual(fresh(other).status, "backing-up")
+
+    def test_only_an_allowed_request_reserves_a_source(self):
+        volume, foreign = row(), str(uuid.uuid4())
+        reader = context.RequestContext("user", "project", roles=["reader"])
+        CONF.set_override("enforce_new_defaults", True, "oslo_policy")
+        policy.reset()
+        with mock.patch("cinder.db.api.worker_create") as reserve:
+            with self.assertRaises(exception.SnapshotNotFound):
+                self.backups.create(
+                    CONTEXT, "", "", volume.id, None, snapshot_id=foreign
+                )
+            with self.assertRaises(exception.PolicyNotAuthorized):
+                self.backups.create(reader, "", "", volume.id, None)
+        reserve.assert_not_called()
 
     def test_an_administrator_of_another_project_cannot_delete_a_parent(self):
         admin = context.RequestContext("admin", "other", roles=["admin"])
