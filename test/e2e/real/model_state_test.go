@@ -105,7 +105,8 @@ func (m *model) accepted(method, path string, opts *gophercloud.RequestOpts, all
 	if err == nil {
 		return true
 	}
-	if !gophercloud.ResponseCodeIs(err, http.StatusBadRequest) {
+	// Cinder refuses a revert with status 409 if the volume or the snapshot is busy.
+	if !gophercloud.ResponseCodeIs(err, http.StatusBadRequest) && !gophercloud.ResponseCodeIs(err, http.StatusConflict) {
 		m.t.Fatal(err)
 	}
 	listed := allowed != noRefusal && strings.Contains(err.Error(), allowed)
