@@ -91,7 +91,7 @@ var runBy = []struct {
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
 	{"cinder_results/* corrections/_request_*.py", in(api)},
 	{"corrections/_budget.py corrections/_lost_quota.py", in(scheduler, volume, backup)},
-	{"corrections/_scratch.py", in(volume)},
+	{"corrections/_scratch.py corrections/_flatten.py", in(volume)},
 	{"corrections/_lost_work.py", in(scheduler)},
 	{"corrections/_refusals.py corrections/_backups.py", in(api, volume, backup)},
 	{"corrections/_restorable.py", in(backup)},

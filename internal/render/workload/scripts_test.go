@@ -121,6 +121,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/_refusals.py":          api + volume + backup,
 		"corrections/_backups.py":           api + volume + backup,
 		"corrections/_restorable.py":        backup,
+		"corrections/_flatten.py":           volume,
 		"corrections/_ceph.py":              volume + backup,
 		"corrections/ceph_backups.py":       "backup-ceph backup-company",
 		"corrections/swift_login.py":        "backup-swift",

@@ -13,6 +13,7 @@ that it runs: api/v1alpha1/corrections.go has the list.
     _memory      finds kills for lack of memory, which _states writes too
     _refusals    the operations that a guard can refuse
     _ceph        connections, images, and deletions in a full pool
+    _flatten     keeps the data of open clones on Ceph when a snapshot is deleted
     _backups     the running backups of a volume; _restorable checks a backup before its restore
     _database    the context, the transactions and the time of Cinder's database
     _replicas    the heartbeats that decide which replica gets work

@@ -6,9 +6,6 @@ A deleted source of clones gets the name volume-ID.deleted. Cinder removes the s
 it has to move the clone to the trash, and cannot do so while a clone is there. The source then keeps
 its data for ever. A reimage gives the old image that name too, so the volume cannot be deleted later.
 
-Before Cinder deletes a snapshot, it flattens the volumes that were made from it. Ceph does not tell
-that to a server that has a clone of such a volume, so the server then reads wrong data.
-
 With deferred deletion, Cinder moves an image to the trash only if it cannot remove it at once.
 """
 
@@ -21,6 +18,7 @@ from typing import Any
 from ._ceph import connect, delete_in_full_pools, open_image, repeat_while_busy
 from ._correction import Correction
 from ._database import sql
+from ._flatten import detach, protect_open_clones, release_parent
 from ._patch import Patch, Proceed, load, need
 from ._refusals import missing_guard, refusal
 from ._states import LOG
@@ -141,62 +139,6 @@ def _delete_volume(proceed: Proceed, self: Any, volume: Any, client: Any) -> Non
     release_parent(self, client, parent, snapshot)
 
 
-def release_parent(
-    driver: Any, client: Any, parent: str | None, snapshot: str | None
-) -> None:
-    """Remove the snapshot of a former clone. The parent gets the second name if it is deleted meanwhile."""
-    for name in (parent, f"{parent}.deleted") if parent else ():
-        try:
-            driver._delete_clone_parent_refs(client, name, snapshot)
-        except driver.rbd.Error as error:
-            # Cinder or the deletion of another clone can have been quicker.
-            LOG.info("the snapshot %s of %s is not removed: %s", snapshot, name, error)
-        else:
-            return
-
-
-def detach(driver: Any, client: Any, name: str) -> None:
-    """Flatten an image if its parent is in the same pool, and free what only this image has needed."""
-    try:
-        with open_image(driver, client, name) as image:
-            pool = image.parent_info()[0]
-            _, parent, snapshot = driver._get_clone_info(image, name)
-    except driver.rbd.ImageNotFound:
-        # The image is gone, or has no parent.
-        return
-    if pool == driver.configuration.rbd_pool:
-        driver._flatten(pool, name)
-        release_parent(driver, client, parent, snapshot)
-
-
-def is_open(driver: Any, client: Any, name: str) -> bool:
-    try:
-        with open_image(driver, client, name) as image:
-            return any(image.watchers_list())
-    except driver.rbd.ImageNotFound:
-        return False
-
-
-def flatten_open_clones(driver: Any, pool: str, name: str) -> None:
-    """Flatten each clone of an image that a client has open, and each such clone of a clone."""
-    with connect(driver, pool) as client:
-        try:
-            with open_image(driver, client, name) as image:
-                clones = list(image.list_descendants())
-        except driver.rbd.ImageNotFound:
-            return
-        for clone in clones:
-            if clone["pool"] == pool and is_open(driver, client, clone["image"]):
-                detach(driver, client, clone["image"])
-
-
-def _flatten(proceed: Proceed, self: Any, pool: str, volume_name: str) -> None:
-    """After a kill, Cinder skips a flattened image. And a client can open a clone while this one is copied."""
-    flatten_open_clones(self, pool, volume_name)
-    proceed()
-    flatten_open_clones(self, pool, volume_name)
-
-
 def free_if_unused(driver: Any, client: Any, name: str) -> None:
     """Move a deleted source to the trash if it has no clone, not even there, and no other snapshot."""
     with open_image(driver, client, name) as image:
@@ -235,7 +177,7 @@ def apply(patch: Patch) -> None:
     need(patch.driver, "_move_volume_to_trash", "client_ioctx", "volume_name", "delay")
     need(patch.driver, "_flatten_children", "client_ioctx", "volume_name")
     patch.wrap(patch.driver, _delete_volume)
-    patch.wrap(patch.driver, _flatten)
+    protect_open_clones(patch)
     patch.wrap(patch.driver, _trash_purge)
     deletions = "delete_volume", "delete_snapshot", "_trash_purge"
     delete_in_full_pools(patch, patch.driver, *deletions)

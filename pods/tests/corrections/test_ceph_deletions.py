@@ -6,6 +6,8 @@ import json
 import subprocess
 import sys
 import time
+from pathlib import Path
+from unittest import mock
 
 import rbd
 from cinder import exception
@@ -88,6 +90,30 @@ class Deletions(CephCase):
             self.driver.delete_volume(middle)
             self.await_trimming()
             self.assertEqual(hash(server.read(0, MIB)), data[0])
+
+    def test_an_upload_keeps_its_data_when_an_ancestor_is_deleted(self):
+        snapshot, copy = self.copy_of_a_snapshot()
+        clone, read = self.clone(copy), []
+
+        def export(*command):
+            with rbd.Image(self.pool, clone.name, read_only=True) as image:
+                self.driver.delete_snapshot(snapshot)
+                self.await_trimming()
+                read.append(hash(image.read(0, MIB)))
+            Path(command[5]).touch()
+
+        self.driver._try_execute = export
+        with mock.patch("cinder.volume.volume_utils.upload_volume"):
+            image = {"id": "image", "disk_format": "qcow2"}
+            self.driver.copy_volume_to_image(CONTEXT, clone, None, image)
+        self.assertEqual(read, self.data(copy)[:1])
+
+    def test_a_migration_to_another_pool_removes_its_source(self):
+        self.write(volume := self.volume())
+        place = f"ceph:{CEPH_CONF}:{self.cluster.get_fsid()}:cinder:archive"
+        host = {"capabilities": {"storage_protocol": "ceph", "location_info": place}}
+        self.assertTrue(self.driver.migrate_volume(CONTEXT, volume, host)[0])
+        self.assertEqual(self.traces(volume), [])
 
     def await_trimming(self):
         """Ceph frees the data of a removed snapshot in the background."""
