@@ -9,6 +9,8 @@ backup, which a reset does not.
 The API checks the status of a source, and sets backing-up later. It can accept two backups in between.
 The first one that ends then releases the source, and the other fails, or reads a volume that changes.
 It can also accept a deletion, a revert or an attachment in between, and then overwrites that status.
+
+The API refuses a revert to a snapshot during its backup, but leaves the volume in reverting for ever.
 """
 
 from __future__ import annotations
@@ -78,6 +80,14 @@ def volume_update(proceed: Proceed, context: Any, volume_id: str, values: Any) -
     return volume.conditional_update(values, {"status": values["previous_status"]})
 
 
+def revert_to_snapshot(proceed: Proceed, self: Any, context: Any, volume: Any) -> Any:
+    try:
+        return proceed()
+    except load("cinder.exception").InvalidSnapshot:
+        volume.update_single_status_where("available", "reverting")
+        raise
+
+
 def restore_backup(proceed: Proceed, self: Any, *, volume_id: str) -> None:
     with setting(VOLUME_ID, volume_id):
         proceed()
@@ -104,6 +114,7 @@ def refresh(proceed: Proceed, self: Any) -> None:
 def apply(patch: Patch) -> None:
     if patch.service == API:
         patch.wrap(extension("backup_api_class"), create)
+        patch.wrap(extension("volume_api_class"), revert_to_snapshot)
         wrap_database(patch, volume_update)
         return
     patch.wrap(extension("backup_manager"), restore_backup)

@@ -63,6 +63,16 @@ class WhatABackupNeeds(unittest.TestCase):
         self.volumes.extend(CONTEXT, volume, 2)
         self.assertEqual(fresh(volume).status, "extending")
 
+    def test_a_refused_revert_leaves_its_volume_available(self):
+        volume = row()
+        snapshot = objects.Snapshot(
+            CONTEXT, volume_id=volume.id, volume_type_id=TYPE, status="backing-up"
+        )
+        snapshot.create()
+        with self.assertRaises(exception.InvalidSnapshot):
+            self.volumes.revert_to_snapshot(CONTEXT, volume, snapshot)
+        self.assertEqual(fresh(volume).status, "available")
+
     def test_the_backup_service_refuses_a_restore_into_such_a_volume_too(self):
         correct(keep_data, BACKUP)
         volume, manager = row(), load_class(CONF.backup_manager)()
