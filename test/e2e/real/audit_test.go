@@ -33,9 +33,11 @@ func (f *fixture) audit(t *testing.T) audit.Result {
 	}
 	var result audit.Result
 	must(t, json.Unmarshal(out.Bytes(), &result))
-	// Grown rows have no data, and most environments have no Nova.
+	// Grown rows have no data, most environments have no Nova, and the audit cannot read S3.
 	result.Findings = slices.DeleteFunc(result.Findings, func(finding audit.Finding) bool { return strings.HasPrefix(finding.ID, grownPrefix) })
-	result.Unchecked = slices.DeleteFunc(result.Unchecked, func(text string) bool { return strings.HasSuffix(text, "cannot ask Nova (EndpointNotFound)") })
+	result.Unchecked = slices.DeleteFunc(result.Unchecked, func(text string) bool {
+		return strings.HasSuffix(text, "cannot ask Nova (EndpointNotFound)") || strings.HasSuffix(text, "and not S3")
+	})
 	t.Logf("the audit has %d findings; it has compared %v, and skipped %v", len(result.Findings), result.Compared, result.Skipped)
 	return result
 }
