@@ -10,7 +10,7 @@ from unittest import mock
 
 import rados
 import rbd
-from cinder import exception
+from cinder import exception, utils
 from cinder.backup.drivers import ceph
 
 from corrections import ceph_backups
@@ -154,7 +154,7 @@ class IncrementalBackups(CephBackupCase):
         self.assertEqual(self.expect_next(full, incremental=False).container, "archive")
 
     def test_the_service_goes_on_while_an_image_is_opened(self):
-        """That waits in a full pool."""
+        """That waits in a full pool. Without eventlet, each operation has its own thread anyway."""
         full, threads, image = self.back_up(self.source), [], rbd.Image
 
         def open_image(pool, name, read_only=False, **options):
@@ -165,7 +165,8 @@ class IncrementalBackups(CephBackupCase):
         with mock.patch.object(rbd, "Image", open_image):
             self.back_up(self.source, parent_id=full.id)
         self.assertTrue(threads)
-        self.assertNotIn(threading.current_thread(), threads)
+        without_eventlet = getattr(utils, "concurrency_mode_threading", bool)()
+        self.assertEqual(threading.current_thread() in threads, without_eventlet)
 
     def test_the_missing_guard_refuses_incremental_backups(self):
         full = self.back_up(self.source)
