@@ -307,6 +307,21 @@ func TestInputs_IgnoreNamespacesThatAreNotAllowed(t *testing.T) {
 	awaitWatched(t, s, "default")
 }
 
+func TestInputs_WithoutAListWatchOnlyNamespacesWithChildren(t *testing.T) {
+	installed, empty := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
+	child(t, installed, "old")
+	use := &tenants{}
+	use.set(installed, empty)
+	f := newFleet(t, use.option, func(o *Options) { o.RequireAllowedNamespaces = true })
+	f.register("edge", kubeconfig(t, targetConfig, ""))
+	f.shows("edge", v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
+	target, err := f.ResolveForDeletion(t.Context(), &v1alpha1.TargetClusterRefSpec{Name: "edge"}, installed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	awaitWatched(t, inputsOf(t, target), installed)
+}
+
 func TestInputs_NamespacedOperatorWatchesOneNamespace(t *testing.T) {
 	ns, other := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
 	use := &tenants{}

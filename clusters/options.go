@@ -58,6 +58,9 @@ type Options struct {
 	// OperatorNamespaces are the namespaces of the hub that hold Secrets of the operator itself. The
 	// operator serves no custom resources there: see CheckNamespace.
 	OperatorNamespaces []string
+	// HasChildren reports from the cache whether a Cinder has children on a cluster. Such a Cinder needs no
+	// list of allowed namespaces. Default: with RequireAllowedNamespaces, every Cinder needs one.
+	HasChildren func(ctx context.Context, on Target, cr *v1alpha1.Cinder) (bool, error)
 	// OnDeregistered receives the name of a deregistered cluster, after its connection has ended.
 	OnDeregistered func(cluster string)
 	// Stored returns the TargetCluster of a cluster as the hub has it, or nil. When the registry starts, it

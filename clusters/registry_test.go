@@ -282,7 +282,6 @@ func TestResolve_DeniesAllWithoutARequiredNamespaceList(t *testing.T) {
 	f.unavailable("edge", CauseNamespaceNotAllowed)
 }
 
-// With a misspelled allowedNamespaces the registration allows every namespace.
 func TestRegistration_NamesTheKeysThatItIgnores(t *testing.T) {
 	f := newFleet(t)
 	f.register("edge", kubeconfig(t, targetConfig, ""), map[string]string{"allowedNamespace": "openstack"})

@@ -5,6 +5,7 @@ package clusters
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -22,6 +23,16 @@ type Resolver interface {
 // ResolveNamespace allows neither a namespaced reference nor another target namespace, because it
 // would ignore them.
 func ResolveCinder(ctx context.Context, registry Resolver, cr *v1alpha1.Cinder) (Target, error) {
+	on, err := resolveByNamespaces(ctx, registry, cr)
+	if r, ok := registry.(interface {
+		ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (Target, error)
+	}); ok && errors.Is(err, target.ErrNoAllowedNamespaces) {
+		return r.ResolveInstalled(ctx, cr)
+	}
+	return on, err
+}
+
+func resolveByNamespaces(ctx context.Context, registry Resolver, cr *v1alpha1.Cinder) (Target, error) {
 	ref := cr.Spec.TargetClusterRef
 	namespaced := ref != nil && ref.Namespaced
 	if !namespaced && cr.TargetNamespace() == cr.Namespace {
@@ -46,6 +57,34 @@ func (r *Registry) Resolve(ctx context.Context, ref *v1alpha1.TargetClusterRefSp
 
 // ResolveNamespace is Resolve for a custom resource whose children live in targetNamespace.
 func (r *Registry) ResolveNamespace(_ context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string) (Target, error) {
+	return r.resolveFor(ref, hubNamespace, targetNamespace, false)
+}
+
+// ResolveInstalled is ResolveNamespace for a registration without a list of allowed namespaces. Such a
+// registration admits a Cinder that has children on the cluster. Only the cluster can prove that: a rebuilt
+// hub has no status, and users can set finalizers and annotations themselves.
+func (r *Registry) ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (Target, error) {
+	resolve := func(hasChildren bool) (Target, error) {
+		return r.resolveFor(cr.Spec.TargetClusterRef, cr.Namespace, cr.TargetNamespace(), hasChildren)
+	}
+	if r.opts.HasChildren == nil {
+		return resolve(false)
+	}
+	on, err := resolve(true)
+	if err != nil {
+		return nil, err
+	}
+	found, err := r.opts.HasChildren(ctx, on, cr)
+	if err == nil {
+		return resolve(found)
+	}
+	if _, ok := AsUnavailable(err); ok {
+		return nil, err
+	}
+	return nil, target.Connecting(on.Name(), CauseConnecting, "its registration has no list of allowed namespaces, and the children of this Cinder cannot be read: "+err.Error(), err)
+}
+
+func (r *Registry) resolveFor(ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string, hasChildren bool) (Target, error) {
 	if err := r.CheckNamespace(hubNamespace); err != nil {
 		return nil, err
 	}
@@ -56,7 +95,7 @@ func (r *Registry) ResolveNamespace(_ context.Context, ref *v1alpha1.TargetClust
 	case r.opts.Namespace != "":
 		return nil, target.NamespaceNotAllowedAsTarget(name, targetNamespace, "start the operator without --namespace, which limits it on every cluster")
 	}
-	on, err := r.admit(ref, hubNamespace, targetNamespace)
+	on, err := r.admit(ref, hubNamespace, targetNamespace, hasChildren)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +106,7 @@ func (r *Registry) ResolveNamespace(_ context.Context, ref *v1alpha1.TargetClust
 }
 
 // admit returns the cluster, if its registration allows both namespaces.
-func (r *Registry) admit(ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string) (Target, error) {
+func (r *Registry) admit(ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string, hasChildren bool) (Target, error) {
 	if ref == nil {
 		return r.resolveHub()
 	}
@@ -75,7 +114,7 @@ func (r *Registry) admit(ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targe
 	if err != nil {
 		return nil, err
 	}
-	if err := st.Admit(hubNamespace, targetNamespace); err != nil {
+	if err := st.Admit(hubNamespace, targetNamespace, hasChildren); err != nil {
 		return nil, err
 	}
 	return st.Resolve(targetNamespace)

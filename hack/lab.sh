@@ -93,7 +93,7 @@ register() {
   "${LAB}" account "${target}" --dir "${LAB_DIR}" --namespace "${OPERATOR_NAMESPACE}" \
     --service-account "${TARGET_ACCOUNT}" --out "${kubeconfig}"
   on hub create secret generic "${target}" --namespace "${CLUSTERS_NAMESPACE}" \
-    --from-file=kubeconfig="${kubeconfig}" --dry-run=client -o yaml |
+    --from-file=kubeconfig="${kubeconfig}" --from-literal=allowedNamespaces='*' --dry-run=client -o yaml |
     on hub label --local -f - sigs.k8s.io/multicluster-runtime-kubeconfig=true -o yaml |
     on hub apply --server-side --force-conflicts -f - >/dev/null
 }

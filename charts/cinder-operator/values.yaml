@@ -39,8 +39,9 @@ clusters:
   namespace: c5c3-clusters
   # -- Create that namespace if it does not exist. `helm uninstall` keeps it
   createNamespace: true
-  # -- Deny all namespaces if a registration has no `allowedNamespaces`. By default all are allowed
-  requireAllowedNamespaces: false
+  # -- If a registration has no `allowedNamespaces`, serve only the Cinders that have children on its cluster. With `false`, it
+  # admits all namespaces
+  requireAllowedNamespaces: true
   clusterAPI:
     # -- Further namespaces whose labelled Clusters serve the Cinders of their own namespace. They must exist.
     # The operator may read their Secrets

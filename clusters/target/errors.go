@@ -143,6 +143,15 @@ func NamespaceNotAllowed(cluster, hubNamespace, registration string) error {
 		"target cluster %q does not admit Cinders of namespace %q: add it to allowedNamespaces of the registration %s", cluster, hubNamespace, registration)
 }
 
+// ErrNoAllowedNamespaces is the underlying error of NoAllowedNamespaces.
+var ErrNoAllowedNamespaces = errors.New("the registration has no list of allowed namespaces")
+
+// NoAllowedNamespaces says that the registration admits no new Cinder. list says where the list belongs.
+func NoAllowedNamespaces(cluster, hubNamespace, list string) error {
+	return unavailable(cluster, CauseNamespaceNotAllowed, ErrNoAllowedNamespaces,
+		"target cluster %q does not admit Cinders of namespace %q: its registration lists no namespaces; write all that may use the cluster into %s", cluster, hubNamespace, list)
+}
+
 // ClusterOfAnotherNamespace says that a Cinder names the namespaced Cluster of another namespace.
 func ClusterOfAnotherNamespace(cluster, hubNamespace string) error {
 	return unavailable(cluster, CauseNamespaceNotAllowed, nil,

@@ -61,20 +61,21 @@ type options struct {
 
 func defaultOptions() options {
 	return options{
-		HubWorkloads:            true,
-		ClustersNamespace:       clusters.DefaultClustersNamespace,
-		AbandonAfter:            5 * time.Minute,
-		ConnectGrace:            10 * time.Second,
-		ProbeInterval:           10 * time.Second,
-		ProbeTimeout:            5 * time.Second,
-		ProbeFailures:           5,
-		MaxConcurrentReconciles: 20,
-		MetricsBindAddress:      ":8443",
-		MetricsSecure:           true,
-		HealthProbeBindAddress:  ":8081",
-		WebhookBindAddress:      "0",
-		WebhookName:             "cinder-operator",
-		WebhookRotate:           true,
+		HubWorkloads:             true,
+		ClustersNamespace:        clusters.DefaultClustersNamespace,
+		RequireAllowedNamespaces: true,
+		AbandonAfter:             5 * time.Minute,
+		ConnectGrace:             10 * time.Second,
+		ProbeInterval:            10 * time.Second,
+		ProbeTimeout:             5 * time.Second,
+		ProbeFailures:            5,
+		MaxConcurrentReconciles:  20,
+		MetricsBindAddress:       ":8443",
+		MetricsSecure:            true,
+		HealthProbeBindAddress:   ":8081",
+		WebhookBindAddress:       "0",
+		WebhookName:              "cinder-operator",
+		WebhookRotate:            true,
 		Zap: zap.Options{
 			TimeEncoder: zapcore.RFC3339TimeEncoder,
 			// Most errors come from clusters and are retried. A stack trace does not help there.
@@ -129,7 +130,7 @@ func flagSet(o *options) *pflag.FlagSet {
 	fs.StringSliceVar(&o.ClusterAPIServers, "cluster-api-servers", o.ClusterAPIServers,
 		"`addresses`, separated by commas, that these Clusters may name as server or proxy: networks, host names or *.DOMAIN, each with an optional :PORT")
 	fs.BoolVar(&o.RequireAllowedNamespaces, "require-allowed-namespaces", o.RequireAllowedNamespaces,
-		"deny all namespaces if a registration has no allowedNamespaces; by default all are allowed")
+		"if a registration has no allowedNamespaces, serve only the Cinders that have children on its cluster; if false, it admits all namespaces")
 	fs.BoolVar(&o.AllowInsecureTargets, "allow-insecure-targets", o.AllowInsecureTargets,
 		"allow registrations that do not verify the server's certificate; for testing only")
 	fs.BoolVar(&o.AllowLocalTargets, "allow-local-targets", o.AllowLocalTargets,

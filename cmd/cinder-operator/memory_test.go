@@ -41,7 +41,7 @@ func TestMemory_ContainsNoUnreferencedSecret(t *testing.T) {
 	secretWith(t, elsewhere, "foreign", foreign)
 	registration := &corev1.Secret{
 		Namespace: clusters.DefaultClustersNamespace, Name: "edge", Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
-		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: target},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: target, v1alpha1.RegistrationKeyAllowedNamespaces: []byte(v1alpha1.AdmitsAll)},
 	}
 	if err := admin.Create(t.Context(), registration); err != nil {
 		t.Fatal(err)

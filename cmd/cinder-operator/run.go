@@ -92,6 +92,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	registry, err := clusters.New(clusters.Options{
 		Scheme:                   scheme,
 		RequireAllowedNamespaces: o.RequireAllowedNamespaces,
+		HasChildren:              cinder.HasChildren,
 		AllowInsecure:            o.AllowInsecureTargets,
 		AllowLocal:               o.AllowLocalTargets,
 		ConnectGrace:             o.ConnectGrace,

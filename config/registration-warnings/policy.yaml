@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Warns of a key that the operator does not read in a registration. With a misspelled allowedNamespaces, the cluster
-# would admit all namespaces. The policy refuses nothing.
+# Warns of a key that the operator does not read in a registration. A misspelled list has no effect.
+# The policy refuses nothing.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

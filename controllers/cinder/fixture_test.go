@@ -93,7 +93,7 @@ func (f *fixture) register(cluster string, change ...func(*corev1.Secret)) *core
 	f.Helper()
 	s := &corev1.Secret{
 		Name: f.target, Namespace: clustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
-		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: suite.kubeconfig[cluster]},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: suite.kubeconfig[cluster], v1alpha1.RegistrationKeyAllowedNamespaces: []byte(clusters.AllNamespaces)},
 	}
 	for _, c := range change {
 		c(s)

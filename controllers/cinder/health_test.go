@@ -64,6 +64,10 @@ func (r *probedRegistry) ResolveNamespace(ctx context.Context, ref *v1alpha1.Tar
 	return r.probed(r.Registry.ResolveNamespace(ctx, ref, ns, targetNamespace))
 }
 
+func (r *probedRegistry) ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (clusters.Target, error) {
+	return r.probed(r.Registry.ResolveInstalled(ctx, cr))
+}
+
 func (r *probedRegistry) ResolveForDeletion(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, ns string) (clusters.Target, error) {
 	return r.probed(r.Registry.ResolveForDeletion(ctx, ref, ns))
 }

@@ -158,6 +158,9 @@ func startOperator(s *testenv.Suite, cfg *rest.Config) error {
 		IndexedLabel:      projection.LabelOwnerName,
 		Logger:            ctrl.Log.WithName("clusters"),
 		ClustersNamespace: clustersNamespace,
+
+		RequireAllowedNamespaces: true,
+		HasChildren:              cinder.HasChildren,
 	})
 	if err != nil {
 		return err

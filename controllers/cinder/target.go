@@ -9,15 +9,19 @@ import (
 	"sync"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/projection"
 )
 
 // causeAnotherCluster means that the name of the cluster leads to another cluster than the one that
@@ -33,6 +37,29 @@ func (r *Reconciler) askRegistry(ctx context.Context, cr *v1alpha1.Cinder) (clus
 		return clusterOf(ctx, r.Registry, cr)
 	}
 	return clusters.ResolveCinder(ctx, r.Registry, cr)
+}
+
+// HasChildren implements clusters.Options.HasChildren. It reads the cache, which has only the children of this hub.
+//
+// A Deployment is a proof, because a user who could forge one can run pods in that namespace anyway. Before the
+// first Deployment, a Secret counts, but only together with a status that names the cluster.
+func HasChildren(ctx context.Context, on clusters.Target, cr *v1alpha1.Cinder) (bool, error) {
+	proofs := []client.ObjectList{&appsv1.DeploymentList{}}
+	if cr.Status.TargetCluster != nil {
+		proofs = append(proofs, &corev1.SecretList{})
+	}
+	owner := client.MatchingLabels{
+		projection.LabelOwnerKind: v1alpha1.KindCinder, projection.LabelOwnerNamespace: cr.Namespace, projection.LabelOwnerName: cr.Name,
+	}
+	for _, list := range proofs {
+		if err := on.Client().List(ctx, list, client.InNamespace(cr.TargetNamespace()), owner, client.Limit(1), client.UnsafeDisableDeepCopy); err != nil {
+			return false, fmt.Errorf("list the children in %s on %s: %w", cr.TargetNamespace(), on, err)
+		}
+		if meta.LenList(list) > 0 {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // clusterOf returns the cluster that a Cinder names, without a check of who may use it.

@@ -100,6 +100,7 @@ metadata:
   namespace: ${registrations}
   labels: {sigs.k8s.io/multicluster-runtime-kubeconfig: "true"}
 data:
+  allowedNamespaces: $(printf '*' | base64)
   namespaces: $(printf openstack | base64)
   ${API_SERVER_CIDRS:+apiServerCIDRs: $(printf %s "${API_SERVER_CIDRS}" | base64)}
   kubeconfig: $(<"${scratch}/registration")

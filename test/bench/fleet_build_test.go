@@ -67,7 +67,9 @@ func (f *fleet) grow(b *testing.B, op *harness.Operator, to size) map[string]flo
 		lab.Namespace(b, name, server)
 		lab.Hub.Create(b, &corev1.Secret{
 			Name: name, Namespace: harness.ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
-			Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig, v1alpha1.RegistrationKeyNamespaces: []byte(name)},
+			Data: map[string][]byte{
+				v1alpha1.RegistrationKeyKubeconfig: kubeconfig, v1alpha1.RegistrationKeyNamespaces: []byte(name), v1alpha1.RegistrationKeyAllowedNamespaces: []byte(v1alpha1.AdmitsAll),
+			},
 		})
 	}
 	for i := range f.targets {

@@ -82,8 +82,9 @@ spec:
               allowedNamespaces:
                 description: |-
                   allowedNamespaces are the hub namespaces whose Cinders may use the cluster. "*"
-                  means all. If the registration does not set them, the list is empty, and all
-                  namespaces are allowed. With --require-allowed-namespaces, none is allowed then.
+                  means all. If the registration does not set them, the list is empty, and only
+                  Cinders that have children on the cluster may use it. With
+                  --require-allowed-namespaces=false, all namespaces are allowed then.
                 items:
                   type: string
                 type: array

@@ -66,8 +66,8 @@ spec:
         - --cluster-api-namespaces={{ join "," . }}
         - {{ print "--cluster-api-servers=" (join "," $.Values.clusters.clusterAPI.servers) | quote }}
         {{- end }}
-        {{- if .Values.clusters.requireAllowedNamespaces }}
-        - --require-allowed-namespaces
+        {{- if eq (toString .Values.clusters.requireAllowedNamespaces) "false" }}
+        - --require-allowed-namespaces=false
         {{- end }}
         {{- with .Values.watchNamespace }}
         - --namespace={{ . }}

@@ -20,6 +20,10 @@ tests:
       - --health-probe-bind-address=:8081
       - --webhook-bind-address=:9443
       - --webhook-name=cinder-operator
+- it: opens registrations without a list only on request
+  set: {clusters.requireAllowedNamespaces: false}
+  asserts:
+  - contains: {path: "spec.template.spec.containers[0].args", content: --require-allowed-namespaces=false}
 - it: serves plain metrics on another port when they are not to be protected
   set: {metrics.secure: false}
   asserts:

@@ -236,6 +236,18 @@ func (c *Cache) ObjectCounts() map[string]int {
 	return counts
 }
 
+// HasChildrenIn reports whether the cache holds any child in a namespace.
+func (c *Cache) HasChildrenIn(namespace string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, ofKind := range c.children {
+		if slices.ContainsFunc(ofKind, func(i *informer) bool { return i.storedIn[namespace].objects > 0 }) {
+			return true
+		}
+	}
+	return false
+}
+
 // Served returns the result of the last discovery, or nil.
 func (c *Cache) Served() *ServedKinds { return c.served.Load() }
 

@@ -168,8 +168,8 @@ func rawFromSecret(secret *corev1.Secret) rawRegistration {
 	if len(secret.Data) > 0 {
 		missing = fmt.Sprintf("is missing or empty; the Secret has %s", strings.Join(slices.Sorted(maps.Keys(secret.Data)), ", "))
 	}
-	// The condition Accepted names unknown keys. A misspelled allowedNamespaces would otherwise open
-	// the cluster to all namespaces without a word.
+	// The condition Accepted names unknown keys. A misspelled list would otherwise have no effect
+	// without a word.
 	unknown := sets.KeySet(secret.Data).Delete(v1alpha1.RegistrationKeyKubeconfig, v1alpha1.RegistrationKeyNamespaces,
 		v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.RegistrationKeyHostAccessNamespaces, v1alpha1.RegistrationKeyAPIServerCIDRs,
 		v1alpha1.RegistrationKeyAllowedTargetNamespaces)

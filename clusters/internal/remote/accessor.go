@@ -183,7 +183,7 @@ func (a *Accessor) connect(ctx context.Context, st Status, renewal bool) Status 
 	attempt, cancel := context.WithCancel(conn.ctx)
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
-	err := conn.open(attempt, a.name, &a.answered, func(namespace string) bool { return a.Status().serves(namespace) })
+	err := conn.open(attempt, a.name, &a.answered, func(namespace string) bool { return a.Status().serves(namespace, conn.HasChildrenIn(namespace)) })
 	if cause := context.Cause(conn.ctx); transport.IsLimit(cause) {
 		err = cause
 	}

@@ -59,7 +59,8 @@ type Config struct {
 	NamespacesInUse func(ctx context.Context, cluster string) ([]string, error)
 	// Namespace is the only namespace that the operator uses, on every cluster. Empty means all.
 	Namespace string
-	// RequireAllowedNamespaces makes a registration without allowedNamespaces admit no namespace.
+	// RequireAllowedNamespaces makes a registration without allowedNamespaces admit only the Cinders that have
+	// children on its cluster. Otherwise it admits all namespaces.
 	RequireAllowedNamespaces bool
 	// AllowInsecure accepts kubeconfigs that skip the verification of the server's certificate.
 	AllowInsecure bool

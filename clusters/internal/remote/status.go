@@ -113,13 +113,19 @@ func (st *Status) checkRefusal() error {
 
 // Admit returns an error if the registration does not let custom resources of hubNamespace create
 // children in namespace of the cluster.
-func (st *Status) Admit(hubNamespace, namespace string) error {
+//
+// hasChildren says that the custom resource has children there already. It then needs no list of allowed
+// namespaces, but a list that exists applies to it too.
+func (st *Status) Admit(hubNamespace, namespace string, hasChildren bool) error {
+	needsList := st.opts.RequireAllowedNamespaces && !hasChildren
 	switch parsed := st.Registration; {
 	case parsed.Namespaced && hubNamespace != parsed.Ref.Namespace:
 		return target.ClusterOfAnotherNamespace(st.name, hubNamespace)
 	case parsed.Refusal != nil:
 		return st.checkRefusal()
-	case !parsed.Reg.Allows(hubNamespace, st.opts.RequireAllowedNamespaces):
+	case needsList && parsed.Reg.AllowedNamespaces == nil:
+		return target.NoAllowedNamespaces(st.name, hubNamespace, allowedListName(parsed))
+	case !parsed.Reg.Allows(hubNamespace, needsList):
 		return target.NamespaceNotAllowed(st.name, hubNamespace, parsed.ObjectName())
 	case !parsed.Reg.AllowsTarget(hubNamespace, namespace):
 		list := parsed.ListName(v1alpha1.RegistrationKeyAllowedTargetNamespaces, v1alpha1.AnnotationAllowedTargetNamespaces)
@@ -130,6 +136,10 @@ func (st *Status) Admit(hubNamespace, namespace string) error {
 	return nil
 }
 
+func allowedListName(parsed *registration.Parsed) string {
+	return parsed.ListName(v1alpha1.RegistrationKeyAllowedNamespaces, v1alpha1.AnnotationAllowedNamespaces)
+}
+
 // OpensAsTarget reports whether the registration allows a namespace as spec.targetNamespace for any Cinder.
 func (st *Status) OpensAsTarget(namespace string) bool {
 	parsed := st.Registration
@@ -137,11 +147,11 @@ func (st *Status) OpensAsTarget(namespace string) bool {
 }
 
 // serves reports whether the operator may watch the objects of users in a namespace of the cluster.
-func (st *Status) serves(namespace string) bool {
+func (st *Status) serves(namespace string, hasChildren bool) bool {
 	if st.opts.Namespace != "" && st.opts.Namespace != namespace {
 		return false
 	}
-	open := st.OpensAsTarget(namespace) || st.Admit(namespace, namespace) == nil
+	open := st.OpensAsTarget(namespace) || st.Admit(namespace, namespace, hasChildren) == nil
 	return open && st.Registration.Reg.Covers(namespace)
 }
 
@@ -211,6 +221,8 @@ func (st *Status) Describe(tc *v1alpha1.TargetCluster, duplicate string) bool {
 		ready = accepted
 	} else if connected.Status != metav1.ConditionTrue {
 		ready = connected
+	} else if status.Admits == v1alpha1.AdmitsNone {
+		ready.Message = "Only Cinders that have children on the cluster can use it; write the namespaces that may use it into " + allowedListName(parsed)
 	}
 	permitted := permittedCondition(info)
 	if info == nil && reviewed != nil && reviewed.Status != metav1.ConditionUnknown {

@@ -39,11 +39,11 @@ func TestStatus_ServesNothingInTheNamespaceOfItsServiceAccount(t *testing.T) {
 	st := startingStatus(t, "there")
 	for namespace, want := range map[string]target.UnavailableCause{"there": target.CauseNamespaceReserved, "openstack": target.CauseNotKnownYet} {
 		_, err := st.Resolve(namespace)
-		err = cmp.Or(st.Admit(namespace, namespace), err)
+		err = cmp.Or(st.Admit(namespace, namespace, false), err)
 		if u, ok := target.AsUnavailable(err); !ok || u.Cause != want {
 			t.Errorf("a Cinder in namespace %s: %v", namespace, err)
 		}
-		if got := st.serves(namespace); got != (namespace == "openstack") {
+		if got := st.serves(namespace, false); got != (namespace == "openstack") {
 			t.Errorf("namespace %s is served: %t", namespace, got)
 		}
 	}

@@ -95,7 +95,7 @@ func howToRegister(ctx context.Context, env *cli.Env, hub *cli.Cluster, name str
 				v1alpha1.NamespacedClusterName(c.Namespace, c.Name))
 		}
 	}
-	return "To see all names: kubectl cinder clusters list. To register it: " + registerAgain("", "").line(env, name)
+	return "To see all names: kubectl cinder clusters list. To register it: " + registerAgain("", " --allowed-namespaces NAMESPACE").line(env, name)
 }
 
 func describe(env *cli.Env, tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) {
@@ -134,7 +134,7 @@ func openTo(status *v1alpha1.TargetClusterStatus) string {
 	case v1alpha1.AdmitsAll:
 		return "the Cinders of all namespaces of the hub"
 	case v1alpha1.AdmitsNone:
-		return "no Cinder: the operator requires allowedNamespaces; add them to the registration"
+		return "only the Cinders that have children there, because the registration lists no namespaces"
 	}
 	return "the Cinders of these namespaces of the hub: " + strings.Join(status.AllowedNamespaces, ", ")
 }
@@ -219,7 +219,12 @@ func shutOut(tc *v1alpha1.TargetCluster, cinders []v1alpha1.Cinder) []problem {
 			out = append(out, problem{fmt.Sprintf("Cinder %s/%s refers to the Cluster of another namespace", c.Namespace, c.Name), step{advice: "Create it in namespace " + key.Namespace + " instead"}})
 			continue
 		}
-		if !scope.Allows(c.Namespace, status.Admits == v1alpha1.AdmitsNone) {
+		switch {
+		case scope.Allows(c.Namespace, status.Admits == v1alpha1.AdmitsNone):
+		case admits(scope, c):
+			// It is served without a list, and a new list must not exclude it.
+			allowed.entries = with(allowed.entries, c.Namespace)
+		default:
 			allowed.add(c, c.Namespace)
 		}
 		if !scope.AllowsTarget(c.Namespace, c.TargetNamespace()) {

@@ -94,6 +94,21 @@ func TestFindProblems_NamesTheNextStepForEach(t *testing.T) {
 	}
 }
 
+func TestFindProblems_KeepsServedCindersInAFirstList(t *testing.T) {
+	target := &v1alpha1.TargetCluster{Name: "edge-1", Status: v1alpha1.TargetClusterStatus{Admits: v1alpha1.AdmitsNone, Conditions: []metav1.Condition{
+		{Type: v1alpha1.ConditionAccepted, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionConnected, Status: metav1.ConditionTrue},
+	}}}
+	served, added := v1alpha1.Cinder{Namespace: "old", Name: "cinder"}, v1alpha1.Cinder{Namespace: "new", Name: "cinder"}
+	served.Status.TargetCluster = &v1alpha1.TargetClusterStatusRef{Name: target.Name}
+	if got := findProblems(target, []v1alpha1.Cinder{served}); len(got) > 0 {
+		t.Errorf("a served Cinder has the problems %v", got)
+	}
+	got := findProblems(target, []v1alpha1.Cinder{served, added})
+	if len(got) != 1 || !strings.HasSuffix(got[0].what, ": new/cinder") || got[0].next.command != " --allowed-namespaces new,old" {
+		t.Errorf("got %v", got)
+	}
+}
+
 func TestFindProblems_NamesTheCausesThatCindersReport(t *testing.T) {
 	target := &v1alpha1.TargetCluster{Name: "edge-1", Status: v1alpha1.TargetClusterStatus{Conditions: []metav1.Condition{
 		{Type: v1alpha1.ConditionAccepted, Status: metav1.ConditionTrue}, {Type: v1alpha1.ConditionConnected, Status: metav1.ConditionTrue},

@@ -50,7 +50,7 @@ func newListCommand(env *cli.Env) *cobra.Command {
 				return format.Write(env.Out, typed(list))
 			}
 			if len(list.Items) == 0 {
-				fmt.Fprintf(env.ErrOut, "No cluster is registered in namespace %s. To register one: kubectl cinder clusters register NAME --target-context CONTEXT\n", env.ClustersNamespace)
+				fmt.Fprintf(env.ErrOut, "No cluster is registered in namespace %s. To register one: kubectl cinder clusters register NAME --target-context CONTEXT --allowed-namespaces NAMESPACE\n", env.ClustersNamespace)
 				return nil
 			}
 			table(env, list.Items, format == wide).Print(env.Out, output.NewPainter(env.Out))

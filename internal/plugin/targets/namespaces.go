@@ -76,6 +76,27 @@ func (r *registration) scope() *clusters.Registration {
 	}
 }
 
+// admits reports whether a registration lets a Cinder use the cluster. Without a list, the operator serves the
+// Cinders that have children there. Their status names the cluster.
+func admits(scope *clusters.Registration, c *v1alpha1.Cinder) bool {
+	return scope.Allows(c.Namespace, c.Status.TargetCluster == nil) && scope.AllowsTarget(c.Namespace, c.TargetNamespace())
+}
+
+// requireAllowed makes sure that a new registration admits some namespace. If the flags name only the
+// namespaces of the target, it admits those of the hub with the same names.
+func (r *register) requireAllowed() error {
+	scope := r.registration.scope()
+	if r.registration.registers() || scope.AllowedNamespaces != nil {
+		return nil
+	}
+	if len(r.namespaces) == 0 || len(scope.Namespaces) == 0 || len(scope.AllowedTargetNamespaces) > 0 {
+		return fmt.Errorf("cluster %q would admit no Cinder. Name the namespaces of the hub that may use it with --allowed-namespaces, or write '*' for all", r.name)
+	}
+	r.allowedNamespaces = r.namespaces
+	r.setLists(r.registration)
+	return nil
+}
+
 // checkScope returns an error if a Cinder can use the cluster with the registration before, but not
 // with the registration after.
 func checkScope(cluster string, before, after *clusters.Registration, cinders []v1alpha1.Cinder) error {
@@ -83,7 +104,7 @@ func checkScope(cluster string, before, after *clusters.Registration, cinders []
 	for i := range cinders {
 		name, namespace := client.ObjectKeyFromObject(&cinders[i]).String(), cinders[i].Namespace
 		target := cinders[i].TargetNamespace()
-		if !before.Allows(namespace, false) || !before.AllowsTarget(namespace, target) || !before.Covers(target) {
+		if !admits(before, &cinders[i]) || !before.Covers(target) {
 			continue
 		}
 		if !after.Allows(namespace, false) {

@@ -89,16 +89,16 @@ Flags that you omit keep their registered values.`,
   kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack,staging
 
   # The hub presents short-lived tokens, and stores only the address and the CA
-  kubectl cinder clusters register edge-1 --target-context edge-1 --authentication HubToken
+  kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack --authentication HubToken
 
   # The account gets permissions in the namespace openstack only, which is created if it is missing
   kubectl cinder clusters register edge-1 --target-context edge-1 --namespaces openstack --create-namespaces
 
-  # The cluster gets changes first, if the first wave of a CinderRollout selects this label
+  # A registered cluster gets changes first, if the first wave of a CinderRollout selects this label
   kubectl cinder clusters register edge-1 --target-context edge-1 --labels stage=canary
 
   # A kind cluster, which the hub reaches at a different address than your machine does
-  kubectl cinder clusters register edge-1 --target-context kind-edge-1 --server https://edge-1-control-plane:6443`,
+  kubectl cinder clusters register edge-1 --target-context kind-edge-1 --allowed-namespaces openstack --server https://edge-1-control-plane:6443`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			r.name, r.progress = args[0], output.NewProgress(env.ErrOut)
@@ -121,7 +121,7 @@ Flags that you omit keep their registered values.`,
 }
 
 func (r *register) scope(flags *pflag.FlagSet) {
-	cli.ListVar(flags, &r.allowedNamespaces, "allowed-namespaces", "Namespaces of the hub whose Cinders may use the cluster; * means all")
+	cli.ListVar(flags, &r.allowedNamespaces, "allowed-namespaces", "Namespaces of the hub whose Cinders may use the cluster; * means all. For a new registration, defaults to the names in --namespaces")
 	cli.ListVar(flags, &r.targetNamespaces, "allowed-target-namespaces",
 		"Allowed values of spec.targetNamespace: HUB=TARGET for one namespace of the hub, or TARGET for all allowed ones; \"\" means none")
 	cli.ListVar(flags, &r.hostAccess, "host-access-namespaces", "Namespaces of the hub whose CinderBackends may be root on the nodes of the cluster; \"\" means none")
@@ -316,6 +316,9 @@ func (r *register) check(ctx context.Context) error {
 		}
 	}
 	r.setLists(r.registration)
+	if err := r.requireAllowed(); err != nil {
+		return err
+	}
 	if r.registration.registers() {
 		if err := checkScope(r.name, before, r.registration.scope(), cinders); err != nil {
 			return err

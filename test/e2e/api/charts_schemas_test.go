@@ -23,7 +23,7 @@ import (
 // everything enables each part of the chart that is off by default.
 var everything = []string{
 	"--set", "webhooks.certManager=true,metrics.serviceMonitor.enabled=true,metrics.serviceMonitor.interval=30s",
-	"--set", "metrics.prometheusRule.enabled=true,clusters.requireAllowedNamespaces=true,hubID=hub-1,priorityClassName=high",
+	"--set", "metrics.prometheusRule.enabled=true,clusters.requireAllowedNamespaces=false,hubID=hub-1,priorityClassName=high",
 	"--set", "imagePullSecrets[0].name=pull,networkPolicy.metricsFrom[0].namespaceSelector.matchLabels.team=monitoring",
 	"--set", "policies.enabled=true,policies.limits.images={registry.example.org/openstack}",
 	"--set", "networkPolicy.egress[0].ports[0].port=6443,tolerations[0].operator=Exists,nodeSelector.disk=fast",

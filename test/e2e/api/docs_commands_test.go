@@ -127,7 +127,7 @@ func restoreRegistration(t *testing.T, name string, target *harness.Cluster) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig}
+	want := map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig, v1alpha1.RegistrationKeyAllowedNamespaces: []byte(v1alpha1.AdmitsAll)}
 	s := &corev1.Secret{
 		Name: name, Namespace: harness.ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
 		Data: want,

@@ -128,6 +128,7 @@ func (c *capiCluster) create(t *testing.T) {
 	}
 	cluster := c.object("Cluster")
 	cluster.SetLabels(map[string]string{v1alpha1.LabelTarget: "true"})
+	cluster.SetAnnotations(map[string]string{v1alpha1.AnnotationAllowedNamespaces: v1alpha1.AdmitsAll})
 	cluster.Object["spec"] = spec
 	testenv.Eventually(t, "the webhooks of Cluster API admit the Cluster", func(ctx context.Context) error {
 		return lab.Hub.Client.Create(ctx, cluster)

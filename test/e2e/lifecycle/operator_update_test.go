@@ -85,7 +85,13 @@ func startRelease(t *testing.T, name string) *operatorUpdate {
 	u.lab.Namespace(t, updateNamespace, u.lab.Hub, u.edge)
 	u.current = u.lab.UseOperator(filepath.Join(u.release, operatorName))
 	u.running = u.startOperator()
-	u.lab.Register(t, target, u.edge, func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyNamespaces] = []byte(updateNamespace) })
+	u.lab.Register(t, target, u.edge, func(s *corev1.Secret) {
+		s.Data[v1alpha1.RegistrationKeyNamespaces] = []byte(updateNamespace)
+		// In 0.5.0, a registration needs no list. Its Cinders must stay served.
+		if name == "v0.5.0" {
+			delete(s.Data, v1alpha1.RegistrationKeyAllowedNamespaces)
+		}
+	})
 	return u
 }
 

@@ -230,6 +230,7 @@ func TestClustersRegister_RefusesAndSaysWhatToDo(t *testing.T) {
 		{"a namespace that is missing", "missing on target cluster \"edge-9\": namespace absent. Create it there, or add --create-namespaces", func() result {
 			return register(t, "edge-9", two, "--namespaces", "absent")
 		}},
+		{"no namespaces", "would admit no Cinder", func() result { return register(t, "edge-9", two) }},
 		{"a label without a value", "write KEY=VALUE", func() result { return register(t, "edge-9", two, "--labels", "canary") }},
 		{"an invalid label", `--labels "stage=a b" is not valid`, func() result { return register(t, "edge-9", two, "--labels", "stage=a b") }},
 		{"no target", "select the target cluster with --target-context", func() result { return run(t, "clusters", "register", "edge-9") }},

@@ -26,7 +26,10 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-const hubToken = "--authentication=HubToken"
+const (
+	hubToken = "--authentication=HubToken"
+	allowAll = "--allowed-namespaces=*"
+)
 
 // trustLab is a lab of its own, because the test changes the flags of its API servers.
 type trustLab struct {
@@ -63,9 +66,9 @@ func (l trustLab) restart(t *testing.T, c *harness.Cluster, flags ...string) {
 }
 
 // trust gives the API server of a target the configuration that the plugin prints.
-func (l trustLab) trust(t *testing.T, target *harness.Cluster) {
+func (l trustLab) trust(t *testing.T, target *harness.Cluster, args ...string) {
 	t.Helper()
-	printed := l.register(t, target, hubToken).expect(t, cli.ExitFailed, "does not accept the tokens of the hub").Out
+	printed := l.register(t, target, append(args, hubToken)...).expect(t, cli.ExitFailed, "does not accept the tokens of the hub").Out
 	file := filepath.Join(l.Path("state", target.Name), "authentication.yaml")
 	if err := os.WriteFile(file, []byte(printed), 0o600); err != nil {
 		t.Fatal(err)
@@ -119,16 +122,16 @@ func TestClustersRegister_WithoutAStoredCredential(t *testing.T) {
 	l := trustLab{Lab: harness.Start(t, harness.Options{Targets: 2})}
 	one, two := l.Targets["edge-1"], l.Targets["edge-2"]
 	l.Run(t, "crds", l.Hub.Name, "cluster-api")
-	l.register(t, one, hubToken).expect(t, cli.ExitFailed, "Give the hub's API server --service-account-issuer")
+	l.register(t, one, hubToken, allowAll).expect(t, cli.ExitFailed, "Give the hub's API server --service-account-issuer")
 	l.restart(t, l.Hub, "--service-account-issuer="+l.Hub.Config.Host)
 	const publish = "create clusterrolebinding issuer-discovery --clusterrole=system:service-account-issuer-discovery --group=system:unauthenticated"
-	l.register(t, one, hubToken).expect(t, cli.ExitFailed, publish)
+	l.register(t, one, hubToken, allowAll).expect(t, cli.ExitFailed, publish)
 	l.Run(t, append([]string{"kubectl", l.Hub.Name, "--"}, strings.Fields(publish)...)...)
-	l.trust(t, one)
+	l.trust(t, one, allowAll)
 	operator := l.StartOperator(t, harness.QuickProbes()...)
 
 	ns := l.Namespace(t, "keyless", one)
-	l.register(t, one).expect(t, cli.ExitOK, "is connected")
+	l.register(t, one, allowAll).expect(t, cli.ExitOK, "is connected")
 	l.clusters(t, "check", one.Name).expect(t, cli.ExitOK, "the hub stores a token of the cluster that never expires")
 	stored := l.registration(t, one.Name).Token
 	cinder := harness.Cinder(ns, "cinder", one.Name)

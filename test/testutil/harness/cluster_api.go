@@ -34,11 +34,15 @@ func (l *Lab) AllowClustersIn(t testing.TB, namespaces ...string) (flags []strin
 }
 
 // CreateCluster stands in for Cluster API. It creates a labelled, initialized Cluster with the kubeconfig of a target.
+// The Cluster admits all namespaces.
 func (l *Lab) CreateCluster(t testing.TB, namespace string, target *Cluster) {
 	t.Helper()
 	cluster := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "spec": map[string]any{"paused": false},
-		"metadata": map[string]any{"namespace": namespace, "name": target.Name, "labels": map[string]any{v1alpha1.LabelTarget: "true"}},
+		"metadata": map[string]any{
+			"namespace": namespace, "name": target.Name, "labels": map[string]any{v1alpha1.LabelTarget: "true"},
+			"annotations": map[string]any{v1alpha1.AnnotationAllowedNamespaces: v1alpha1.AdmitsAll},
+		},
 	}}
 	l.Hub.Create(t, cluster)
 	l.Hub.Create(t, &corev1.Secret{

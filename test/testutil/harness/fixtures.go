@@ -27,7 +27,7 @@ const (
 	messagingSecret = "cinder-rabbit"
 )
 
-// Register registers a target cluster on the hub with the operator's account. It deletes the
+// Register registers a target cluster on the hub with the operator's account, for all namespaces. It deletes the
 // registration at the end of the test.
 func (l *Lab) Register(t testing.TB, name string, target *Cluster, change ...func(*corev1.Secret)) *corev1.Secret {
 	t.Helper()
@@ -37,7 +37,7 @@ func (l *Lab) Register(t testing.TB, name string, target *Cluster, change ...fun
 	}
 	s := &corev1.Secret{
 		Name: name, Namespace: ClustersNamespace, Labels: map[string]string{v1alpha1.LabelKubeconfig: "true"},
-		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig},
+		Data: map[string][]byte{v1alpha1.RegistrationKeyKubeconfig: kubeconfig, v1alpha1.RegistrationKeyAllowedNamespaces: []byte(v1alpha1.AdmitsAll)},
 	}
 	for _, f := range change {
 		f(s)

@@ -6,6 +6,14 @@ metadata:
   name: plugin-dry
 spec: {}
 status: {}
+# On the hub
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: plugin-dry
+spec: {}
+status: {}
 # On target cluster "edge-2"
 ---
 apiVersion: v1
@@ -273,6 +281,7 @@ metadata:
   name: edge-2
   namespace: c5c3-clusters
 stringData:
+  allowedNamespaces: plugin-dry
   kubeconfig: |
     apiVersion: v1
     clusters:
