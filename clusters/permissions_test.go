@@ -161,6 +161,25 @@ func TestPermissions_MissingOnesAreListedPerNamespace(t *testing.T) {
 	f.lacks("all", all("")...)
 }
 
+func TestChildren_AreReadBesideANamespaceWithoutPermissions(t *testing.T) {
+	bound, unbound := newNamespace(t, targetAdmin), newNamespace(t, targetAdmin)
+	sa, _ := limited(t, childRules, bound)
+	cm := child(t, bound, "readable")
+	f := newFleet(t, longTimeouts)
+	f.register("edge", kubeconfig(t, targetConfig, "", withToken(tokenOf(t, sa))), map[string]string{v1alpha1.RegistrationKeyNamespaces: bound + "," + unbound})
+	read := func(ctx context.Context, namespace string) error {
+		target, err := f.resolve("edge", namespace)
+		if err != nil {
+			return err
+		}
+		return target.Client().Get(ctx, client.ObjectKey{Namespace: namespace, Name: cm.Name}, &corev1.ConfigMap{})
+	}
+	testenv.Within(t, soon, "a cached read in the namespace with permissions", func(ctx context.Context) error { return read(ctx, bound) })
+	if err := read(t.Context(), unbound); !apierrors.IsForbidden(err) {
+		t.Errorf("in the other namespace: %v", err)
+	}
+}
+
 func TestPermissions_AreReviewedWithoutACommonNamespace(t *testing.T) {
 	f := newFleet(t, longTimeouts, withPermissions, func(o *Options) { o.Namespace = "default" })
 	sa, _ := limited(t, childRules)

@@ -55,15 +55,18 @@ func (c childClient) informersFor(obj runtime.Object, namespace string) (found [
 	defer c.mu.Unlock()
 	reason := errNotServed
 	for _, i := range c.children[gvk] {
+		// A deleted namespace takes its RoleBinding with it. That must not affect the other namespaces.
+		if namespace != "" && i.namespace != "" && i.namespace != namespace {
+			reason = nil
+			continue
+		}
 		if reason = i.unavailable(); reason != nil {
 			break
 		}
 		if strings.TrimSuffix(reflect.TypeOf(obj).String(), "List") != reflect.TypeOf(i.example).String() {
 			return nil, &cache.ErrResourceNotCached{GVK: gvk}
 		}
-		if namespace == "" || i.namespace == "" || i.namespace == namespace {
-			found = append(found, i)
-		}
+		found = append(found, i)
 	}
 	switch {
 	case !slices.Contains(c.childKinds, gvk):
