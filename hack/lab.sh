@@ -90,6 +90,10 @@ register() {
   present config/target-access "account for the operator on a target"
   apply "${target}" config/samples/demo/prerequisites.yaml
   apply "${target}" config/target-access
+  # The registration opens all namespaces, so the account needs its rules in all of them.
+  on "${target}" create clusterrolebinding cinder-operator-target-children --clusterrole cinder-operator-children \
+    --serviceaccount "${OPERATOR_NAMESPACE}:${TARGET_ACCOUNT}" --dry-run=client -o yaml |
+    on "${target}" apply --server-side --force-conflicts -f - >/dev/null
   "${LAB}" account "${target}" --dir "${LAB_DIR}" --namespace "${OPERATOR_NAMESPACE}" \
     --service-account "${TARGET_ACCOUNT}" --out "${kubeconfig}"
   on hub create secret generic "${target}" --namespace "${CLUSTERS_NAMESPACE}" \

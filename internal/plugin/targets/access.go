@@ -72,7 +72,7 @@ func newAccess(target *cli.Cluster, namespaces []string) (*access, error) {
 			}
 			a.needs = append(a.needs, permissions(role.Rules)...)
 			a.objects = append(a.objects, obj)
-		case "ClusterRoleBinding":
+		case "RoleBinding":
 			a.objects = append(a.objects, a.bindings(obj)...)
 		default:
 			a.objects = append(a.objects, obj)
@@ -89,16 +89,17 @@ func (a *access) subject() string {
 	return "the account " + accountNamespace + "/" + accountName
 }
 
-// bindings returns the bindings to apply in place of a ClusterRoleBinding. If the account is
-// limited to some namespaces, the binding for children becomes one RoleBinding in each of them.
+// bindings returns the bindings to apply in place of the RoleBinding for children: one in each
+// namespace of the account, or a ClusterRoleBinding if it has no limits.
 func (a *access) bindings(binding *unstructured.Unstructured) []*unstructured.Unstructured {
-	if binding.GetName() != childrenBinding || len(a.namespaces) == 0 {
+	if len(a.namespaces) == 0 {
+		binding.SetKind("ClusterRoleBinding")
+		binding.SetNamespace("")
 		return []*unstructured.Unstructured{binding}
 	}
 	var out []*unstructured.Unstructured
 	for _, namespace := range a.namespaces {
 		b := binding.DeepCopy()
-		b.SetKind("RoleBinding")
 		b.SetNamespace(namespace)
 		out = append(out, b)
 	}

@@ -7,7 +7,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,7 +19,7 @@ import (
 )
 
 // clusterOfClusterAPI returns the Cluster that registers the name, or nil if the command must write a
-// Secret. For a Cluster, the command changes only the authentication.
+// Secret. For a Cluster, the command changes only the authentication, and the limits of a new account.
 func (r *register) clusterOfClusterAPI(ctx context.Context) (*metav1.PartialObjectMetadata, error) {
 	if r.registration.exists || r.force {
 		return nil, nil
@@ -57,19 +59,25 @@ func (r *register) runForClusterAPI(ctx context.Context, cluster *metav1.Partial
 			return err
 		}
 	}
+	annotations := map[string]string{v1alpha1.AnnotationAuthentication: string(r.authentication)}
+	if _, limited := cluster.Annotations[v1alpha1.AnnotationNamespaces]; !limited && len(r.limits()) > 0 {
+		annotations[v1alpha1.AnnotationNamespaces] = strings.Join(r.limits(), ",")
+	}
+	before := map[string]string{}
+	var shown []string
+	for _, key := range slices.Sorted(maps.Keys(annotations)) {
+		before[key] = cluster.Annotations[key]
+		shown = append(shown, key+"="+annotations[key])
+	}
 	if r.dryRun {
-		fmt.Fprintf(r.env.Out, "# On %s, annotate %s with %s=%s\n", r.hub, nameOf(cluster), v1alpha1.AnnotationAuthentication, r.authentication)
+		fmt.Fprintf(r.env.Out, "# On %s, annotate %s with %s\n", r.hub, nameOf(cluster), strings.Join(shown, " and "))
 		return nil
 	}
-	annotate := func(ctx context.Context, value string) error {
-		return r.hub.Annotate(ctx, cluster, map[string]string{v1alpha1.AnnotationAuthentication: value})
-	}
-	before := cluster.Annotations[v1alpha1.AnnotationAuthentication]
-	if err := annotate(ctx, string(r.authentication)); err != nil {
+	if err := r.hub.Annotate(ctx, cluster, annotations); err != nil {
 		return err
 	}
-	r.progress.Done("Annotated %s on the hub with %s=%s", nameOf(cluster), v1alpha1.AnnotationAuthentication, r.authentication)
-	return r.finish(ctx, func(ctx context.Context) error { return annotate(ctx, before) })
+	r.progress.Done("Annotated %s on the hub with %s", nameOf(cluster), strings.Join(shown, " and "))
+	return r.finish(ctx, func(ctx context.Context) error { return r.hub.Annotate(ctx, cluster, before) })
 }
 
 // planForClusterAPI reads the registration from the Cluster, and checks that it leads to the target.
@@ -106,6 +114,11 @@ func (r *register) planForClusterAPI(ctx context.Context, cluster *metav1.Partia
 	}
 	if cluster.Namespace != r.env.ClustersNamespace {
 		r.registration.set(v1alpha1.RegistrationKeyAllowedNamespaces, []byte(cluster.Namespace))
+	}
+	if r.authentication != v1alpha1.AuthenticationKubeconfig {
+		if err := r.limitAccount(ctx, r.registration.scope()); err != nil {
+			return err
+		}
 	}
 	r.account, err = newAccess(r.target, r.limits())
 	return err

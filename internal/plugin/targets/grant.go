@@ -79,7 +79,7 @@ func (r *register) checkPermissions(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	r.progress.Done("The account has all permissions that the operator needs")
+	r.progress.Done("The account has all permissions that the operator needs, in %s", listOr(r.limits(), "all namespaces"))
 	r.progress.Done("Optional APIs of the target: %s. Not served: %s", listOr(has, "none"), listOr(lacks, "none"))
 	return nil
 }

@@ -25,11 +25,11 @@ type gap struct {
 }
 
 // checkNamespaces searches for missing namespaces on the target and on the hub. With
-// --create-namespaces, it adds them to r.gaps. Otherwise a missing namespace from --namespaces is
+// --create-namespaces, it adds them to r.gaps. Otherwise a missing namespace of the limits is
 // an error, because the account needs a RoleBinding there. For other missing namespaces it prints a
 // warning: a Cinder needs its target namespace.
 func (r *register) checkNamespaces(ctx context.Context) error {
-	allowed := slices.DeleteFunc(slices.Clone(r.allowedNamespaces), func(n string) bool { return n == clusters.AllNamespaces })
+	allowed := withoutAll(r.allowedNamespaces)
 	limited := r.limits()
 	onTarget := limited
 	if len(onTarget) == 0 {
@@ -90,11 +90,19 @@ func (r *register) requireAllowed() error {
 		return nil
 	}
 	if len(r.namespaces) == 0 || len(scope.Namespaces) == 0 || len(scope.AllowedTargetNamespaces) > 0 {
-		return fmt.Errorf("cluster %q would admit no Cinder. Name the namespaces of the hub that may use it with --allowed-namespaces, or write '*' for all", r.name)
+		return r.admitsNobody()
 	}
 	r.allowedNamespaces = r.namespaces
 	r.setLists(r.registration)
 	return nil
+}
+
+func (r *register) admitsNobody() error {
+	where := "with --allowed-namespaces"
+	if r.targetCluster != nil {
+		where = "in the annotation " + v1alpha1.AnnotationAllowedNamespaces + " of its Cluster"
+	}
+	return fmt.Errorf("cluster %q would admit no Cinder. Name the namespaces of the hub that may use it %s, or write '*' for all", r.name, where)
 }
 
 // checkScope returns an error if a Cinder can use the cluster with the registration before, but not
@@ -113,7 +121,7 @@ func checkScope(cluster string, before, after *clusters.Registration, cinders []
 		if !after.AllowsTarget(namespace, target) {
 			noTarget = append(noTarget, name)
 		}
-		if !after.Covers(target) {
+		if admits(after, &cinders[i]) && !after.Covers(target) {
 			notCovered = append(notCovered, name)
 		}
 	}

@@ -75,8 +75,8 @@ func newRegisterCommand(env *cli.Env) *cobra.Command {
 		Long: `Register a cluster under NAME, so that Cinders can name it in spec.targetClusterRef.
 
 The command creates a ServiceAccount for the operator on the target, with only the permissions
-that the operator needs. It tests this account, and writes the registration on the hub.
-It ends when the operator is connected.
+that the operator needs, and only in the namespaces that the registration opens. It tests this
+account, and writes the registration on the hub. It ends when the operator is connected.
 
 With --authentication HubToken, the hub stores no credential. The target's API server must then
 trust the hub's ServiceAccount issuer. Until it does, the command prints the configuration for it.
@@ -84,15 +84,15 @@ This flag also changes an existing registration or a Cluster of Cluster API. No 
 A Cluster outside the namespace of the registrations has the name NAME.NAMESPACE.
 
 Run it again to renew the token, to change the namespaces, or to finish an interrupted run.
-Flags that you omit keep their registered values.`,
+Flags that you omit keep their registered values, but a list of --namespaces follows the other lists.`,
 		Example: `  # The cluster of the context edge-1, for the Cinders of two namespaces of the hub
-  kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack,staging
+  kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack,staging --create-namespaces
 
   # The hub presents short-lived tokens, and stores only the address and the CA
   kubectl cinder clusters register edge-1 --target-context edge-1 --allowed-namespaces openstack --authentication HubToken
 
-  # The account gets permissions in the namespace openstack only, which is created if it is missing
-  kubectl cinder clusters register edge-1 --target-context edge-1 --namespaces openstack --create-namespaces
+  # Limit an existing account to the namespace openstack
+  kubectl cinder clusters register edge-1 --target-context edge-1 --namespaces openstack
 
   # A registered cluster gets changes first, if the first wave of a CinderRollout selects this label
   kubectl cinder clusters register edge-1 --target-context edge-1 --labels stage=canary
@@ -125,7 +125,7 @@ func (r *register) scope(flags *pflag.FlagSet) {
 	cli.ListVar(flags, &r.targetNamespaces, "allowed-target-namespaces",
 		"Allowed values of spec.targetNamespace: HUB=TARGET for one namespace of the hub, or TARGET for all allowed ones; \"\" means none")
 	cli.ListVar(flags, &r.hostAccess, "host-access-namespaces", "Namespaces of the hub whose CinderBackends may be root on the nodes of the cluster; \"\" means none")
-	cli.ListVar(flags, &r.namespaces, "namespaces", "Namespaces of the target that the account is limited to; * means all")
+	cli.ListVar(flags, &r.namespaces, "namespaces", "Namespaces of the target that the account is limited to; * means all. For a new account, defaults to those that the other lists open")
 	flags.BoolVar(&r.createNamespaces, "create-namespaces", false, "Create the namespaces that are missing: --namespaces and --allowed-target-namespaces on the target, --allowed-namespaces on both")
 }
 
@@ -319,6 +319,9 @@ func (r *register) check(ctx context.Context) error {
 	if err := r.requireAllowed(); err != nil {
 		return err
 	}
+	if err := r.limitAccount(ctx, before); err != nil {
+		return err
+	}
 	if r.registration.registers() {
 		if err := checkScope(r.name, before, r.registration.scope(), cinders); err != nil {
 			return err
@@ -326,9 +329,6 @@ func (r *register) check(ctx context.Context) error {
 	}
 	return r.checkNamespaces(ctx)
 }
-
-// limits returns the namespaces of the target cluster that the account is limited to.
-func (r *register) limits() []string { return r.registration.list(v1alpha1.RegistrationKeyNamespaces) }
 
 func secretNames(secrets []corev1.Secret) string {
 	var names []string

@@ -7,6 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -14,6 +17,7 @@ import (
 // client-side, which limits the size of the CRDs.
 func (l chartLab) testKustomizations(t *testing.T) {
 	target := l.Targets[edge]
+	l.Namespace(t, namespace, target)
 	for c, folder := range map[*harness.Cluster]string{l.Hub: "config", target: "config/target-access"} {
 		l.kubectl(t, c, "apply", "-k", folder)
 		t.Cleanup(func() { l.kubectl(t, c, "delete", "--ignore-not-found", "-k", folder) })
@@ -26,8 +30,8 @@ func (l chartLab) testKustomizations(t *testing.T) {
 	}
 	l.Run(t, "account", edge, "--namespace", harness.SystemNamespace, "--service-account", "cinder-operator-target", "--out", target.AccountKubeconfig())
 	l.start(t)
-	l.Register(t, edge, target)
-	cinder := harness.Cinder(l.Namespace(t, "kustomize", target), "cinder", edge)
+	l.Register(t, edge, target, func(s *corev1.Secret) { s.Data[v1alpha1.RegistrationKeyNamespaces] = []byte(namespace) })
+	cinder := harness.Cinder(namespace, "kustomize", edge)
 	backend, backup := l.Deploy(t, cinder)
 	l.waitReady(t, cinder, backend, backup)
 	l.PoliciesAnswer(t)

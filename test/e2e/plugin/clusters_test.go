@@ -35,6 +35,7 @@ func bare(t *testing.T, target *harness.Cluster) {
 	t.Helper()
 	t.Cleanup(func() {
 		lab.Run(t, "kubectl", target.Name, "--", "delete", "--ignore-not-found", "-f", strings.Join(accessFiles, ","))
+		lab.Run(t, "kubectl", target.Name, "--", "delete", "rolebindings,clusterrolebindings", "--all-namespaces", "--field-selector=metadata.name=cinder-operator-target-children")
 	})
 }
 
@@ -133,6 +134,37 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 		t.Errorf("tokens are left on the target: %v", left)
 	}
 	golden(t, "clusters-remove-again.txt", run(t, "clusters", "remove", "edge-2").both())
+}
+
+func TestClustersRegister_LimitsTheAccountToTheOpenNamespaces(t *testing.T) {
+	edge := lab.Targets["edge-2"]
+	bare(t, edge)
+	lab.StartOperator(t, harness.QuickProbes()...)
+	key := client.ObjectKey{Namespace: harness.ClustersNamespace, Name: "edge-2"}
+	t.Cleanup(func() { lab.Remove(t, &corev1.Secret{Namespace: key.Namespace, Name: key.Name}) })
+	const a, b = "plugin-limit-a", "plugin-limit-b"
+	expectRights := func(flags string, want ...string) {
+		t.Helper()
+		register(t, key.Name, edge, append(strings.Fields(flags), "--create-namespaces")...).expect(t, cli.ExitOK, "is connected")
+		reg, err := cli.ReadRegistration(t.Context(), lab.Hub.Client, key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, namespace := range []string{a, b, metav1.NamespaceSystem} {
+			wanted := apierrors.IsForbidden
+			if slices.Contains(want, namespace) {
+				wanted = func(err error) bool { return err == nil }
+			}
+			awaitAnswer(t, edge, reg.Token, namespace, wanted)
+		}
+	}
+	expectRights("--allowed-namespaces="+a, a)
+	expectRights("--allowed-namespaces="+a+","+b, a, b)
+	expectRights("--allowed-namespaces="+b, b)
+	register(t, key.Name, edge, "--allowed-namespaces=*").expect(t, cli.ExitFailed, "also give --namespaces")
+	expectRights("--namespaces=*", a, b, metav1.NamespaceSystem)
+	t.Log("an account without limits keeps its permissions")
+	expectRights("--allowed-namespaces="+a, a, b, metav1.NamespaceSystem)
 }
 
 // A regional hub can also be a target. Its operator has an account in the same namespace.

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
@@ -38,8 +39,12 @@ func TestClusters_OfFurtherNamespacesWithEachAuthentication(t *testing.T) {
 	l.Deploy(t, cinder)
 	const allow = "annotate --overwrite clusters.cluster.x-k8s.io edge-1 -n region-1 cinder.openstack.c5c3.io/allowed-target-namespaces=region-1=openstack"
 	awaitOutput(t, allow, check("edge-1.region-1"))
-	l.register(t, target, "--authentication=Impersonation").expect(t, cli.ExitOK, "is connected")
 	kubectl(allow)
+	l.register(t, target, "--authentication=Impersonation").expect(t, cli.ExitOK, "is connected").expect(t, cli.ExitOK, "cinder.openstack.c5c3.io/namespaces=openstack\n")
+	l.Run(t, "kubectl", target.Name, "--", "auth", "can-i", "list", "secrets", "-n", "openstack", "--as", v1alpha1.ImpersonatedUser)
+	if bound := l.Run(t, "kubectl", target.Name, "--", "get", "clusterrolebindings", "-o", "name"); strings.Contains(bound, "cinder-operator-target-children") {
+		t.Error("the user has permissions in all namespaces")
+	}
 	l.WaitReady(t, harness.ReadyTimeout, cinder)
 
 	l.trust(t, target)

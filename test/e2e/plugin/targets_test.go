@@ -132,7 +132,7 @@ func TestClustersRegister_ShutsNoCinderOutByMistake(t *testing.T) {
 		{"a Cinder that was never admitted", []string{"--allowed-namespaces", ns + ",default"}, ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			got := register(t, "edge-2", lab.Targets["edge-2"], append(tc.args, "--dry-run")...)
+			got := register(t, "edge-2", lab.Targets["edge-2"], append(tc.args, "--dry-run", "--create-namespaces")...)
 			if refused := got.Code != cli.ExitOK; refused != (tc.want != "") || !strings.Contains(got.Err, tc.want) {
 				t.Errorf("got %d\n%s\nwant %q", got.Code, got.both(), tc.want)
 			}
