@@ -8,7 +8,7 @@ package config
 import "embed"
 
 // TargetAccess holds the folder target-access: the account that a target cluster
-// gives to the operator, and its roles.
+// gives to the operator, its roles, and the policy for inline NFS volumes.
 //
 //go:embed target-access/*.yaml
 var TargetAccess embed.FS

@@ -89,8 +89,10 @@ register() {
   local target=$1 kubeconfig="${LAB_DIR}/operator-$1.kubeconfig"
   present config/target-access "account for the operator on a target"
   apply "${target}" config/samples/demo/prerequisites.yaml
-  apply "${target}" config/target-access
-  # The registration opens all namespaces, so the account needs its rules in all of them.
+  # The registration opens all namespaces. So the account needs its rules in all of them, and no policy reserves
+  # inline NFS volumes for some.
+  on "${target}" apply --server-side --force-conflicts \
+    "--filename=${ROOT}/config/target-access/"{00-namespace,10-service-account,20-roles,30-bindings}.yaml >/dev/null
   on "${target}" create clusterrolebinding cinder-operator-target-children --clusterrole cinder-operator-children \
     --serviceaccount "${OPERATOR_NAMESPACE}:${TARGET_ACCOUNT}" --dry-run=client -o yaml |
     on "${target}" apply --server-side --force-conflicts -f - >/dev/null

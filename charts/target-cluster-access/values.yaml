@@ -15,6 +15,6 @@ user: ""
 inlineNFSPolicy:
   # -- Refuse pods with an inline volume of csi-driver-nfs, except in `namespaces`. Otherwise every pod of this cluster can
   # mount the exports of your Cinders
-  enabled: false
-  # -- More namespaces that may use such volumes, such as those of a second hub. With `namespaces: ["*"]`, list all of them here
+  enabled: true
+  # -- More namespaces that may use such volumes, such as those of a second hub. With `namespaces: ["*"]`, list all of them here, or there is no policy
   extraNamespaces: []

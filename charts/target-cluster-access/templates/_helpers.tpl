@@ -15,6 +15,15 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- .Values.namespaces | compact | uniq | join "," | required "namespaces has no name: list the namespaces that Cinders may run in, or \"*\" for all" }}
 {{- end }}
 
+{{- /* The namespaces that may use inline NFS volumes, separated by commas. If it is empty, there is no policy. */}}
+{{- define "target-cluster-access.inlineNFSNamespaces" -}}
+{{- $policy := .Values.inlineNFSPolicy | default dict }}
+{{- if ne (toString $policy.enabled) "false" }}
+{{- $listed := without (include "target-cluster-access.namespaces" . | splitList ",") "*" }}
+{{- concat $listed ($policy.extraNamespaces | default list) | uniq | join "," }}
+{{- end }}
+{{- end }}
+
 {{- /*
 role is a role with its binding to the account. Arguments: context, kind, the namespace of a Role, and rules, the names of
 templates. The accounts of two hubs are in two namespaces, so that each has roles of its own.

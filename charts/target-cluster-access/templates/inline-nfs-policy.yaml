@@ -1,15 +1,25 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-{{- /* The values of an earlier release lack this key. */}}
-{{- with .Values.inlineNFSPolicy }}
-{{- if .enabled }}
-{{- $listed := without (include "target-cluster-access.namespaces" $ | splitList ",") "*" }}
-{{- $allowed := concat $listed (.extraNamespaces | default list) | uniq }}
-{{- if not $allowed }}
-{{- fail "inlineNFSPolicy needs the namespaces of the Cinders: with namespaces \"*\", list them in inlineNFSPolicy.extraNamespaces" }}
-{{- end }}
+{{- with $allowed := include "target-cluster-access.inlineNFSNamespaces" . | splitList "," | compact }}
 {{- $name := printf "%s-cinder-inline-nfs" $.Release.Namespace }}
+{{- /* A new policy must not stop the pods of other users. Some kinds may have no pod at the moment. */}}
+{{- if not (lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicy" "" $name) }}
+{{- $others := list }}
+{{- range $kind, $version := dict "Pod" "v1" "Deployment" "apps/v1" "StatefulSet" "apps/v1" "CronJob" "batch/v1" }}
+{{- range $item := (lookup $version $kind "" "").items }}
+{{- $spec := dig "jobTemplate" "spec" $item.spec $item.spec }}
+{{- range (dig "template" "spec" $spec $spec).volumes }}
+{{- if and (eq (dig "csi" "driver" "" .) "nfs.csi.k8s.io") (not $item.metadata.deletionTimestamp) (not (has $item.metadata.namespace $allowed)) }}
+{{- $others = append $others $item.metadata.namespace }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if $others }}
+{{- fail (printf "the policy for inline NFS volumes would refuse the pods of these namespaces: %s. If they may mount the exports of your Cinders, list them in inlineNFSPolicy.extraNamespaces. Otherwise give them PersistentVolumeClaims" ($others | uniq | sortAlpha | join ", ")) }}
+{{- end }}
+{{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -47,5 +57,4 @@ metadata:
 spec:
   policyName: {{ $name }}
   validationActions: [Deny]
-{{- end }}
 {{- end }}

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"slices"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -44,8 +45,11 @@ type access struct {
 	// user has the roles in place of the ServiceAccount, if it is set.
 	user string
 
-	// objects are all manifests except the token.
+	// objects are all manifests except the token and the policy.
 	objects []*unstructured.Unstructured
+	// nfsPolicy and its binding outlive the account, like the volumes that they protect.
+	nfsPolicy  *unstructured.Unstructured
+	nfsBinding admissionv1.ValidatingAdmissionPolicyBinding
 	// token is the manifest of a Secret that Kubernetes fills with a token. The plugin creates a
 	// copy with a new name for each registration.
 	token corev1.Secret
@@ -74,6 +78,12 @@ func newAccess(target *cli.Cluster, namespaces []string) (*access, error) {
 			a.objects = append(a.objects, obj)
 		case "RoleBinding":
 			a.objects = append(a.objects, a.bindings(obj)...)
+		case "ValidatingAdmissionPolicy":
+			a.nfsPolicy = obj
+		case "ValidatingAdmissionPolicyBinding":
+			if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &a.nfsBinding); err != nil {
+				return nil, fmt.Errorf("read %s: %w", nameOf(obj), err)
+			}
 		default:
 			a.objects = append(a.objects, obj)
 		}
@@ -155,10 +165,9 @@ func permissions(rules []rbacv1.PolicyRule) []clusters.Permission {
 	return out
 }
 
-// apply applies the account, its roles and its bindings to the target cluster.
-func (a *access) apply(ctx context.Context) error {
-	for _, obj := range a.objects {
-		if err := a.target.Apply(ctx, client.ApplyConfigurationFromUnstructured(obj.DeepCopy()), cli.FieldOwner, client.ForceOwnership); err != nil {
+func applyAll(ctx context.Context, target *cli.Cluster, objects []*unstructured.Unstructured) error {
+	for _, obj := range objects {
+		if err := target.Apply(ctx, client.ApplyConfigurationFromUnstructured(obj.DeepCopy()), cli.FieldOwner, client.ForceOwnership); err != nil {
 			return fmt.Errorf("apply %s on the target: %w", nameOf(obj), err)
 		}
 	}

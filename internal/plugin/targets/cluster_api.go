@@ -51,9 +51,9 @@ func (r *register) runForClusterAPI(ctx context.Context, cluster *metav1.Partial
 	}
 	// The kubeconfig of Cluster API needs no roles.
 	if r.authentication != v1alpha1.AuthenticationKubeconfig {
-		steps := []func(context.Context) error{r.checkNamespaces, r.makeNamespaces, r.grant}
+		steps := []func(context.Context) error{r.checkNamespaces, r.planNFSPolicy, r.makeNamespaces, r.grant, r.applyNFSPolicy}
 		if r.dryRun {
-			steps = []func(context.Context) error{r.checkNamespaces, r.printAccess}
+			steps = []func(context.Context) error{r.checkNamespaces, r.planNFSPolicy, r.printAccess}
 		}
 		if err := inOrder(ctx, steps...); err != nil {
 			return err
@@ -115,8 +115,9 @@ func (r *register) planForClusterAPI(ctx context.Context, cluster *metav1.Partia
 	if cluster.Namespace != r.env.ClustersNamespace {
 		r.registration.set(v1alpha1.RegistrationKeyAllowedNamespaces, []byte(cluster.Namespace))
 	}
+	r.before = r.registration.scope()
 	if r.authentication != v1alpha1.AuthenticationKubeconfig {
-		if err := r.limitAccount(ctx, r.registration.scope()); err != nil {
+		if err := r.limitAccount(ctx); err != nil {
 			return err
 		}
 	}

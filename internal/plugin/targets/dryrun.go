@@ -6,6 +6,7 @@ package targets
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -47,7 +48,7 @@ func (r *register) printAccess(ctx context.Context) error {
 		}
 	}
 	fmt.Fprintf(r.env.Out, "# On %s\n", r.target)
-	for _, obj := range r.account.objects {
+	for _, obj := range slices.Concat(r.account.objects, r.nfsPolicy) {
 		if err := r.manifest(obj.Object); err != nil {
 			return err
 		}

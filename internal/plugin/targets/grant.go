@@ -35,7 +35,7 @@ func (r *register) grant(ctx context.Context) error {
 }
 
 func (r *register) applyAccount(ctx context.Context) error {
-	if err := r.account.apply(ctx); err != nil {
+	if err := applyAll(ctx, r.target, r.account.objects); err != nil {
 		return err
 	}
 	if r.account.user != "" {

@@ -20,8 +20,8 @@ func (r *register) limits() []string { return r.registration.list(v1alpha1.Regis
 
 // limitAccount chooses the limits if --namespaces does not. A new account gets the namespaces that the
 // registration opens. Existing limits follow its lists, and an account that has none stays as it is.
-func (r *register) limitAccount(ctx context.Context, before *clusters.Registration) error {
-	after := r.registration.scope()
+func (r *register) limitAccount(ctx context.Context) error {
+	before, after := r.before, r.registration.scope()
 	limited := len(after.Namespaces) > 0
 	switch {
 	case r.namespaces != nil:
@@ -96,7 +96,12 @@ func listedNamespaces(scope *clusters.Registration) []string {
 }
 
 func withoutAll(namespaces []string) []string {
-	return slices.DeleteFunc(slices.Clone(namespaces), func(n string) bool { return n == clusters.AllNamespaces })
+	return without(namespaces, []string{clusters.AllNamespaces})
+}
+
+// without returns the entries of list that others does not have.
+func without(list, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(entry string) bool { return slices.Contains(others, entry) })
 }
 
 // followLists returns the limits after a change of the other lists: with the namespaces that the change
@@ -106,8 +111,7 @@ func followLists(before, after *clusters.Registration) []string {
 		return scope.Allows(namespace, true) || slices.Contains(scope.TargetNamespaces(), namespace)
 	}
 	kept := slices.DeleteFunc(slices.Clone(after.Namespaces), func(n string) bool { return opens(before, n) && !opens(after, n) })
-	old := listedNamespaces(before)
-	added := slices.DeleteFunc(listedNamespaces(after), func(n string) bool { return slices.Contains(old, n) })
+	added := without(listedNamespaces(after), listedNamespaces(before))
 	if limits := with(kept, added...); len(limits) > 0 {
 		return limits
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -59,6 +60,10 @@ type register struct {
 	// wanted is the new registration as the operator reads it. grant adds the token to test it.
 	wanted  *clusters.Registration
 	account *access
+	// before has the lists of the registration before this run.
+	before *clusters.Registration
+	// nfsPolicy is the policy for inline NFS volumes with its binding. It is empty if the target gets none.
+	nfsPolicy []*unstructured.Unstructured
 	// gaps are the namespaces to create.
 	gaps []gap
 	// found is the result of the check of the server's address.
@@ -77,6 +82,7 @@ func newRegisterCommand(env *cli.Env) *cobra.Command {
 The command creates a ServiceAccount for the operator on the target, with only the permissions
 that the operator needs, and only in the namespaces that the registration opens. It tests this
 account, and writes the registration on the hub. It ends when the operator is connected.
+It also installs a policy that keeps the pods of other namespaces from mounting NFS exports.
 
 With --authentication HubToken, the hub stores no credential. The target's API server must then
 trust the hub's ServiceAccount issuer. Until it does, the command prints the configuration for it.
@@ -154,13 +160,13 @@ func (r *register) runForSecret(ctx context.Context) error {
 		return fmt.Errorf("--authentication Impersonation needs a Cluster %s/%s of Cluster API with the label %s=true, and no registration Secret. For other clusters, choose HubToken or Kubeconfig",
 			r.env.ClustersNamespace, r.name, v1alpha1.LabelTarget)
 	}
-	if err := inOrder(ctx, r.prepare, r.check, r.plan); err != nil {
+	if err := inOrder(ctx, r.prepare, r.check, r.plan, r.planNFSPolicy); err != nil {
 		return err
 	}
 	if r.dryRun {
 		return inOrder(ctx, r.printAccess, r.printRegistration)
 	}
-	if err := inOrder(ctx, r.makeNamespaces, r.grant, r.registration.write); err != nil {
+	if err := inOrder(ctx, r.makeNamespaces, r.grant, r.applyNFSPolicy, r.registration.write); err != nil {
 		return err
 	}
 	r.progress.Done("Wrote the registration, %s, on the hub", r.registration)
@@ -309,7 +315,7 @@ func (r *register) check(ctx context.Context) error {
 	} else {
 		r.progress.Done("The server %s answers, and its certificate is valid for this name", r.endpoint.server)
 	}
-	before := r.registration.scope()
+	r.before = r.registration.scope()
 	for _, namespace := range r.registration.list(v1alpha1.RegistrationKeyHostAccessNamespaces) {
 		if namespace != "" && r.hostAccess != nil && !slices.Contains(r.hostAccess, namespace) {
 			r.progress.Warn("Namespace %s loses its host access, so the operator stops the services that use it there", namespace)
@@ -319,11 +325,11 @@ func (r *register) check(ctx context.Context) error {
 	if err := r.requireAllowed(); err != nil {
 		return err
 	}
-	if err := r.limitAccount(ctx, before); err != nil {
+	if err := r.limitAccount(ctx); err != nil {
 		return err
 	}
 	if r.registration.registers() {
-		if err := checkScope(r.name, before, r.registration.scope(), cinders); err != nil {
+		if err := checkScope(r.name, r.before, r.registration.scope(), cinders); err != nil {
 			return err
 		}
 	}

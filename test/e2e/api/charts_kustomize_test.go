@@ -24,6 +24,7 @@ func (l chartLab) testKustomizations(t *testing.T) {
 	}
 	l.expectEveryManifestApplied(t, l.Hub, "crd", "deletion-protection", "manager", "rbac", "registration-warnings", "webhook")
 	l.expectEveryManifestApplied(t, target, "target-access")
+	target.ExpectInlineNFS(t, []string{namespace}, "default")
 
 	if err := l.Hub.MakeAccount(); err != nil {
 		t.Fatal(err)

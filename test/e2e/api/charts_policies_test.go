@@ -5,14 +5,13 @@ package api
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -22,22 +21,18 @@ import (
 
 func (l chartLab) testInlineNFSPolicy(t *testing.T) {
 	target := l.Targets[edge]
-	helm(t, target, "upgrade", "--install", "target-cluster-access", l.Chart("target-cluster-access"), "--set", "inlineNFSPolicy.enabled=true")
-	t.Cleanup(func() {
-		helm(t, target, "upgrade", "target-cluster-access", l.Chart("target-cluster-access"), "--reset-values")
-	})
-	create := func(ctx context.Context, ns, driver string) error {
-		return target.Client.Create(ctx, &corev1.Pod{Namespace: ns, Name: "inline", Spec: corev1.PodSpec{
-			Containers: []corev1.Container{{Name: "c", Image: "registry.example.org/c"}},
-			Volumes:    []corev1.Volume{{Name: "v", CSI: &corev1.CSIVolumeSource{Driver: driver}}},
-		}}, client.DryRunAll)
+	install := []string{"upgrade", "--install", "target-cluster-access", l.Chart("target-cluster-access"), "--reset-values", "--create-namespace"}
+	helm(t, target, append(install, "--set", "inlineNFSPolicy.enabled=false")...)
+	user := harness.InlineNFSUser(l.Namespace(t, "other-user", target))
+	target.Create(t, user)
+	out, err := exec.Command(harness.Tool(t, "helm"), append(install, "--kubeconfig", target.Kubeconfig, "--namespace", harness.SystemNamespace)...).CombinedOutput()
+	if err == nil || !strings.Contains(string(out), "would refuse the pods of these namespaces: other-user.") {
+		t.Errorf("beside another user of inline volumes: %v\n%s", err, out)
 	}
-	harness.Eventually(t, time.Minute, "only the namespaces of Cinders may mount exports", func(ctx context.Context) error {
-		if err := create(ctx, "default", "nfs.csi.k8s.io"); !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "reserved for Cinder") {
-			return fmt.Errorf("the answer for another namespace is %w", err)
-		}
-		return errors.Join(create(ctx, namespace, "nfs.csi.k8s.io"), create(ctx, "default", "other.example.org"))
-	})
+	target.Delete(t, user)
+	target.WaitGone(t, time.Minute, user)
+	helm(t, target, install...)
+	target.ExpectInlineNFS(t, []string{namespace}, user.Namespace)
 }
 
 func (l chartLab) testRegistrationWarnings(t *testing.T) {

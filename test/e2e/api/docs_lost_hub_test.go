@@ -41,6 +41,10 @@ func TestTheCommandsRebuildALostHub(t *testing.T) {
 	rebuilt.StartOperator(t, append(harness.QuickProbes(), "--hub-id="+identity)...)
 	commands := pageCommands(t, lab.Root(), lostHubPage)
 	commands = append(commands, command{at: lostHubPage + ", the identity of the hub", text: fmt.Sprintf("test \"$HUB\" = %s", identity)})
+	// Other tests use NFS in other namespaces.
+	t.Cleanup(func() {
+		lab.Run(t, "kubectl", edge, "--", "delete", "--ignore-not-found", "-f", "config/target-access/40-inline-nfs-policy.yaml")
+	})
 	runPage(t, clone(t), commands)
 
 	if after := children(); !maps.Equal(after, before) {

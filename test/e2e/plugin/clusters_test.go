@@ -28,7 +28,10 @@ import (
 
 // accessFiles are the manifests that "clusters register" applies, without the namespace. In the
 // lab, this namespace also has the account of another operator.
-var accessFiles = []string{"config/target-access/10-service-account.yaml", "config/target-access/20-roles.yaml", "config/target-access/30-bindings.yaml"}
+var accessFiles = []string{
+	"config/target-access/10-service-account.yaml", "config/target-access/20-roles.yaml", "config/target-access/30-bindings.yaml",
+	"config/target-access/40-inline-nfs-policy.yaml",
+}
 
 // bare removes the objects of the command from the target when the test ends.
 func bare(t *testing.T, target *harness.Cluster) {
@@ -136,7 +139,7 @@ func TestClusters_FromNothingToAReadyCinderAndBack(t *testing.T) {
 	golden(t, "clusters-remove-again.txt", run(t, "clusters", "remove", "edge-2").both())
 }
 
-func TestClustersRegister_LimitsTheAccountToTheOpenNamespaces(t *testing.T) {
+func TestClustersRegister_LimitsTheAccountAndNFSToTheOpenNamespaces(t *testing.T) {
 	edge := lab.Targets["edge-2"]
 	bare(t, edge)
 	lab.StartOperator(t, harness.QuickProbes()...)
@@ -158,9 +161,15 @@ func TestClustersRegister_LimitsTheAccountToTheOpenNamespaces(t *testing.T) {
 			awaitAnswer(t, edge, reg.Token, namespace, wanted)
 		}
 	}
+	user := harness.InlineNFSUser(lab.Namespace(t, "plugin-nfs-user", edge))
+	edge.Create(t, user)
+	defer edge.Delete(t, user)
 	expectRights("--allowed-namespaces="+a, a)
+	edge.ExpectInlineNFS(t, []string{a, user.Namespace}, metav1.NamespaceDefault)
 	expectRights("--allowed-namespaces="+a+","+b, a, b)
+	edge.ExpectInlineNFS(t, []string{a, b, user.Namespace}, metav1.NamespaceDefault)
 	expectRights("--allowed-namespaces="+b, b)
+	edge.ExpectInlineNFS(t, []string{b, user.Namespace}, a)
 	register(t, key.Name, edge, "--allowed-namespaces=*").expect(t, cli.ExitFailed, "also give --namespaces")
 	expectRights("--namespaces=*", a, b, metav1.NamespaceSystem)
 	t.Log("an account without limits keeps its permissions")

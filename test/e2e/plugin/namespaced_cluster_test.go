@@ -45,6 +45,7 @@ func TestClusters_OfFurtherNamespacesWithEachAuthentication(t *testing.T) {
 	if bound := l.Run(t, "kubectl", target.Name, "--", "get", "clusterrolebindings", "-o", "name"); strings.Contains(bound, "cinder-operator-target-children") {
 		t.Error("the user has permissions in all namespaces")
 	}
+	target.ExpectInlineNFS(t, []string{"openstack"}, "default")
 	l.WaitReady(t, harness.ReadyTimeout, cinder)
 
 	l.trust(t, target)

@@ -8,6 +8,7 @@ resources:
 - namespace.yaml
 - secrets.yaml
 - db-backup.yaml
+- inline-nfs-policy.yaml
 # Without Rook, remove these two, and add ceph-client-cinder-a to secrets.yaml.
 - rook.yaml
 - rook-key.yaml

@@ -262,6 +262,46 @@ subjects:
   name: cinder-operator-target
   namespace: c5c3-system
 ---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: cinder-operator-inline-nfs
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - v1
+      operations:
+      - CREATE
+      resources:
+      - pods
+  validations:
+  - expression: '!has(object.spec.volumes) || object.spec.volumes.all(v, !has(v.csi)
+      || v.csi.driver != ''nfs.csi.k8s.io'')'
+    message: Inline volumes of nfs.csi.k8s.io are reserved for Cinder. Use a PersistentVolumeClaim,
+      or ask the administrators of this cluster to add the namespace to the ValidatingAdmissionPolicyBinding
+      cinder-operator-inline-nfs.
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: cinder-operator-inline-nfs
+spec:
+  matchResources:
+    namespaceSelector:
+      matchExpressions:
+      - key: kubernetes.io/metadata.name
+        operator: NotIn
+        values:
+        - plugin-dry
+  policyName: cinder-operator-inline-nfs
+  validationActions:
+  - Deny
+---
 apiVersion: v1
 kind: Secret
 metadata:
