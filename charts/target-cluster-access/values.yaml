@@ -6,8 +6,8 @@
 namespaces: [openstack]
 # -- Create these namespaces if they do not exist. `helm uninstall` keeps them
 createNamespaces: true
-# -- Leave out the Secret `cinder-operator-token`. Set this after you have replaced that token: on most clusters, a new Secret
-# of the same name makes the old token valid again
+# -- Leave out the Secret `cinder-operator-token`. Helm does so itself after you have deleted it, because a new Secret of the
+# same name makes the old token valid again. Argo CD and `helm template` need this value for that
 externalToken: false
 # -- Bind the roles to this user, and create no ServiceAccount and no token. For hub tokens, write
 # `ISSUER#system:serviceaccount:c5c3-clusters:cinder-operator-hub`, and for impersonation `c5c3.io:cinder-operator`

@@ -15,6 +15,17 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- .Values.namespaces | compact | uniq | join "," | required "namespaces has no name: list the namespaces that Cinders may run in, or \"*\" for all" }}
 {{- end }}
 
+{{- /*
+Not empty if the release must leave out the Secret of the token. If the account exists without it, somebody has revoked the token,
+and a new Secret of the same name would make it valid again.
+*/}}
+{{- define "target-cluster-access.withoutToken" -}}
+{{- if .Values.externalToken }}true
+{{- else if lookup "v1" "ServiceAccount" .Release.Namespace "cinder-operator" }}
+{{- if not (lookup "v1" "Secret" .Release.Namespace "cinder-operator-token") }}true{{ end }}
+{{- end }}
+{{- end }}
+
 {{- /* The namespaces that may use inline NFS volumes, separated by commas. If it is empty, there is no policy. */}}
 {{- define "target-cluster-access.inlineNFSNamespaces" -}}
 {{- $policy := .Values.inlineNFSPolicy | default dict }}

@@ -9,7 +9,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "target-cluster-access.labels" . | nindent 4 }}
-{{- if not .Values.externalToken }}
+{{- if not (include "target-cluster-access.withoutToken" .) }}
 ---
 # Kubernetes fills in a token that is good until this Secret is deleted.
 apiVersion: v1

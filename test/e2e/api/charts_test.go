@@ -10,6 +10,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -49,6 +50,13 @@ func (l chartLab) testInstallUpgradeUninstall(t *testing.T) {
 	target := l.Targets[edge]
 	// Another hub gets its own account for the same namespace.
 	target.Helm(t, "install", "target-cluster-access", l.Chart("target-cluster-access"), "--namespace", "other-hub", "--create-namespace")
+	revoked := &corev1.Secret{Namespace: "other-hub", Name: "cinder-operator-token"}
+	target.Get(t, client.ObjectKeyFromObject(revoked), revoked)
+	target.Delete(t, revoked)
+	target.Helm(t, "upgrade", "target-cluster-access", l.Chart("target-cluster-access"), "--namespace", "other-hub")
+	if err := target.Client.Get(t.Context(), client.ObjectKeyFromObject(revoked), revoked); !apierrors.IsNotFound(err) {
+		t.Errorf("an upgrade brings the Secret of a revoked token back (%v)", err)
+	}
 	target.Helm(t, "uninstall", "target-cluster-access", "--namespace", "other-hub")
 	l.Namespace(t, namespace, target)
 	operator := l.start(t)
