@@ -25,8 +25,9 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		Use:   "report [NAME]",
 		Short: "Write a support bundle for one Cinder",
 		Long: `report writes a support bundle (tar.gz) for one Cinder. It contains the custom resources,
-the objects that the operator created for them, pods, events, versions, and the logs
-of the operator and of Cinder. You can omit the name if the namespace has one Cinder.
+the objects that the operator created for them, pods, events, versions, the logs of
+Cinder, and the lines of the operator's log that are about this Cinder, its backends or
+its cluster. You can omit the name if the namespace has one Cinder.
 
 The archive lists only the keys of Secrets. Their values are removed from all files.
 Very short values, numbers and common words such as "cinder" or "admin" look like other

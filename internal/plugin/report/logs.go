@@ -38,14 +38,14 @@ func (c *collector) logs(ctx context.Context) {
 	case !c.secretsKnown || !c.hubSecretsKnown:
 		c.unread = append(c.unread, "Logs of the operator: left out, because they may contain values of Secrets that could not be read")
 	default:
-		c.logsOf(ctx, c.hub, "hub/logs", c.operator)
+		c.logsOf(ctx, c.hub, "hub/logs", c.operator, func(log string) string { return linesAbout(c.s, log) })
 	}
 	switch {
 	case c.s.On == nil || len(c.s.Pods) == 0:
 	case !c.secretsKnown:
 		c.unread = append(c.unread, "ConfigMaps and logs of Cinder: left out, because they may contain values of Secrets that could not be read")
 	default:
-		c.logsOf(ctx, c.s.On, "target/logs", c.s.Pods)
+		c.logsOf(ctx, c.s.On, "target/logs", c.s.Pods, func(log string) string { return log })
 	}
 }
 
@@ -57,7 +57,8 @@ func (c *collector) readSecretsAgain(ctx context.Context) {
 	c.unread = slices.Concat(listed, slices.DeleteFunc(c.unread, func(line string) bool { return slices.Contains(listed, line) }))
 }
 
-func (c *collector) logsOf(ctx context.Context, on *cli.Cluster, folder string, pods []corev1.Pod) {
+// logsOf adds the part of each log that keep returns.
+func (c *collector) logsOf(ctx context.Context, on *cli.Cluster, folder string, pods []corev1.Pod, keep func(log string) string) {
 	cfg := rest.CopyConfig(on.Config)
 	cfg.Timeout = logTimeout
 	// A clientset with all API groups would add megabytes to the plugin.
@@ -95,7 +96,7 @@ func (c *collector) logsOf(ctx context.Context, on *cli.Cluster, folder string, 
 					c.missing(fmt.Sprintf("Log of pod %s on %s", pod.Name, on), err)
 					break
 				}
-				c.addText(name, text)
+				c.addText(name, keep(text))
 			}
 		}
 	}

@@ -28,7 +28,8 @@ The archive may still contain a value of a Secret that has fewer than %d charact
 number of up to 5 digits, or is a common word such as "cinder", "admin" or the name of the
 Cinder. If you use such a password, change it before you share this archive.
 Names of hosts, networks and people are not removed. Each log is limited to its last
-%d lines and %d KiB.
+%d lines and %d KiB. Of the operator's log, the archive has only those of these lines
+that are about this Cinder, its backends or its cluster.
 
 `
 

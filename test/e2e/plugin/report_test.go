@@ -211,7 +211,9 @@ func TestReport_TakesNoLogWithoutTheSecretsThatItMayQuote(t *testing.T) {
 	proxy.Override(func(w http.ResponseWriter, r *http.Request) bool {
 		switch {
 		case strings.HasSuffix(r.URL.Path, "/log"):
-			_, _ = io.WriteString(w, "what the operator says\n")
+			for _, namespace := range []string{ns, "other-team"} {
+				fmt.Fprintf(w, `2026-01-05T12:00:00Z {"kind":"Cinder","namespace":%q,"name":"cinder"}`+"\n", namespace)
+			}
 		case refused != "" && strings.HasSuffix(r.URL.Path, "/namespaces/"+refused+"/secrets"):
 			w.WriteHeader(http.StatusForbidden)
 		default:
@@ -229,6 +231,9 @@ func TestReport_TakesNoLogWithoutTheSecretsThatItMayQuote(t *testing.T) {
 		log, taken := files["hub/logs/cinder-operator-1_cinder-operator.log"]
 		if taken != (refused == "") {
 			t.Errorf("without the Secrets of namespace %q the archive has the log %q", refused, log)
+		}
+		if strings.Contains(log, "other-team") {
+			t.Errorf("the archive has the lines of another Cinder:\n%s", log)
 		}
 		if refused != "" && !strings.Contains(files["README.txt"], "Logs of the operator: left out") {
 			t.Errorf("README.txt says:\n%s", files["README.txt"])
