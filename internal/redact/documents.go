@@ -7,12 +7,15 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net/url"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
+
+	"c5c3.io/cinder-operator/api/catalog"
 )
 
 // maxSecret is the maximum length of a value that the redaction searches for as a whole. A longer
@@ -81,6 +84,10 @@ func inField(field string, in any) []string {
 			if field == "extraSpecs" {
 				out = append(out, leaves(key, item)...)
 			}
+			// A name such as "serving-cert-secret-name" is only sensitive. Its value must stay readable in other places.
+			if isSensitiveEntry(field, key, item) && catalog.IsCredentialName(path.Base(key)) {
+				out = append(out, leaves(path.Base(key), item)...)
+			}
 			// People paste user:password@host into the address of a server.
 			if address := field + "." + key; address == "database.host" || address == "cache.servers" {
 				for server := range strings.FieldsSeq(strings.Trim(fmt.Sprint(item), "[]")) {
@@ -109,7 +116,7 @@ func (o option) texts() []string {
 
 // passwordsOf returns the passwords of all URLs in the text, both as written and decoded.
 func passwordsOf(text string) []string {
-	var out []string
+	var written, out []string
 	for _, part := range strings.Split(text, "://")[1:] {
 		authority, _, _ := strings.Cut(part, "/")
 		for host := range strings.SplitSeq(authority, ",") {
@@ -118,16 +125,28 @@ func passwordsOf(text string) []string {
 				continue
 			}
 			if _, password, ok := strings.Cut(host[:end], ":"); ok {
-				password = strings.ReplaceAll(password, `\$`, "$")
-				out = append(out, password)
-				if decoded, err := url.PathUnescape(password); err == nil {
-					out = append(out, decoded)
-				}
+				written = append(written, password)
 			}
+		}
+	}
+	// People leave a slash or a comma in a password unescaped. Such a password ends only at an "@", so the search must stay within one URL.
+	for _, found := range urls.FindAllString(text, -1) {
+		if isImage := strings.Contains(found, "@sha256:"); !isImage {
+			written = append(written, catalog.Passwords("", found)...)
+		}
+	}
+	for _, password := range written {
+		password = strings.ReplaceAll(password, `\$`, "$")
+		out = append(out, password)
+		if decoded, err := url.PathUnescape(password); err == nil {
+			out = append(out, decoded)
 		}
 	}
 	return out
 }
+
+// urls matches a text that is one URL as a whole, or else each URL in the text without its scheme.
+var urls = regexp.MustCompile(`^[\w+.-]+://.*$|://[^\s"]*`)
 
 // fieldsOf returns the credentials in a document, such as a kubeconfig, another YAML or JSON file,
 // or an INI file.

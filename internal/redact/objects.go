@@ -5,6 +5,7 @@ package redact
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -92,6 +93,9 @@ func (r *Redactor) Object(u map[string]any) map[string]any {
 // optionMaps are the fields that map option names to values.
 var optionMaps = []string{"extraConfig", "extraOptions", "options"}
 
+// namedValues are the other fields that map names of the user's choice to values.
+var namedValues = []string{"annotations", "podAnnotations", "labels", "podLabels", "extraSpecs", "limits"}
+
 // digests are annotations with the digest of a credential. Early versions of the operator wrote
 // digests from which a short password can be guessed.
 var digests = []string{render.AnnotationDBConnectionHash, render.AnnotationAuthtokenHash, render.AnnotationTransportURLHash}
@@ -119,10 +123,23 @@ func (r *Redactor) value(field string, in any) any {
 			}
 		}
 		for key := range v {
+			if isSensitiveEntry(field, key, v[key]) {
+				v[key] = Hidden
+			}
 			v[key] = r.value(key, v[key])
 		}
 	}
 	return in
+}
+
+// isSensitiveEntry reports whether an entry of namedValues may have a credential. It ignores the prefix of a key, which is
+// a domain such as external-secrets.io.
+func isSensitiveEntry(field, key string, value any) bool {
+	if !slices.Contains(namedValues, field) || key == render.AnnotationRerunKey {
+		return false
+	}
+	text, _ := value.(string)
+	return lengthUnlessLiteral(text) > 0 && Sensitive(path.Base(key), text)
 }
 
 // option is an entry of a map of options.

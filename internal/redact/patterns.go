@@ -18,6 +18,8 @@ var shapes = []struct {
 	{"PRIVATE KEY", regexp.MustCompile(`(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|$))`)},
 	// A password may contain an unescaped "@", so the expression matches up to the last "@".
 	{"@", regexp.MustCompile(`:(?:\\*/){2}([^/\s"']+)@`)},
+	// A password may also contain an unescaped "/". Digits before it are a port.
+	{"@", regexp.MustCompile(`:(?:\\*/){2}([^/\s"':@\[]*:(?:\d*[^\d/\s"'@,\\][^\s"'@]*)?/[^\s"'@]*)@`)},
 	{"eyJ", regexp.MustCompile(`\b(eyJ[\w-]+\.[\w-]+(?:\.[\w-]*)?)`)}, // a JSON Web Token
 	{"gAAAAA", regexp.MustCompile(`(gAAAAA[\w-]{60,}=*)`)},            // a token of Keystone
 	{"==", regexp.MustCompile(`\b(AQ[A-Za-z0-9+/]{36}==)`)},           // a cephx key

@@ -49,6 +49,8 @@ func TestRedactor_RemovesWhatLooksLikeACredential(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"password in a URL", "connect to mysql+pymysql://cinder:geheim@db:3306/cinder", "connect to mysql+pymysql://***@db:3306/cinder"},
 		{"password with an @ in a URL", "rabbit://a:b@c@host/v", "rabbit://***@host/v"},
+		{"password with a / in a URL", "rabbit://a:b/c@host/v", "rabbit://***@host/v"},
+		{"a port before a digest", "oci://host:5000/cinder@sha256:0", "oci://host:5000/cinder@sha256:0"},
 		{"assignment", "password=geheim, next", "password=***, next"},
 		{"two options", "san_password = geheim, x-auth-token: abc", "san_password = ***, x-auth-token: ***"},
 		{"header", "X-Auth-Token: gAAAA-1 end", "X-Auth-Token: *** end"},
@@ -111,5 +113,15 @@ func TestRedactor_HidesTheValuesOfUnknownOptions(t *testing.T) {
 	want := "map[extraConfig:map[nova:map[pasword:*** timeout:10]] extraOptions:map[backup_file_size:20 nas_pasword:*** nfs_sparsed_volumes:true]]"
 	if got := fmt.Sprint(hide.Object(object)); got != want {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestInObject_TakesNoOrdinaryValueForACredential(t *testing.T) {
+	if got := InObject(map[string]any{
+		"imageID":     "docker-pullable://registry.example.org:5000/cinder@sha256:0",
+		"cinder.conf": "[DEFAULT]\nauth_url = https://keystone:5000/v3\nhost = cinder@nfs-a\n",
+		"annotations": map[string]any{"example.org/cert-secret-name": "cinder-tls", "external-secrets.io/owner": "team-a", "cinder.c5c3.io/rerun-key": "2026.1-2026.2"},
+	}); len(got) > 0 {
+		t.Errorf("got %q", got)
 	}
 }

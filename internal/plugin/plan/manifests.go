@@ -38,6 +38,7 @@ type manifests struct {
 	namespace string
 	objects   []*unstructured.Unstructured
 	byName    map[string]manifest
+	disk      *recorder
 }
 
 type manifest struct {
@@ -50,7 +51,7 @@ func nameOf(u *unstructured.Unstructured) string {
 }
 
 func readManifests(env *cli.Env, paths []string, namespace string) ([]*unstructured.Unstructured, error) {
-	m := &manifests{namespace: namespace, byName: map[string]manifest{}}
+	m := &manifests{namespace: namespace, byName: map[string]manifest{}, disk: &recorder{FileSystem: filesys.MakeFsOnDisk()}}
 	for _, path := range paths {
 		var err error
 		if path == stdin {
@@ -60,6 +61,7 @@ func readManifests(env *cli.Env, paths []string, namespace string) ([]*unstructu
 		}
 		if err != nil {
 			env.Filter.ExpectLogs() // a parser may quote the manifest
+			env.Filter.Hide(m.disk.credentials(), nil)
 			return nil, err
 		}
 	}
@@ -108,13 +110,14 @@ func (m *manifests) read(path string) error {
 
 // build has the settings of kubectl kustomize, so it runs no plugin.
 func (m *manifests) build(folder string) (err error) {
+	m.disk.files = nil // an error quotes only the files of its own build
 	// Kustomize panics on some invalid files, such as one with an empty target of a replacement.
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("build the kustomization %s: Kustomize has crashed (%v); look for an empty item in its lists", folder, cause)
 		}
 	}()
-	resources, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), folder)
+	resources, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(m.disk, folder)
 	if err != nil {
 		return fmt.Errorf("build the kustomization %s: %w", folder, err)
 	}

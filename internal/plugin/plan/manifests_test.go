@@ -4,15 +4,19 @@
 package plan
 
 import (
+	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"golang.org/x/text/encoding/unicode"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/yaml"
 
 	"c5c3.io/cinder-operator/internal/plugin/cli"
+	"c5c3.io/cinder-operator/internal/redact"
 )
 
 func TestManifests_EachFormIsNoChange(t *testing.T) {
@@ -80,6 +84,32 @@ func TestManifests_Errors(t *testing.T) {
 		_, err := execute(t, options{from: c.from, to: []string{c.to}}, c.input)
 		if cli.ExitCode(err) != cli.ExitFailed || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("got %v, want an error with %q", err, c.want)
+		}
+	}
+}
+
+func TestManifests_AnErrorHasNoValueOfASecretGenerator(t *testing.T) {
+	for name, generator := range map[string]string{
+		"a literal without a key":     `{name: db, literals: [userKey=made-up, "made-up too", "pin=m-u"]}`,
+		"an env file that is Latin-1": `{name: db, envs: [db.env]}`,
+	} {
+		for _, field := range []string{"resources", "components"} {
+			t.Run(name+" in "+field, func(t *testing.T) {
+				site := t.TempDir()
+				kind := map[string]string{"resources": "Kustomization", "components": "Component"}[field]
+				write(t, site, "kustomization.yaml", field+": [base]")
+				write(t, site, "base/kustomization.yaml", "kind: "+kind+"\nsecretGenerator: ["+generator+"]")
+				write(t, site, "base/db.env", "userKey=made-up\xe4\r\n")
+				env := cli.New(genericiooptions.IOStreams{Out: io.Discard, ErrOut: io.Discard})
+				_, err := readManifests(env, []string{site}, "default")
+				if err == nil {
+					t.Fatal("the kustomization was built")
+				}
+				// 109 97 100 101 is "made".
+				if got := env.Filter.Clean(err.Error()); regexp.MustCompile(`made-up|m-u|109 97 100 101`).MatchString(got) || !strings.Contains(got, redact.Hidden) {
+					t.Error(got)
+				}
+			})
 		}
 	}
 }

@@ -206,6 +206,23 @@ func TestPlan_HidesCredentials(t *testing.T) {
 	}
 }
 
+func TestPlan_HidesCredentialsOutsideOfOptions(t *testing.T) {
+	for field, after := range map[string]string{
+		"keystoneEndpoint": edit(t, region, "https://keystone.", "https://user:12/made-up@keystone."),
+		"s3.endpoint":      edit(t, region, "https://s3.", "ftp://user:made/up, made-up@s3."),
+		"cache.servers":    edit(t, region, `["memcached.`, `["user:x/made-up@memcached.`),
+		"podAnnotations":   edit(t, region, "# more", "podAnnotations: {example.org/password: made-up-1, token-of-the-agent: made-up-2}"),
+		"annotations":      edit(t, region, "# more", "api: {service: {annotations: {example.org/api-key: made-up}}}"),
+		"podLabels":        edit(t, region, "# more", `podLabels: {password: "made-up!"}`),
+	} {
+		for _, format := range []output.Format{"", output.JSON, output.Markdown} {
+			if out, _ := between(t, region, after, format); strings.Contains(out, "made") || !strings.Contains(out, field) {
+				t.Errorf("the plan has a credential, or lacks %s:\n%s", field, out)
+			}
+		}
+	}
+}
+
 // The goal is 2 s. Each run after the first one has the compiled rules of the CRDs already.
 func BenchmarkPlan_100Regions(b *testing.B) {
 	before := fleet(100)
