@@ -82,6 +82,40 @@ spec:
     selector: {}
     parameterNotFoundAction: Allow
 ---
+# The schema refuses a volume type with "access:" or "encryption:" without a value. But kubectl apply drops such a key before
+# the schema sees it, and the type would be public or unencrypted. Only kubectl's copy of the manifest still has the key.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: cinder-operator-protect-types
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [cinder.openstack.c5c3.io]
+      apiVersions: [v1alpha1]
+      operations: [CREATE, UPDATE]
+      resources: [cinders]
+  variables:
+  - name: manifest
+    expression: object.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')
+  # A stored manifest must not block other updates, such as the removal of a finalizer.
+  - name: stored
+    expression: >-
+      oldObject == null ? '' : oldObject.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')
+  validations:
+  - expression: >-
+      variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(access|encryption)":null')
+    message: 'spec.volumeTypes: an entry has access or encryption without a value; write {} for a private or an encrypted type, or remove the key'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: cinder-operator-protect-types
+spec:
+  policyName: cinder-operator-protect-types
+  validationActions: [Deny]
+---
 # The operator probes this policy, so it comes last. It has no parameters, and therefore waits for no cache.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -92,6 +92,7 @@ func (n *namespace) asStored(ctx context.Context, u *unstructured.Unstructured) 
 			return nil, err
 		}
 	}
+	dropEmptyKeys(u)
 	if n.in.Hub != nil {
 		return newObject(u)
 	}

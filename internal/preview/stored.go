@@ -5,6 +5,7 @@ package preview
 
 import (
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -36,6 +37,17 @@ func assumeInstalled(u *unstructured.Unstructured) (*object, error) {
 	}
 	u.Object["status"] = status
 	return newObject(u)
+}
+
+// dropEmptyKeys removes the keys without a value from the volume types of an old manifest. No hub stores them, so an
+// update cannot keep them as it may keep another invalid value.
+func dropEmptyKeys(u *unstructured.Unstructured) {
+	types, _, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "volumeTypes")
+	entries, _ := types.([]any)
+	for _, entry := range entries {
+		fields, _ := entry.(map[string]any)
+		maps.DeleteFunc(fields, func(_ string, value any) bool { return value == nil })
+	}
 }
 
 // keepStoredFields gives a manifest the parts of the stored object that an apply does not replace: the status, and a stop

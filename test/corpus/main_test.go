@@ -35,6 +35,9 @@ import (
 // policies apply there, so no test has to switch them on or off.
 var hub = &harness.Cluster{Name: harness.HubName}
 
+// kubeconfig is that of the hub's administrator.
+var kubeconfig []byte
+
 // checks is the value of the label checksLabel.
 type checks string
 
@@ -63,7 +66,7 @@ func setUp(suite *testenv.Suite) (err error) {
 	if err := suite.Start(server); err != nil {
 		return err
 	}
-	hub.Config = server.Config
+	hub.Config, kubeconfig = server.Config, server.KubeConfig
 	hub.Config.Timeout = 30 * time.Second
 	if hub.Client, err = client.New(hub.Config, client.Options{Scheme: harness.Scheme}); err != nil {
 		return err

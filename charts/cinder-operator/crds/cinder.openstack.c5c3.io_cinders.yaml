@@ -5753,6 +5753,7 @@ spec:
                       description: |-
                         access makes the type private. By default all projects may use it. The operator
                         refuses to take the access from a project that has volumes of the type.
+                      nullable: true
                       properties:
                         projects:
                           description: projects may use the type. Without projects,
@@ -5794,6 +5795,7 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                       type: object
+                      x-kubernetes-map-type: atomic
                     backend:
                       description: |-
                         backend is the name of the CinderBackend that gets the volumes. By default the
@@ -5808,6 +5810,7 @@ spec:
                       description: |-
                         encryption encrypts the volumes, and needs a key manager. Cinder refuses a change
                         while the type has volumes.
+                      nullable: true
                       properties:
                         cipher:
                           description: cipher is the algorithm. Defaults to aes-xts-plain64.
@@ -5831,6 +5834,7 @@ spec:
                           description: provider is the format. Defaults to luks.
                           type: string
                       type: object
+                      x-kubernetes-map-type: atomic
                     extraSpecs:
                       additionalProperties:
                         type: string
@@ -5884,6 +5888,11 @@ spec:
                       one of them
                     rule: '!has(self.backend) || !has(self.extraSpecs) || !(''volume_backend_name''
                       in self.extraSpecs)'
+                  - message: has access or encryption without a value; write {} for
+                      a private or an encrypted type, or remove the key
+                    rule: size(dyn(self)) == [has(self.name), has(self.description),
+                      has(self.backend), has(self.extraSpecs), has(self.qos), has(self.encryption),
+                      has(self.access)].filter(present, present).size()
                 maxItems: 32
                 type: array
                 x-kubernetes-list-map-keys:

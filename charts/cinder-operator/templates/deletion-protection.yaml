@@ -99,6 +99,47 @@ metadata:
     {{- include "cinder-operator.labels" . | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+  name: {{ include "cinder-operator.fullname" $ }}-protect-types.{{ $.Release.Namespace }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    {{- include "cinder-operator.webhookNamespace" . | nindent 4 }}
+    resourceRules:
+    - apiGroups: [cinder.openstack.c5c3.io]
+      apiVersions: [v1alpha1]
+      operations: [CREATE, UPDATE]
+      resources: [cinders]
+  variables:
+  - name: manifest
+    expression: object.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')
+  # A stored manifest must not block other updates, such as the removal of a finalizer.
+  - name: stored
+    expression: >-
+      oldObject == null ? '' : oldObject.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')
+  validations:
+  - expression: >-
+      variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(access|encryption)":null')
+    message: 'spec.volumeTypes: an entry has access or encryption without a value; write {} for a private or an encrypted type, or remove the key'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    {{- include "cinder-operator.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+  name: {{ include "cinder-operator.fullname" $ }}-protect-types.{{ $.Release.Namespace }}
+spec:
+  policyName: {{ include "cinder-operator.fullname" $ }}-protect-types.{{ $.Release.Namespace }}
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    {{- include "cinder-operator.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
   name: {{ include "cinder-operator.fullname" $ }}-protect-cinders.{{ $.Release.Namespace }}
 spec:
   failurePolicy: Fail

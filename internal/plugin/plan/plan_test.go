@@ -58,6 +58,7 @@ func TestPlan(t *testing.T) {
 		return edit(t, region, "{name: cinder, namespace", "{annotations: {cinder.openstack.c5c3.io/"+annotation+"}, name: cinder, namespace")
 	}
 	unchecked, paused := annotated("accept-data-loss: always"), annotated(`paused: "true"`)
+	emptyKey := edit(t, region, "{name: standard,", "{name: standard, access: null,")
 	open := edit(t, rollout, ", approval: Required", "")
 	second := strings.ReplaceAll(region, "region-1", "region-2")
 	for _, c := range []struct {
@@ -113,6 +114,7 @@ func TestPlan(t *testing.T) {
 
 		{"a protected backend", protected, edit(t, protected, part(1), ""), 5, "BackendDeleted refused:CinderBackend/rbd-a"},
 		{"an unknown field", region, with("loging: {}"), 5, "refused:spec.loging"},
+		{"a type keeps its empty key", emptyKey, debug(emptyKey), 5, "refused:spec.volumeTypes[0]"},
 		{"an immutable field", region, edit(t, region, "targetClusterRef: {name: region-1}", "targetClusterRef: {name: other}"), 5, "refused:spec.targetClusterRef"},
 		{"a release without quotes", region, edit(t, region, `openStackRelease: "2026.1"`, "openStackRelease: 2026.1"), 5, "refused:spec.openStackRelease"},
 		{"a misspelled kind", "", edit(t, part(1), "kind: CinderBackend", "kind: Cinderbackend"), 5, "refused:"},

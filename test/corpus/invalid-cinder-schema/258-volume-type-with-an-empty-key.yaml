@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.volumeTypes[0]: has access or encryption without a value
+# expect: spec.volumeTypes[1]: has access or encryption without a value
+# valid: {spec: {volumeTypes: [{name: a, description: all fields, backend: nfs, extraSpecs: {}, qos: {limits: {}}, encryption: {}, access: {}}]}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: Cinder
+metadata:
+  name: cinder
+spec:
+  openStackRelease: '2026.1'
+  image:
+    repository: registry.example.org/openstack/cinder
+    tag: '2026.1'
+  database:
+    host: mariadb.example.org
+    database: cinder
+    secretRef:
+      name: cinder-db
+  cache:
+    servers:
+    - memcached.example.org:11211
+  messaging:
+    secretRef:
+      name: cinder-bus
+  volumeTypes:
+  - name: finance
+    access:
+      # projects: [{name: finance}]
+  - name: secure
+    encryption:
