@@ -15,7 +15,8 @@ type OpenStackName string
 // two fields are atomic, because server-side apply would turn {} into a null when it removes their last key.
 
 // VolumeTypeSpec is the whole desired state of a volume type. The operator removes extra
-// specs, limits, encryption and projects that it does not name.
+// specs, limits and projects that it does not name. It never makes a private type public,
+// and never removes an encryption.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.backend) || !has(self.extraSpecs) || !('volume_backend_name' in self.extraSpecs)",message="conflicts with volume_backend_name in extraSpecs; remove one of them",fieldPath=".backend"
 // +kubebuilder:validation:XValidation:rule="size(dyn(self)) == [has(self.name), has(self.description), has(self.backend), has(self.extraSpecs), has(self.qos), has(self.encryption), has(self.access)].filter(present, present).size()",message="has access or encryption without a value; write {} for a private or an encrypted type, or remove the key"

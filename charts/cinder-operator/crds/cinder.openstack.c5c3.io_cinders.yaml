@@ -5747,7 +5747,8 @@ spec:
                 items:
                   description: |-
                     VolumeTypeSpec is the whole desired state of a volume type. The operator removes extra
-                    specs, limits, encryption and projects that it does not name.
+                    specs, limits and projects that it does not name. It never makes a private type public,
+                    and never removes an encryption.
                   properties:
                     access:
                       description: |-

@@ -7,6 +7,8 @@ Cinder fixes the extra specs and the encryption of a type with its first volume.
 private, and has no project, while they change.
 
 Cinder accepts other changes that take something from the owners of volumes. This module refuses them.
+It also never makes a private type public, and never removes an encryption: a spec can lack these keys
+by mistake.
 """
 
 from __future__ import annotations
@@ -32,6 +34,10 @@ ENCRYPTION = {
     "key_size": ("keySize", 256),
     "control_location": ("controlLocation", "front-end"),
 }
+
+# The description of a type that is private only because this module has not finished it. It is written
+# and removed together with is_public, so the next run can tell such a type from one that must stay private.
+UNFINISHED = "cinder-operator has not finished this type"
 
 # The limits that Cinder computes or passes to libvirt. The webhook warns of the same mistakes.
 QEMU_LIMIT = re.compile(
@@ -105,6 +111,20 @@ def fixed_differences(a: State, b: State) -> list[str]:
     return sorted(keys) + (["encryption"] if a.encryption != b.encryption else [])
 
 
+def refuse_lost_protection(before: State, wanted: State) -> None:
+    unfinished = before.description == UNFINISHED and not before.projects
+    if wanted.projects is None and before.projects is not None and not unfinished:
+        raise Refusal(
+            "the type is private, and its entry would make it public; add access with "
+            'its projects, or run "openstack volume type set --public" for it'
+        )
+    if before.encryption and not wanted.encryption:
+        raise Refusal(
+            "the type is encrypted, and its entry would remove that; add encryption, "
+            'or run "openstack volume type unset --encryption-type" for it'
+        )
+
+
 def invalid_limits(qos: Object) -> list[str]:
     """Name the limits that Cinder stores without a check, and with which each attachment fails."""
     if qos.get("consumer") == "back-end":
@@ -132,7 +152,11 @@ def create(name: str) -> Object:
             f'the type "{other}" exists, and the database ignores letter case and accents; '
             "write exactly that name, or choose another one"
         )
-    body = {"name": name, "os-volume-type-access:is_public": False}
+    body = {
+        "name": name,
+        "description": UNFINISHED,
+        "os-volume-type-access:is_public": False,
+    }
     return dict(call("POST", "/types", {"volume_type": body})["volume_type"])
 
 
@@ -204,6 +228,7 @@ class VolumeType:
                 "write whole numbers, and no read_ or write_ limit beside its total_ limit"
             )
         self._refuse_lost_access(before, wanted)
+        refuse_lost_protection(before, wanted)
 
     def _refuse_lost_access(self, before: State, wanted: State) -> None:
         if wanted.projects in (None, before.projects):
@@ -221,6 +246,8 @@ class VolumeType:
     def _write(self, wanted: State) -> None:
         now = self.read()
         if fixed_differences(now, wanted):
+            if now.projects is None:
+                self._update(is_public=False, description=UNFINISHED)
             self._set_projects(frozenset())
         if now.extra_specs != wanted.extra_specs:
             self._set_extra_specs(now.extra_specs, wanted.extra_specs)
@@ -228,9 +255,11 @@ class VolumeType:
             self._set_encryption(now.encryption, wanted.encryption)
         if now.qos != wanted.qos:
             self._set_qos(now.qos, wanted.qos)
-        if now.description != wanted.description:
+        if wanted.projects is None:
+            self._update(is_public=True, description=wanted.description)
+        else:
             self._update(description=wanted.description)
-        self._set_projects(wanted.projects)
+            self._set_projects(wanted.projects)
 
     def _fields(self) -> Object:
         return dict(call("GET", self._path)["volume_type"])
@@ -251,16 +280,13 @@ class VolumeType:
         entries = call("GET", self._path + "/os-volume-type-access")
         return frozenset(entry["project_id"] for entry in entries["volume_type_access"])
 
-    def _set_projects(self, wanted: frozenset[str] | None) -> None:
-        public = wanted is None
-        if self._fields()["is_public"] != public:
+    def _set_projects(self, wanted: frozenset[str]) -> None:
+        if self._fields()["is_public"]:
             # The API adds projects only to a private type, so their requests would fail meanwhile.
-            for project in wanted or ():
+            for project in wanted:
                 with contextlib.suppress(exception.VolumeTypeAccessExists):
                     db.volume_type_access_add(local_api.admin(), self._id, project)
-            self._update(is_public=public)
-        if wanted is None:
-            return
+            self._update(is_public=False)
         for project in sorted(self._projects() ^ wanted):
             action = "addProjectAccess" if project in wanted else "removeProjectAccess"
             call("POST", self._path + "/action", {action: {"project": project}})

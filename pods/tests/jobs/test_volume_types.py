@@ -44,6 +44,19 @@ class TypeCase(unittest.TestCase):
     def state(self):
         return volume_types.VolumeType(self.id()).read()
 
+    def unprotect(self):
+        """Do what an administrator does to make a type public and unencrypted."""
+        encrypted, path = self.state().encryption, "/types/" + self.stored()["id"]
+        call("PUT", path, {"volume_type": {"is_public": True}})
+        if encrypted:
+            call("DELETE", path + "/encryption/provider")
+
+    def refused(self, spec, text):
+        before = self.state()
+        with self.assertRaisesRegex(Refusal, text):
+            self.apply(spec)
+        self.assertEqual(self.state(), before)
+
     def states_during(self, spec):
         """Return the state of the type after each write."""
         states = []
@@ -61,8 +74,9 @@ class TypeCase(unittest.TestCase):
 
 class VolumeTypesTest(TypeCase):
     def test_no_project_sees_a_half_made_type(self):
-        allowed = [volume_types.state_of(spec) for spec in (FULL, OTHER, {})]
-        for spec in FULL, OTHER, FULL, {}, FULL:
+        specs = {}, FULL, {"encryption": {}}, OTHER, FULL | only("a")
+        allowed = [volume_types.state_of(spec) for spec in specs]
+        for spec in specs:
             for state in self.states_during(spec):
                 if state.projects != frozenset():
                     self.assertIn(
@@ -74,8 +88,44 @@ class VolumeTypesTest(TypeCase):
 
     def test_the_digest_shows_each_part(self):
         specs = [{key: value} for key, value in [*FULL.items(), *OTHER.items()]]
-        digests = [self.apply(spec) for spec in [{}, *specs, {"access": {}}]]
+        digests = []
+        for spec in {}, *specs, {"access": {}}:
+            digests.append(self.apply(spec))
+            self.unprotect()
         self.assertEqual(len(set(digests)), len(digests))
+
+    def test_an_adopted_type_stays_private(self):
+        real_cinder.volume_types.create(real_cinder.CONTEXT, self.id(), is_public=False)
+        self.refused({}, "is private")
+        self.apply(only("a"))
+        self.refused({"extraSpecs": {"other": "backend"}}, "is private")
+        self.unprotect()
+        self.apply({})
+
+    def test_a_type_stays_encrypted(self):
+        self.apply({"encryption": {}})
+        self.refused({}, "is encrypted")
+        self.unprotect()
+        self.apply({})
+
+    def test_the_next_run_makes_public_only_what_a_killed_one_has_hidden(self):
+        def killed(spec):
+            with (
+                mock.patch.object(
+                    volume_types.VolumeType, "_set_qos", side_effect=SystemExit
+                ),
+                self.assertRaises(SystemExit),
+            ):
+                self.apply(spec)
+            self.assertFalse(self.stored()["is_public"])
+
+        for spec in FULL, {"encryption": {}}:
+            killed(spec)
+            self.apply(spec)
+            self.assertEqual(self.state(), volume_types.state_of(spec))
+        self.apply({"encryption": {}, **only("a")})
+        killed(OTHER)
+        self.refused(FULL, "is private")
 
     def test_a_type_with_volumes_gets_only_what_cinder_allows(self):
         self.apply(FULL)
@@ -92,12 +142,12 @@ class VolumeTypesTest(TypeCase):
         self.assertEqual(self.state().qos, {"consumer": "both", "read_iops_sec": "3"})
 
     def test_an_invalid_spec_changes_nothing(self):
-        invalid = {"extraSpecs": {"no,key": "x"}}
+        invalid = {"extraSpecs": {"no,key": "x"}, "encryption": {}}
         with self.assertRaisesRegex(Refusal, "no,key"):
             self.apply(invalid)
         self.assertFalse(self.stored()["is_public"])
         digest = self.apply(FULL)
-        with self.assertRaises(Refusal):
+        with self.assertRaisesRegex(Refusal, "no,key"):
             self.apply(invalid)
         self.assertEqual(self.states_during(FULL), [])
         self.assertEqual(self.apply(FULL), digest)
@@ -139,12 +189,6 @@ class OwnersTest(TypeCase):
         volume.destroy()
         return backup
 
-    def refused(self, spec, text):
-        before = self.state()
-        with self.assertRaisesRegex(Refusal, text):
-            self.apply(spec)
-        self.assertEqual(self.state(), before)
-
     def reserve(self, project):
         """Do what Cinder does for a member's snapshot or extension."""
         member = real_cinder.context.RequestContext("user", project, is_admin=False)
@@ -176,8 +220,9 @@ class OwnersTest(TypeCase):
             return call(*arguments)
 
         with mock.patch.object(volume_types, "call", watch):
-            for spec in only("a", "b"), {}, only("a"):
-                self.apply(spec)
+            self.apply(only("a", "b"))
+            self.unprotect()
+            self.apply(only("a"))
         self.assertEqual(self.state().projects, {"a"})
 
     def test_a_volume_that_arrives_during_the_change_undoes_it(self):
@@ -219,7 +264,7 @@ class OwnersTest(TypeCase):
             self.refused(spec, "encrypted backups")
         self.apply({"encryption": {}, "extraSpecs": {"other": "backend"}})
         backup.destroy()
-        self.apply({})
+        self.apply({"encryption": {"provider": "plain"}})
 
     def test_volumes_get_no_limits_with_which_attachments_fail(self):
         unit = {"total_bytes_sec": "100M"}
@@ -238,5 +283,6 @@ class OwnersTest(TypeCase):
         self.volume("a")
         for spec in {"access": {}}, only("b"):
             self.assertRegex(self.warning(spec), r"access\.projects: a \(volumes\)$")
-        for spec in only("a"), {}:
-            self.assertEqual(self.warning(spec), "")
+        self.assertEqual(self.warning(only("a")), "")
+        self.unprotect()
+        self.assertEqual(self.warning({}), "")
