@@ -71,6 +71,29 @@ class Pool:
     def fsid(self) -> str:
         return str(self._cluster.get_fsid())
 
+    def default_data_pool(self) -> str:
+        """Return the pool for the data of a new image. ceph.conf, the monitors or this pool can name it."""
+        with self._ending_at(self._rados.Error, self._rbd.Error):
+            options = self._rbd.RBD().config_list(self._objects)
+            values = {option["name"]: option["value"] for option in options}
+        return str(values["rbd_default_data_pool"] or self.name)
+
+    def data_pool(self, name: str) -> str:
+        """Return the pool with the data of an image, or nothing if that is this pool or the image is gone."""
+        image = self._whole_image(name)
+        if not image or not image.id:
+            return ""
+        header = "rbd_header." + image.id
+        with self._ending_at(self._rados.Error):
+            try:
+                answer = self._objects.execute(header, "rbd", "get_data_pool", b"")[1]
+            except self._rados.ObjectNotFound:
+                return ""
+            (number,) = struct.unpack("<q", answer)
+            if number < 0:
+                return ""
+            return str(self._cluster.pool_reverse_lookup(number) or "")
+
     def holds(self, volume: Volume) -> bool:
         return True
 

@@ -7,6 +7,7 @@ Old rows can have former names, so the value that fits is the one that most volu
 
 from __future__ import annotations
 
+import heapq
 import importlib.util
 import json
 import re
@@ -37,7 +38,7 @@ NOTES = ("Empty", "Found", "Unsearched", *HOSTS)
 PLACES = ("Pool", "Export", "VolumeTemplate", "SnapshotTemplate")
 # A service is dead if another one has a heartbeat that is so much newer.
 DEAD_AFTER = timedelta(minutes=5)
-# The number of snapshots that show their template.
+# The number of snapshots that show their template, and of volumes that show their data pool.
 SAMPLE = 20
 # The kubelet cuts a termination message that has more bytes.
 MAX_MESSAGE = 4096
@@ -77,6 +78,7 @@ class Row(NamedTuple):
     zone: str
     type_id: str
     location: str
+    created_at: str
 
 
 class Stored(NamedTuple):
@@ -86,13 +88,14 @@ class Stored(NamedTuple):
 
 def volume_rows(query: Query) -> Iterator[Row]:
     columns = """status, _name_id, host, cluster_name, availability_zone, volume_type_id,
-    provider_location"""
-    for row in rows.read(query, "volumes", columns):
+    provider_location, created_at"""
+    for *row, created_at in rows.read(query, "volumes", columns):
         uuid, status, name_id, host, cluster, zone, kind, at = (v or "" for v in row)
         if host and status not in moves.DISPENSABLE:
             service, _, pool = rows.REPLICA.sub("", host).partition("#")
             cluster = cluster.partition("#")[0]
-            yield Row(uuid, name_id or uuid, service, pool, cluster, zone, kind, at)
+            name_id, since = name_id or uuid, str(created_at or "")
+            yield Row(uuid, name_id, service, pool, cluster, zone, kind, at, since)
 
 
 def differs(kind: str, configured: str, values: Iterable[str]) -> Iterator[Line]:
@@ -288,9 +291,22 @@ class Comparison:
         if self.pool:
             seen = self.snapshot_templates(self.pool)
             yield from differs("SnapshotTemplate", backend.snapshot_template, seen)
+            yield from self.data_pool(self.pool)
         if exports := {s.export for s in backend.stores if isinstance(s, Export)}:
             lacking = Counter(v.location for v in self.own if v.location not in exports)
             yield from (Line("Export", n, at) for at, n in lacking.most_common() if at)
+
+    def data_pool(self, pool: Pool) -> Iterator[Line]:
+        """The newest volumes show where the old Cinder writes. An imported one can lack the data pool."""
+        here = (v for v in self.own if self.stored.has(v.name_id))
+        used = (
+            pool.data_pool(template.replace("%s", volume.name_id))
+            for volume in heapq.nlargest(SAMPLE, here, key=lambda v: v.created_at)
+            for template in self.templates(volume)
+        )
+        old = next(filter(None, used), "")
+        if old and old != pool.default_data_pool():
+            yield Line("DataPool", 1, old)
 
     def templates(self, volume: Row) -> set[str]:
         return {name.template for name in self.stored.all(volume.name_id)}

@@ -3,6 +3,7 @@
 import json
 import os
 import sqlite3
+import subprocess
 import uuid
 
 import pytest
@@ -10,7 +11,8 @@ import sqlalchemy
 from cinder.db import migration
 
 from reporter import schema
-from storage_audit import findings, main, nfs, takeover
+from storage_audit import ceph, findings, main, nfs, takeover
+from tests import real_ceph
 from tests.audit.support import MockPool
 
 OLD = "rbd:volumes@Ceph_SSD"
@@ -150,6 +152,36 @@ def test_a_wrong_pool(site):
     main.Pool = refuse
     assert site.check(rbd_pool="other") == (10, "Pool 1 volumes")
     assert site.check() == (1, "no access")
+
+
+def test_new_data_goes_to_the_data_pool_of_the_newest_volumes(site):
+    """The data pools are replicated, because erasure coding needs more than one OSD."""
+
+    def run(command):
+        subprocess.run(["chroot", real_ceph.SERVERS, *command.split()], check=True)
+
+    def add(year, options=""):
+        volume = site.volume(stored=False, created_at=year)
+        run(f"rbd create --size 1G takeover/{volume} {options}")
+
+    def check(options=""):
+        conf = site.folder / "ceph.conf"
+        conf.write_text(real_ceph.CEPH_CONF.read_text() + options)
+        return site.check(rbd_pool="takeover", rbd_ceph_conf=conf)
+
+    real_ceph.start()
+    main.Pool = ceph.Pool
+    run("ceph osd pool create takeover 1")
+    add("2021")
+    assert check() == (0, "Found 1")
+    add("2022", "--data-pool volumes")
+    add("2023", "--data-pool archive")
+    add("2024")
+    for wrong in "", "rbd default data pool = volumes\n":
+        assert check(wrong) == (10, "DataPool 1 archive")
+    assert check("rbd default data pool = archive\n") == (0, "Found 4")
+    run("rbd config pool set takeover rbd_default_data_pool archive")
+    assert check() == (0, "Found 4")
 
 
 def test_an_export_with_another_spelling(site):

@@ -47,6 +47,7 @@ var wordings = map[string]wording{
 	"Pool":             {text: "set spec.rbd.pool to {value}, as in the newest attachment"},
 	"User":             {text: "set spec.rbd.user to {value}, as in the newest attachment"},
 	"SecretUUID":       {text: "set spec.rbd.secretUUID to {value}, as in the newest attachment"},
+	"DataPool":         {text: "set rbd_default_data_pool in spec.rbd.clientOptions to {value}, as in the newest volumes"},
 	"Export":           {text: "name the export {value} in spec.nfs, letter by letter, as in {number} of the old volumes"},
 	"Missing":          {text: "the storage lacks {number} of its volumes and snapshots, such as {value}: check the pool or export in its spec"},
 	"Unreadable":       {text: "{number} of its volumes and snapshots cannot be read: check the permissions on the storage"},
@@ -107,7 +108,7 @@ var (
 // driverFields has the fields of a backend of type Driver whose class is that of Ceph or NFS.
 var driverFields = strings.NewReplacer(
 	"spec.rbd.pool", "spec.extraOptions.rbd_pool", "spec.rbd.user", "spec.extraOptions.rbd_user",
-	"spec.rbd.secretUUID", "spec.extraOptions.rbd_secret_uuid", "spec.nfs", "spec.driver",
+	"spec.rbd.secretUUID", "spec.extraOptions.rbd_secret_uuid", "spec.rbd.clientOptions", "its ceph.conf", "spec.nfs", "spec.driver",
 )
 
 // message returns an empty string for a line that users need not see. b is nil for the Job of the Cinder.
