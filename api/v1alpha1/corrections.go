@@ -128,7 +128,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "failed-backups", Components: []Component{ComponentScheduler, ComponentBackup, ComponentVolume},
-			Risk: "A backup that cannot start leaves its volume or its snapshot in backing-up.",
+			Risk: "A backup that cannot start leaves its volume or its snapshot in backing-up, and a deleted backup can leave its data behind.",
 		},
 		{
 			Name: "file-owners", Components: []Component{ComponentVolume, ComponentBackup},
@@ -213,7 +213,7 @@ func Corrections() []Correction {
 		},
 		{
 			Name: "swift-login", Components: []Component{ComponentBackup},
-			Risk: "A deletion that a restart has interrupted leaves the objects of a backup in Swift.",
+			Risk: "A deletion that a restart has interrupted cannot reach the objects of its backup in Swift.",
 		},
 		{
 			Name: "work-limits", Components: []Component{ComponentVolume},

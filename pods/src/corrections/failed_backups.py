@@ -10,6 +10,9 @@ creating if the backup service cannot reach its own storage at the start.
 At its end, a backup writes the earlier status even if the volume has been detached meanwhile. The
 volume is then in-use without an attachment, and its owner can neither use nor delete it.
 A second backup can also have begun since the detachment, and then needs the status backing-up.
+
+If the deletion of a backup on NFS, S3 or Swift cannot list its objects, Cinder forgets the backup and
+leaves them behind. Here that deletion fails, so the owner can repeat it.
 """
 
 from __future__ import annotations
@@ -19,7 +22,7 @@ from typing import Any
 
 from ._correction import BACKUP, SCHEDULER, Correction
 from ._database import admin, database, sql, wrap_database
-from ._patch import Patch, Proceed, extension, load, need, setting
+from ._patch import Patch, Proceed, extension, load, load_class, need, setting
 
 # Cinder notes one of these as the earlier status when a backup releases its volume.
 AFTER_A_BACKUP = ("backing-up", "error_backing-up")
@@ -114,6 +117,49 @@ def init_host(proceed: Proceed, self: Any) -> None:
         )
 
 
+def objects_on_s3(driver: Any, backup: Any) -> list[str]:
+    """Cinder's own listing also fails if a page has no object."""
+    pages = driver.conn.get_paginator("list_objects_v2").paginate(
+        Bucket=backup.container, Prefix=backup.service_metadata
+    )
+    try:
+        return [entry["Key"] for page in pages for entry in page.get("Contents", ())]
+    except driver.conn.exceptions.NoSuchBucket:
+        return []
+
+
+def stored_objects(driver: Any, backup: Any) -> list[str]:
+    """Return no names only if the storage has answered that there are none."""
+    if any(base.__name__ == "S3BackupDriver" for base in type(driver).__mro__):
+        return objects_on_s3(driver, backup)
+    try:
+        return list(driver._generate_object_names(backup))
+    except (FileNotFoundError, NotADirectoryError):
+        pass
+    except PermissionError:
+        # A user can name a folder that the service cannot enter. Such a backup has not finished.
+        if backup.object_count:
+            raise
+    except Exception as error:
+        if getattr(error, "http_status", None) != 404:
+            raise
+        # A proxy that has lost its route to Swift answers 404 for the account too.
+        driver.conn.head_account()
+    return []
+
+
+def delete_backup(proceed: Proceed, self: Any, backup: Any) -> None:
+    """A backup gets the prefix of its objects only after its container exists."""
+    has_begun = None not in (backup.container, backup.service_metadata)
+    names = stored_objects(self, backup) if has_begun else []
+    # Each operation has its own driver.
+    self._generate_object_names = lambda _: names
+    try:
+        proceed()
+    finally:
+        del self._generate_object_names
+
+
 def apply(patch: Patch) -> None:
     need(load("cinder.objects.volume").Volume, "update_single_status_where")
     if patch.service == SCHEDULER:
@@ -126,6 +172,10 @@ def apply(patch: Patch) -> None:
         patch.wrap(manager, continue_backup)
         patch.wrap(manager, init_host)
         wrap_database(patch, volume_update)
+        driver = load_class(load("oslo_config.cfg").CONF.backup_driver)
+        if hasattr(driver, "get_container_entries"):
+            need(driver, "_generate_object_names", "backup")
+            patch.wrap(driver, delete_backup)
         return
     base = load("cinder.volume.driver").BaseVD
     patch.wrap(patch.driver, get_backup_device, like=base)

@@ -3,7 +3,7 @@
 """Makes the Swift driver connect also for a context without a user.
 
 A restarted backup service resumes its deletions with such a context. Without a connection, it
-reports a backup as deleted and leaves its objects. The operator's login needs no context.
+cannot delete their objects. The operator's login needs no context.
 """
 
 from __future__ import annotations
