@@ -75,7 +75,7 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	}
 	c.migrateTo(path.Child("migrateTo"), obj)
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackendOptions, spec.Type.DeniedExtraOptions())
-	c.backendNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
+	c.ignoredNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
 	if facts.BackupBackends != nil && AsksForBackupBackends(obj, old) {
 		for i := range facts.BackupBackends.Items {
 			c.sharedStorage(obj, &facts.BackupBackends.Items[i])

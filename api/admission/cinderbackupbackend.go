@@ -33,10 +33,9 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 		return nil, nil
 	}
 	c, spec, path := &check{}, &obj.Spec, field.NewPath("spec")
-	var optionsBefore map[string]string
 	before := spec
 	if old != nil {
-		before, optionsBefore = &old.Spec, old.Spec.ExtraOptions
+		before = &old.Spec
 	}
 	c.cinderRef(path, spec.CinderRef, before.CinderRef)
 	c.storageType(path, string(spec.Type), string(before.Type), spec.StorageBlocks())
@@ -55,7 +54,7 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 	enum(c, path.Child("compression"), spec.Compression, false, v1alpha1.BackupCompressionNone, v1alpha1.BackupCompressionZlib,
 		v1alpha1.BackupCompressionBz2, v1alpha1.BackupCompressionZstd)
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackupOptions, spec.Type.DeniedExtraOptions())
-	c.backupNameTemplates(path.Child("extraOptions"), spec.ExtraOptions, optionsBefore)
+	c.ignoredNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
 	c.onlyOne(path.Child("cinderRef", "name"), obj, facts.Siblings)
 	c.strandedBackups(path, spec, before)
 	if AsksForBackends(obj, old) {

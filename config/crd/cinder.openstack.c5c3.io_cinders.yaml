@@ -6822,19 +6822,18 @@ spec:
         type: object
         x-kubernetes-validations:
         - fieldPath: .spec.nameTemplates.volume
-          message: cannot be changed, because Cinder would not find its volumes; without
-            the field, volume_name_template in extraConfig is in effect, or else volume-%s
-          rule: 'oldSelf.?status.?namesMutable.orValue(false) || !self.spec.?nameTemplates.?volume.hasValue()
-            && !oldSelf.spec.?nameTemplates.?volume.hasValue() || self.spec.?nameTemplates.?volume.orValue(self.spec.?secretConfig.?DEFAULT.?volume_name_template.hasValue()
+          message: cannot be changed, because Cinder would not find its volumes; undo
+            the change of this field, or of volume_name_template in extraConfig or
+            secretConfig. Without them, the template is volume-%s
+          rule: 'oldSelf.?status.?namesMutable.orValue(false) || self.spec.?nameTemplates.?volume.orValue(self.spec.?secretConfig.?DEFAULT.?volume_name_template.hasValue()
             ? ''?'' : self.spec.?extraConfig.?DEFAULT.?volume_name_template.orValue(''volume-%s''))
             in [oldSelf.spec.?nameTemplates.?volume.orValue(oldSelf.spec.?secretConfig.?DEFAULT.?volume_name_template.hasValue()
             ? ''?'' : oldSelf.spec.?extraConfig.?DEFAULT.?volume_name_template.orValue(''volume-%s''))]'
         - fieldPath: .spec.nameTemplates.snapshot
           message: cannot be changed, because Cinder would not find its snapshots;
-            without the field, snapshot_name_template in extraConfig is in effect,
-            or else snapshot-%s
-          rule: 'oldSelf.?status.?namesMutable.orValue(false) || !self.spec.?nameTemplates.?snapshot.hasValue()
-            && !oldSelf.spec.?nameTemplates.?snapshot.hasValue() || self.spec.?nameTemplates.?snapshot.orValue(self.spec.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue()
+            undo the change of this field, or of snapshot_name_template in extraConfig
+            or secretConfig. Without them, the template is snapshot-%s
+          rule: 'oldSelf.?status.?namesMutable.orValue(false) || self.spec.?nameTemplates.?snapshot.orValue(self.spec.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue()
             ? ''?'' : self.spec.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(''snapshot-%s''))
             in [oldSelf.spec.?nameTemplates.?snapshot.orValue(oldSelf.spec.?secretConfig.?DEFAULT.?snapshot_name_template.hasValue()
             ? ''?'' : oldSelf.spec.?extraConfig.?DEFAULT.?snapshot_name_template.orValue(''snapshot-%s''))]'

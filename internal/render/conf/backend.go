@@ -60,13 +60,9 @@ func Backend(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend, values storage.Value
 // the driver. It returns an error if a value is invalid.
 func Backup(c *v1alpha1.Cinder, b *v1alpha1.CinderBackupBackend, values storage.Values) (map[string]string, error) {
 	doc := ini.New()
-	addOptions(doc, ini.DefaultSection, b.Spec.ExtraOptions, b.Spec.Type.DeniedExtraOptions())
-	for _, option := range c.Spec.FixedOptions() {
-		if option.Value != "" && option.Name != v1alpha1.OptionStorageZone && doc.Has(ini.DefaultSection, option.Name) {
-			// With a template of its own, the backup service would not find the volumes.
-			doc.Set(ini.DefaultSection, option.Name, option.Value)
-		}
-	}
+	// With a template of its own, the backup service would not find the volumes.
+	templates := []string{v1alpha1.OptionVolumeNameTemplate, v1alpha1.OptionSnapshotNameTemplate}
+	addOptions(doc, ini.DefaultSection, b.Spec.ExtraOptions, append(templates, b.Spec.Type.DeniedExtraOptions()...))
 	doc.Set(ini.DefaultSection, "backup_use_same_host", "false")
 	doc.Set(ini.DefaultSection, "host", render.BackupHost(c.Name))
 	return withDriver(doc, render.KeyBackupConf, ini.DefaultSection, "backup_driver", storage.ForBackup(b), values)

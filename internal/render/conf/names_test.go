@@ -48,3 +48,11 @@ func TestCinder_StaysTheSameWhenAFieldGetsTheValueInEffect(t *testing.T) {
 		t.Errorf("cinder.conf has changed from\n%s\nto\n%s\nerror: %v", before, after, err)
 	}
 }
+
+func TestBackup_HasNoTemplateOfItsOwn(t *testing.T) {
+	b := rendertest.NFSBackup("backups")
+	b.Spec.ExtraOptions = map[string]string{"volume_name_template": "%s", "snapshot_name_template": "%s"}
+	if files, err := conf.Backup(rendertest.Cinder(), b, nil); err != nil || strings.Contains(files[render.KeyBackupConf], "template") {
+		t.Errorf("backup.conf is\n%s\nerror: %v", files[render.KeyBackupConf], err)
+	}
+}
