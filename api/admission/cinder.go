@@ -120,10 +120,6 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 		c.resources(path.Child("reporter", "resources"), spec.Reporter.Resources)
 	}
 	c.keystone(path, spec)
-	warnedBefore := old != nil && !old.Spec.KeystoneEnabled()
-	if !spec.KeystoneEnabled() && !warnedBefore {
-		c.warn("%s: not set, so the API has no authentication: anyone who can connect to it can delete any volume", path.Child("keystoneEndpoint"))
-	}
 	c.caBundle(path.Child("caBundle"), spec.CABundle)
 	c.keyManager(path.Child("keyManager"), spec.KeyManager, spec.KeystoneEnabled())
 	c.internalTenant(path.Child("internalTenant"), spec.InternalTenant)

@@ -34,7 +34,6 @@ func TestValidateCinder_RulesBeyondTheSchema(t *testing.T) {
 		c.Spec.Database.Host, c.Spec.Database.ClusterRef = "", &v1alpha1.ClusterRefSpec{Name: "mariadb"}
 	}
 	open := func(c *C) { c.Spec.KeystoneEndpoint, c.Spec.ServiceUser = "", nil }
-	const noAuthentication = "spec.keystoneEndpoint: not set, so the API has no authentication"
 	for name, tc := range map[string]struct {
 		new, old func(*C)
 		want     []string
@@ -62,9 +61,7 @@ func TestValidateCinder_RulesBeyondTheSchema(t *testing.T) {
 		"an endpoint of Keystone without host":        {new: func(c *C) { c.Spec.KeystoneEndpoint = "https:///v3" }, want: []string{"spec.keystoneEndpoint: must be a URL with a host"}},
 		"an endpoint of Keystone that does not parse": {new: func(c *C) { c.Spec.KeystoneEndpoint = "https://a:b" }, want: []string{"spec.keystoneEndpoint: must be a URL with a host"}},
 		"an endpoint of Keystone with a line break":   {new: func(c *C) { c.Spec.KeystoneEndpoint = "https://a\n[x]" }, want: []string{"spec.keystoneEndpoint: must be a URL with a host"}},
-		"without Keystone":                            {new: open, warn: []string{noAuthentication}},
-		"Keystone is removed":                         {new: open, old: same, warn: []string{noAuthentication}},
-		"without Keystone, as before":                 {new: open, old: open},
+		"without Keystone":                            {new: open},
 		"an endpoint of Glance without host":          {new: func(c *C) { c.Spec.GlanceEndpoint = "http://:9292" }, want: []string{"spec.glanceEndpoint: must be a URL with a host"}},
 		"an endpoint of Glance":                       {new: func(c *C) { c.Spec.GlanceEndpoint = "http://[fd00::1]:9292" }},
 		"a schedule":                                  {new: schedule("*/5 2 * * 1-5")},

@@ -14,9 +14,6 @@ import (
 // writes them to the object.
 func DefaultCinder(obj *v1alpha1.Cinder) {
 	spec := &obj.Spec
-	if tls := spec.Database.TLS; tls != nil {
-		tls.Mode = tls.EffectiveMode()
-	}
 	fill(&spec.Cache.Backend, v1alpha1.DefaultCacheBackend)
 
 	ensure(&spec.API)

@@ -74,7 +74,6 @@ func TestDefaultsOfACinder(t *testing.T) {
 	obj.Spec.SecretStoreRef = &v1alpha1.SecretStoreRefSpec{Name: "store"}
 	want := obj.DeepCopy()
 	want.Spec.Cache.Backend = "dogpile.cache.pymemcache"
-	want.Spec.Database.TLS.Mode = v1alpha1.DatabaseTLSRequire
 	want.Spec.SecretStoreRef.Kind = v1alpha1.SecretStoreKindCluster
 	want.Spec.API = &v1alpha1.APISpec{
 		Deployment: &v1alpha1.DeploymentSpec{Replicas: new(int32(3))},

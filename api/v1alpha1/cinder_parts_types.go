@@ -16,10 +16,16 @@ type APISpec struct {
 	UWSGI *UWSGISpec `json:"uwsgi,omitempty"`
 
 	// serviceTokenRolesRequired makes the API refuse a request whose service token
-	// lacks the role service. Set it when Nova and all other services that call
-	// Cinder have this role. It has no effect without Keystone. Defaults to false.
+	// lacks the role service. It has no effect without Keystone. Defaults to true.
 	// +optional
-	ServiceTokenRolesRequired bool `json:"serviceTokenRolesRequired,omitempty"`
+	ServiceTokenRolesRequired *bool `json:"serviceTokenRolesRequired,omitempty"`
+
+	// allowUnauthenticated opens an API without Keystone: everybody who can connect to
+	// it is then an administrator. Otherwise it answers only port-forward, its probes
+	// and the operator's Jobs. It cannot be true with keystoneEndpoint. Defaults to
+	// false.
+	// +optional
+	AllowUnauthenticated *bool `json:"allowUnauthenticated,omitempty"`
 
 	// service configures the Service.
 	// +optional

@@ -22,6 +22,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:XValidation:rule="!has(self.registration) || has(self.keystoneEndpoint) && has(self.region) && self.region.matches('[^[:space:]]')",message="requires keystoneEndpoint and region",fieldPath=".registration"
 // +kubebuilder:validation:XValidation:rule="!self.?internalTenant.?projectName.hasValue() || has(self.keystoneEndpoint)",message="requires keystoneEndpoint; without Keystone, set projectID and userID",fieldPath=".internalTenant.projectName"
 // +kubebuilder:validation:XValidation:rule="self.?api.?service.?type.orValue('ClusterIP') != 'LoadBalancer' || has(self.keystoneEndpoint)",message="LoadBalancer requires keystoneEndpoint: without it the API would be published without authentication",fieldPath=".api.service.type"
+// +kubebuilder:validation:XValidation:rule="!self.?api.?allowUnauthenticated.orValue(false) || !has(self.keystoneEndpoint)",message="cannot be true with keystoneEndpoint, because removing Keystone would then open the API; remove this field",fieldPath=".api.allowUnauthenticated"
 // +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || has(self.keystoneEndpoint)",message="requires keystoneEndpoint, because the log names the user",fieldPath=".api.auditLog"
 // +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || self.api.auditLog == 'Log' || has(self.notifications)",message="Notifications requires spec.notifications",fieldPath=".api.auditLog"
 // +kubebuilder:validation:XValidation:rule="has(self.coordination) || self.?backup.?deployment.?replicas.orValue(1) == 1",message="volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); several backup pods need spec.coordination",fieldPath=".backup.deployment.replicas"
@@ -121,7 +122,7 @@ type CinderSpec struct {
 	Reporter *ReporterSpec `json:"reporter,omitempty"`
 
 	// keystoneEndpoint is the URL of Keystone that the services use. If it is not set,
-	// the API runs without authentication (auth_strategy = noauth).
+	// the API has no login, and refuses other pods unless api.allowUnauthenticated is true.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^\s*https?://`
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^\s*https?://')`,message="must be a URL that starts with http:// or https://"
@@ -320,7 +321,7 @@ type CinderSpec struct {
 // CinderStatus is the observed state of a Cinder.
 type CinderStatus struct {
 	// conditions describe the state of each part. Ready is True when all other
-	// conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
+	// conditions are True, except ExtraConfigHealthy, DeletionProtected, APIProtected, ServicesUp,
 	// VolumesHealthy, Upgradeable, UpToDate, Registered, VolumeTypesReady,
 	// InternalTenantReady, NotificationsReady, DBBackupReady, LoadBalancerReady and
 	// VolumeTestPassed.
@@ -403,6 +404,11 @@ type CinderStatus struct {
 	// services.
 	// +optional
 	InstalledRelease string `json:"installedRelease,omitempty"`
+
+	// apiImage says which image the API runs. It is read once after each change of
+	// its Deployment, so it does not follow a tag that moves later.
+	// +optional
+	APIImage *RunningImage `json:"apiImage,omitempty"`
 
 	// targetRelease is the release that a running upgrade installs.
 	// +optional

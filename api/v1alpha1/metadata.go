@@ -47,8 +47,11 @@ const (
 	// that the conditions name, separated by commas. With "always", the operator checks no such change.
 	AnnotationAcceptDataLoss = "cinder.openstack.c5c3.io/accept-data-loss"
 
-	// AnnotationSkipImageCheck, with the value "true" on a Cinder, lets its pods use images that lack a command or a module.
+	// AnnotationSkipImageCheck, with the value "true" on a Cinder, lets its pods use images that lack a command or a module, or have another release.
 	AnnotationSkipImageCheck = "cinder.openstack.c5c3.io/skip-image-check"
+
+	// AnnotationAllowSharing, with the value "true" on a Cinder, lets it use a database or a virtual host that another Cinder names.
+	AnnotationAllowSharing = "cinder.openstack.c5c3.io/allow-sharing"
 
 	// AnnotationIgnoreStaleServices, with the value "true" on a Cinder, lets an upgrade start although Upgradeable is False.
 	AnnotationIgnoreStaleServices = "cinder.openstack.c5c3.io/ignore-stale-services"

@@ -87,13 +87,27 @@ func (d DatabaseSpec) EffectiveCredentialsMode() CredentialsMode {
 	return or(d.CredentialsMode, CredentialsModeStatic)
 }
 
-// EffectiveMode returns the mode of a tls block: require when the block names none, as admission would have filled in,
-// so that a block that came past admission never means plain text. It is empty on nil.
+// Retained says whether the database stays when its Cinder is deleted.
+func (d DatabaseSpec) Retained() bool {
+	return !d.Managed() || d.DeletionPolicy != DatabaseDeletionPolicyDelete
+}
+
+// EffectiveMode returns the mode of a tls block. It defaults to verify-full with a CA, and to require without one. It is empty on nil.
 func (t *DatabaseTLSSpec) EffectiveMode() DatabaseTLSMode {
 	if t == nil {
 		return ""
 	}
+	if t.CABundleSecretRef != nil {
+		return or(t.Mode, DatabaseTLSVerifyFull)
+	}
 	return or(t.Mode, DatabaseTLSRequire)
+}
+
+// IgnoresCA says whether the block names a CA, and its mode encrypts without verifying the server. It may be called on nil.
+func (t *DatabaseTLSSpec) IgnoresCA() bool {
+	mode := t.EffectiveMode()
+	unverified := mode == DatabaseTLSPrefer || mode == DatabaseTLSRequire
+	return unverified && t.CABundleSecretRef != nil
 }
 
 // Enabled says whether connections to the database use TLS: there is a tls block, and it is not disabled. It may be

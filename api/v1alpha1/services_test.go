@@ -45,7 +45,7 @@ func TestDatabaseTLSIsEnabledByAnyModeButDisabled(t *testing.T) {
 		want bool
 	}{
 		{nil, false},
-		{&DatabaseTLSSpec{}, true}, // admission sets the mode "require"
+		{&DatabaseTLSSpec{}, true},
 		{&DatabaseTLSSpec{Mode: DatabaseTLSDisabled}, false},
 		{&DatabaseTLSSpec{Mode: DatabaseTLSPrefer}, true},
 		{&DatabaseTLSSpec{Mode: DatabaseTLSVerifyFull}, true},
@@ -156,6 +156,23 @@ func TestEffectiveNamesAndURLs_HaveNoWhiteSpaceAroundThem(t *testing.T) {
 	} {
 		if got != "a b" {
 			t.Errorf("value %d is %q, want %q", i, got, "a b")
+		}
+	}
+}
+
+func TestDatabaseTLS_VerifiesTheServerWithACA(t *testing.T) {
+	ca := &SecretRefSpec{Name: "ca"}
+	for _, c := range []struct {
+		tls     DatabaseTLSSpec
+		want    DatabaseTLSMode
+		ignored bool
+	}{
+		{DatabaseTLSSpec{}, DatabaseTLSRequire, false},
+		{DatabaseTLSSpec{CABundleSecretRef: ca}, DatabaseTLSVerifyFull, false},
+		{DatabaseTLSSpec{CABundleSecretRef: ca, Mode: DatabaseTLSRequire}, DatabaseTLSRequire, true},
+	} {
+		if got := c.tls.EffectiveMode(); got != c.want || c.tls.IgnoresCA() != c.ignored {
+			t.Errorf("%+v has the mode %s, and ignores its CA: %t", c.tls, got, c.tls.IgnoresCA())
 		}
 	}
 }

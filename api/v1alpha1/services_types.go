@@ -103,8 +103,8 @@ type DatabaseSpec struct {
 	BurstConnections *int32 `json:"burstConnections,omitempty"`
 
 	// deletionPolicy says what happens to a managed database when the Cinder is
-	// deleted: Delete drops it, and Retain keeps it. If host is set, the operator
-	// never drops the database. Defaults to Delete.
+	// deleted: Retain keeps it, and Delete drops it. If host is set, the operator
+	// never drops the database. Defaults to Retain.
 	// +optional
 	DeletionPolicy DatabaseDeletionPolicy `json:"deletionPolicy,omitempty"`
 
@@ -129,7 +129,7 @@ type DatabaseSpec struct {
 type DatabaseTLSSpec struct {
 	// mode is disabled, prefer, require, verify-ca (the server's certificate must be
 	// signed by the given authority) or verify-full (it must also name the host).
-	// Defaults to require.
+	// Defaults to verify-full if caBundleSecretRef is set, and to require otherwise.
 	// +optional
 	Mode DatabaseTLSMode `json:"mode,omitempty"`
 

@@ -660,6 +660,24 @@ groups:
         {{- with printf "cinder_operator_cinder_unmet_condition_timestamp_seconds{type='UpToDate', namespace='%s', cinder='%s'}" $labels.namespace $labels.cinder | query }} ({{ . | first | label "reason" }}){{ end }}.
         Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
       runbook_url: docs/runbooks/CinderChangeOverdue.md
+  - alert: CinderAPIOpen
+    expr: |-
+      count by (namespace, cinder, target_cluster) (
+        cinder_operator_cinder_unmet_condition_timestamp_seconds{type="APIProtected", reason="AccessUndecided"}
+      )
+      and on (target_cluster) cinder_operator:connected_clusters
+      unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+    for: 15m
+    keep_firing_for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: Every pod is an administrator of Cinder {{ $labels.namespace }}/{{ $labels.cinder }}
+      description: >-
+        The API of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} has no Keystone. Set spec.api.allowUnauthenticated to false
+        to refuse other pods, or to true to keep it open. Updates of the operator wait until then.
+        Next: kubectl edit cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
+      runbook_url: docs/runbooks/CinderAPIOpen.md
   - alert: CinderMaintenanceWindowInvalid
     expr: |-
       count by (namespace, cinder, target_cluster) (

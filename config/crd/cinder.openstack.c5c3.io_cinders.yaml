@@ -87,6 +87,13 @@ spec:
               api:
                 description: api configures the API service.
                 properties:
+                  allowUnauthenticated:
+                    description: |-
+                      allowUnauthenticated opens an API without Keystone: everybody who can connect to
+                      it is then an administrator. Otherwise it answers only port-forward, its probes
+                      and the operator's Jobs. It cannot be true with keystoneEndpoint. Defaults to
+                      false.
+                    type: boolean
                   auditLog:
                     description: |-
                       auditLog writes a CADF event for each request with a valid token, and for its
@@ -914,8 +921,7 @@ spec:
                   serviceTokenRolesRequired:
                     description: |-
                       serviceTokenRolesRequired makes the API refuse a request whose service token
-                      lacks the role service. Set it when Nova and all other services that call
-                      Cinder have this role. It has no effect without Keystone. Defaults to false.
+                      lacks the role service. It has no effect without Keystone. Defaults to true.
                     type: boolean
                   tls:
                     description: tls makes the API pods serve HTTPS instead of HTTP,
@@ -2199,8 +2205,8 @@ spec:
                   deletionPolicy:
                     description: |-
                       deletionPolicy says what happens to a managed database when the Cinder is
-                      deleted: Delete drops it, and Retain keeps it. If host is set, the operator
-                      never drops the database. Defaults to Delete.
+                      deleted: Retain keeps it, and Delete drops it. If host is set, the operator
+                      never drops the database. Defaults to Retain.
                     enum:
                     - Delete
                     - Retain
@@ -2324,7 +2330,7 @@ spec:
                         description: |-
                           mode is disabled, prefer, require, verify-ca (the server's certificate must be
                           signed by the given authority) or verify-full (it must also name the host).
-                          Defaults to require.
+                          Defaults to verify-full if caBundleSecretRef is set, and to require otherwise.
                         enum:
                         - disabled
                         - prefer
@@ -3202,7 +3208,7 @@ spec:
               keystoneEndpoint:
                 description: |-
                   keystoneEndpoint is the URL of Keystone that the services use. If it is not set,
-                  the API runs without authentication (auth_strategy = noauth).
+                  the API has no login, and refuses other pods unless api.allowUnauthenticated is true.
                 pattern: ^\s*https?://
                 type: string
                 x-kubernetes-validations:
@@ -5979,6 +5985,10 @@ spec:
                 would be published without authentication'
               rule: self.?api.?service.?type.orValue('ClusterIP') != 'LoadBalancer'
                 || has(self.keystoneEndpoint)
+            - fieldPath: .api.allowUnauthenticated
+              message: cannot be true with keystoneEndpoint, because removing Keystone
+                would then open the API; remove this field
+              rule: '!self.?api.?allowUnauthenticated.orValue(false) || !has(self.keystoneEndpoint)'
             - fieldPath: .api.auditLog
               message: requires keystoneEndpoint, because the log names the user
               rule: '!self.?api.?auditLog.hasValue() || has(self.keystoneEndpoint)'
@@ -6000,6 +6010,23 @@ spec:
               observedGeneration: -1
             description: status is the observed state of the Cinder.
             properties:
+              apiImage:
+                description: |-
+                  apiImage says which image the API runs. It is read once after each change of
+                  its Deployment, so it does not follow a tag that moves later.
+                properties:
+                  deploymentGeneration:
+                    description: deploymentGeneration is the generation of the Deployment
+                      whose pods were read.
+                    format: int64
+                    type: integer
+                  digest:
+                    description: |-
+                      digest is the digest that the pods report, also if the spec has only a tag. It is
+                      not set if they report none, or different ones.
+                    maxLength: 256
+                    type: string
+                type: object
               appliedDigest:
                 description: |-
                   appliedDigest is the whole digest that appliedRevision begins with. The operator
@@ -6173,7 +6200,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state of each part. Ready is True when all other
-                  conditions are True, except ExtraConfigHealthy, DeletionProtected, ServicesUp,
+                  conditions are True, except ExtraConfigHealthy, DeletionProtected, APIProtected, ServicesUp,
                   VolumesHealthy, Upgradeable, UpToDate, Registered, VolumeTypesReady,
                   InternalTenantReady, NotificationsReady, DBBackupReady, LoadBalancerReady and
                   VolumeTestPassed.

@@ -116,6 +116,41 @@ spec:
   policyName: cinder-operator-protect-types
   validationActions: [Deny]
 ---
+# Kubernetes orphans only the children on the hub, and it may do so before the operator sees the deletion. The operator
+# would then delete the children that the user wanted to keep.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: cinder-operator-protect-children
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [cinder.openstack.c5c3.io]
+      apiVersions: [v1alpha1]
+      operations: [DELETE]
+      resources: [cinders]
+  matchConditions:
+  - name: orphans
+    expression: request.?options.?propagationPolicy.orValue('') == 'Orphan' || request.?options.?orphanDependents.orValue(false)
+  - name: unprotected
+    expression: "!oldObject.spec.?deletionProtection.orValue(false)"
+  validations:
+  - expression: has(oldObject.spec.successor) || has(oldObject.metadata.deletionTimestamp)
+    reason: Forbidden
+    messageExpression: >-
+      'Cinder ' + request.namespace + '/' + oldObject.metadata.name
+      + ' cannot be deleted with --cascade=orphan: the operator would still delete its pods. To keep them on a target cluster, first set spec.successor.'
+    message: The operator would delete the pods of this Cinder despite --cascade=orphan. To keep them on a target cluster, first set spec.successor.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: cinder-operator-protect-children
+spec:
+  policyName: cinder-operator-protect-children
+  validationActions: [Deny]
+---
 # The operator probes this policy, so it comes last. It has no parameters, and therefore waits for no cache.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -591,6 +591,14 @@ tests:
   promql_expr_test:
   - {eval_time: 66m, expr: *firing, exp_samples: [{labels: '{alertname="CinderBackendDetachStuck"}', value: 2}]}
 
+- name: CinderAPIOpen fires after 15 minutes, alone
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}
+  - {series: 'cinder_operator_cinder_unmet_condition_timestamp_seconds{cinder="a", namespace="n", target_cluster="", type="APIProtected", reason="AccessUndecided"}', values: '0x180'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderAPIOpen"}', value: 1}]}
+
 - name: CinderMaintenanceWindowInvalid fires after 15 minutes, alone
   input_series:
   - {series: 'cinder_operator_build_info{version="v1"}', values: '1x180'}

@@ -44,6 +44,3 @@ spec:
   registration:
     adminSecretRef:
       name: keystone-admin
-  api:
-    # Nova's user needs the role service: see docs/openstack/connect-nova.md.
-    serviceTokenRolesRequired: true

@@ -23,7 +23,6 @@ spec:
     waitForIdle: 2h
 
   database:
-    # With clusterRef instead of host, also set deletionPolicy: Retain.
     host: mariadb.example.org
     database: cinder
     secretRef: {name: cinder-database}
@@ -63,11 +62,8 @@ spec:
     - namespaceSelector:
         matchLabels: {kubernetes.io/metadata.name: openstack}
 
-  api:
-    # Nova's user needs the role service.
-    serviceTokenRolesRequired: true
-    # TLS ends at the Gateway. If the Gateway supports BackendTLSPolicy, extend it to the pods:
-    # tls: {secretRef: {name: cinder-api-tls}}
+  # TLS ends at the Gateway. If the Gateway supports BackendTLSPolicy, extend it to the pods:
+  # api: {tls: {secretRef: {name: cinder-api-tls}}}
   scheduler:
     deployment: {replicas: 2}
   backup:

@@ -21,7 +21,7 @@ const fieldManager = "cinder-operator-annotations"
 var keys = []string{
 	v1alpha1.AnnotationPaused, v1alpha1.AnnotationPausedReason, v1alpha1.AnnotationAcceptCluster, v1alpha1.AnnotationAcceptDatabase,
 	v1alpha1.AnnotationAbandonChildren, v1alpha1.AnnotationDetachWithVolumes, v1alpha1.AnnotationIgnoreStaleServices, v1alpha1.AnnotationAcceptDataLoss,
-	v1alpha1.AnnotationSkipImageCheck,
+	v1alpha1.AnnotationSkipImageCheck, v1alpha1.AnnotationAllowSharing,
 	v1alpha1.AnnotationApplyNow, v1alpha1.AnnotationApplyNowWithoutUpgrade, v1alpha1.AnnotationForgetRollout,
 	v1alpha1.AnnotationSuspended, v1alpha1.AnnotationApprove, v1alpha1.AnnotationResume,
 }

@@ -99,6 +99,7 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	add("Secret", render.DBConnectionName(cr.Name), true)
 	add("Secret", render.TransportURLName(cr.Name), true)
 	add("Secret", render.ServiceUserSecret(cr), spec.EffectiveServiceUser() != nil)
+	add("Secret", render.APIKeysName(cr.Name), true)
 	add("Secret", projection.DigestKeyName(cr.Name), true)
 	for _, v := range cr.Status.VolumeServices {
 		add("the revisions of Secret", render.BackendBase(cr.Name, v.Backend), true)

@@ -209,9 +209,6 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 		env: &pass.Env{
 			Hub: local.GetClient(), HubReader: local.GetAPIReader(), Recorder: opts.Recorder,
 			Intervals: pass.Intervals(opts.Intervals), Now: time.Now, JobFailures: lru.New(maxCached),
-			ClusterOf: func(ctx context.Context, cr *v1alpha1.Cinder) (clusters.Target, error) {
-				return clusterOf(ctx, opts.Registry, cr)
-			},
 		},
 		cinders:       pipeline.NewStore(local.GetClient(), local.GetAPIReader()),
 		probes:        probes.New(pass.Intervals(opts.Intervals), opts.InCluster),

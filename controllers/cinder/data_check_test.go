@@ -44,7 +44,11 @@ func passChecks(ctx context.Context, c client.WithWatch, label string, except *s
 			if !ok || len(job.Status.Conditions) > 0 {
 				continue
 			}
-			if _, own := except.Load(job.Namespace); !own {
+			_, own := except.Load(job.Namespace)
+			if workload.IsReleaseFeature(job.Annotations[render.AnnotationRerunKey]) && label == workload.LabelImageCheck {
+				_, own = withReleases.Load(job.Namespace)
+			}
+			if !own {
 				_ = c.Status().Update(ctx, withEnd(job, true, metav1.Now())) // the Job may be gone
 			}
 		}

@@ -71,8 +71,7 @@ func holdProtectedDeletion(ctx context.Context, p *pass.Pass) bool {
 	if !p.Cinder.Spec.DeletionProtected() {
 		return false
 	}
-	p.Facts.DeletionBlocker = "the operator deletes nothing while spec.deletionProtection is true; to end the deletion, set it to false, " +
-		"and to keep a managed database, set spec.database.deletionPolicy to Retain first"
+	p.Facts.DeletionBlocker = "the operator deletes nothing while spec.deletionProtection is true; to end the deletion, set it to false"
 	pipeline.LogEarlyEnd(ctx, "", p.Facts.DeletionBlocker)
 	return true
 }

@@ -58,8 +58,8 @@ func TestEventDedup_SharedVirtualHostIsNotRepeatedAfterAnOutage(t *testing.T) {
 	registration := one.register("edge")
 	other.register("edge")
 	third.register("edge")
-	one.cinder()
-	other.cinder()
+	one.cinder(allowSharing)
+	other.cinder(allowSharing)
 	one.expectEvents("SharedBrokerVhost", "1 Cinder of another namespace")
 
 	if err := suite.hub.Delete(t.Context(), registration); err != nil {
@@ -74,7 +74,7 @@ func TestEventDedup_SharedVirtualHostIsNotRepeatedAfterAnOutage(t *testing.T) {
 	says("virtual host", "1 Cinder of another namespace")
 
 	// The condition follows the number of other Cinders. The warning is not repeated.
-	third.cinder()
+	third.cinder(allowSharing)
 	says("2 Cinders of other namespaces")
 	third.setSecret("bus", "transport_url", "rabbit://u:secret@rabbit.openstack.svc/"+third.ns)
 	says("1 Cinder of another namespace")

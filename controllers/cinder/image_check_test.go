@@ -34,6 +34,24 @@ import (
 // withImages has the namespaces whose tests end the image checks themselves.
 var withImages sync.Map
 
+// withReleases has those that also end the checks of the release in the image.
+var withReleases sync.Map
+
+func TestImageCheck_HoldsAnUpgradeToAnImageOfAnotherRelease(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	withReleases.Store(f.ns, true)
+	f.install()
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.OpenStackRelease, cr.Spec.Image.Tag = "2026.2", "stable" })
+	const finding = "the image lacks Cinder 29 of spec.openStackRelease, and has Cinder 28.0.0"
+	f.failJob(render.ImageCheckName(cinderName, f.get().Spec.Image.Reference(), "cinder-29"), batchv1.JobReasonPodFailurePolicy, finding, time.Now())
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonImageReleaseMismatch, finding, v1alpha1.AnnotationSkipImageCheck)
+	if phase := f.get().Status.UpgradePhase; phase != "" {
+		t.Errorf("the upgrade is in the phase %s", phase)
+	}
+	f.awaitImage(cinderName, oldImage)
+}
+
 func installedWithImages(t *testing.T) (_ *fixture, image string) {
 	t.Helper()
 	t.Parallel()

@@ -238,7 +238,7 @@ func TestManagedDatabase_SwitchKeepsTheFormerDatabase(t *testing.T) {
 		f.object(mariaDBKind, server, fields{"storage": fields{"size": "1Gi"}})
 		f.sayReady(mariaDBKind, server, "True", "StatefulSetReady", "Running")
 	}
-	f.cinder(managedDatabase)
+	f.cinder(managedDatabase, dropDatabase)
 	f.readySQL(sqlKinds...)
 	f.endJob("cinder-db-sync", true)
 	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionTrue, v1alpha1.ReasonDatabaseSynced)
@@ -293,9 +293,7 @@ func TestManagedDatabase_IsKeptAfterASwitchToAHost(t *testing.T) {
 		// The spec changes while the database is not reconciled. Then the Cinder is deleted.
 		"deleted in between": func(f *fixture) {
 			f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)
-			for _, gvk := range sqlKinds {
-				f.awaitField(gvk, cinderName, nil, "spec", "cleanupPolicy")
-			}
+			f.awaitField(projection.MariaDBUser, cinderName, nil, "spec", "cleanupPolicy")
 			if err := suite.hub.Delete(f.Context(), f.get()); err != nil {
 				f.Fatal(err)
 			}
@@ -308,7 +306,7 @@ func TestManagedDatabase_IsKeptAfterASwitchToAHost(t *testing.T) {
 			f.secrets()
 			f.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}})
 			f.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running")
-			cr := f.cinder(managedDatabase)
+			cr := f.cinder(managedDatabase, dropDatabase)
 			f.readySQL(sqlKinds...)
 			f.endJob("cinder-db-sync", true)
 			f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionTrue, v1alpha1.ReasonDatabaseSynced)

@@ -200,7 +200,7 @@ func TestSharedVirtualHost_IsReportedToEachCinder(t *testing.T) {
 			} {
 				f.secret("db", map[string]string{"username": "cinder", "password": "secret"})
 				f.secret("bus", map[string]string{"transport_url": url})
-				f.cinder()
+				f.cinder(allowSharing)
 			}
 			for _, f := range []*fixture{one, other} {
 				f.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionTrue, v1alpha1.ReasonSecretsAvailable, "virtual host", "1 Cinder of another namespace")

@@ -8,6 +8,8 @@ import (
 	"errors"
 	"testing"
 
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -18,8 +20,10 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
-func retain(cr *v1alpha1.Cinder) {
-	cr.Spec.Database.DeletionPolicy = v1alpha1.DatabaseDeletionPolicyRetain
+func retain(cr *v1alpha1.Cinder) { cr.Spec.Database.DeletionPolicy = "" }
+
+func dropDatabase(cr *v1alpha1.Cinder) {
+	cr.Spec.Database.DeletionPolicy = v1alpha1.DatabaseDeletionPolicyDelete
 }
 
 // awaitCleanup waits until a held MariaDB object is being deleted, and returns its cleanup policy.
@@ -39,14 +43,14 @@ func (f *fixture) awaitCleanup(gvk schema.GroupVersionKind) (policy string) {
 func TestRetain_KeepsTheDatabaseInAForegroundDeletion(t *testing.T) {
 	t.Parallel()
 	everywhere(t, func(f *fixture) {
-		f.installManaged(retain)
+		f.installManaged()
 		f.holdSQL(sqlKinds...)
 		policyIs := func(want any) {
 			f.Helper()
 			f.awaitField(projection.MariaDBDatabase, cinderName, want, "spec", "cleanupPolicy")
 		}
 		policyIs("Skip")
-		f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.DeletionPolicy = v1alpha1.DatabaseDeletionPolicyDelete })
+		f.update(dropDatabase)
 		policyIs(nil)
 		// The policy also arrives if each pass ends in its first step.
 		f.update(func(cr *v1alpha1.Cinder) {
@@ -82,14 +86,71 @@ func TestRetain_KeepsTheDatabaseInAForegroundDeletion(t *testing.T) {
 func TestRetain_ReachesADatabaseThatIsBeingDeleted(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
-	f.installManaged()
+	f.installManaged(dropDatabase)
 	f.holdSQL(projection.MariaDBDatabase)
 	if err := f.hub.Delete(t.Context(), f.get()); err != nil {
 		t.Fatal(err)
 	}
 	if policy := f.awaitCleanup(projection.MariaDBDatabase); policy != "" {
-		t.Errorf("by default, the Database has the policy %q", policy)
+		t.Errorf("with Delete, the Database has the policy %q", policy)
 	}
 	f.update(retain)
 	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
+}
+
+func TestRetain_ReachesTheDatabaseOfAPausedCinder(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.installManaged(dropDatabase)
+	f.awaitField(projection.MariaDBDatabase, cinderName, nil, "spec", "cleanupPolicy")
+	f.update(func(cr *v1alpha1.Cinder) {
+		retain(cr)
+		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationPaused, "true")
+	})
+	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
+	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Annotations, v1alpha1.AnnotationPaused) })
+}
+
+func TestRetain_ANewCinderStartsOnlyWithTheReleaseOfItsDatabase(t *testing.T) {
+	t.Parallel()
+	f := onTarget(t)
+	f.register("edge")
+	f.installManaged()
+	first := f.get()
+	if err := f.hub.Delete(t.Context(), first); err != nil {
+		t.Fatal(err)
+	}
+	f.awaitGoneFromHub(first)
+
+	f.cinder(managedDatabase, func(cr *v1alpha1.Cinder) { cr.Spec.OpenStackRelease, cr.Spec.Image.Tag = "2026.2", "2026.2" })
+	f.readySQL(sqlKinds...)
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonUpgradePathInvalid, "at release "+first.Spec.OpenStackRelease)
+	f.absent(&batchv1.Job{}, "cinder-db-sync")
+
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.OpenStackRelease, cr.Spec.Image = first.Spec.OpenStackRelease, first.Spec.Image
+	})
+	f.endJob("cinder-db-sync", true)
+	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionTrue, v1alpha1.ReasonDatabaseSynced)
+	var left corev1.ConfigMapList
+	if err := f.children.List(t.Context(), &left, client.InNamespace(f.ns)); err != nil {
+		t.Fatal(err)
+	}
+	for _, configMap := range left.Items {
+		if len(configMap.OwnerReferences) > 0 {
+			t.Errorf("ConfigMap %s stays, and would hold a Cinder after the next upgrade", configMap.Name)
+		}
+	}
+}
+
+func TestManagedDatabase_LeavesTheAccountOfAnotherUserAlone(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}})
+	f.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running")
+	f.object(projection.MariaDBUser, "old", fields{"mariaDbRef": fields{"name": "mariadb"}, "name": cinderName})
+	f.cinder(managedDatabase)
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDatabase, "User "+f.ns+"/old", "another name")
+	f.absent(f.objectOf(projection.MariaDBUser, cinderName), cinderName)
 }

@@ -154,6 +154,7 @@ func TestMariaDB_TooFewConnectionsAreReported(t *testing.T) {
 
 	second := sampleCinder(f.ns, "")
 	managedDatabase(second)
+	allowSharing(second) // it has the Secret of the first for the message bus
 	second.Name, second.Spec.Database.Database, second.Spec.Database.BurstConnections = "second", "second", new(int32(100))
 	f.create(f.hub, second)
 	says("MariaDB "+f.ns+"/mariadb", "allows 151 connections", "its 2 Cinders may open 172", "max_connections")

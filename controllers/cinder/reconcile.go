@@ -97,6 +97,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, s *steps
 		return ctrl.Result{}, reconcile.TerminalError(err)
 	}
 	p.Scope = scope
+	database.Retain(ctx, p)
 	if p.Cinder.Paused() {
 		return r.checkCredentials(ctx, p, s)
 	}

@@ -92,7 +92,7 @@ var cinderRestarts = []restart{
 		c.Spec.Reporter = &v1alpha1.ReporterSpec{Resources: &corev1.ResourceRequirements{Limits: corev1.ResourceList{"memory": resource.MustParse("200Mi")}}}
 	}, nil},
 	{"spec.keystoneEndpoint", "av", "if you set or remove it, all services restart", func(c *v1alpha1.Cinder) { c.Spec.KeystoneEndpoint = "https://other.example.org/v3" }, nil},
-	{"spec.api.serviceTokenRolesRequired", "a", "", func(c *v1alpha1.Cinder) { c.Spec.API.ServiceTokenRolesRequired = true }, nil},
+	{"spec.api.serviceTokenRolesRequired, .allowUnauthenticated", "a", "", func(c *v1alpha1.Cinder) { c.Spec.API.ServiceTokenRolesRequired = new(false) }, nil},
 	{"spec.keystonePublicEndpoint", "a", "", func(c *v1alpha1.Cinder) { c.Spec.KeystonePublicEndpoint = "https://public.example.org/v3" }, nil},
 	{"spec.serviceUser", "av", "", func(c *v1alpha1.Cinder) { c.Spec.ServiceUser.Username = "other" }, nil},
 	{"spec.caBundle", "av", "", func(c *v1alpha1.Cinder) { c.Spec.CABundle.SecretRef.Key = "other.crt" }, nil},

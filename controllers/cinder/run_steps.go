@@ -50,9 +50,8 @@ func (r *Reconciler) runMove(ctx context.Context, p *pass.Pass) (moving bool, _ 
 	return moving || err != nil, out.res, out.err
 }
 
-// runSteps protects the data and the nodes first, because that waits for no decision.
+// runSteps protects the nodes first, because that waits for no decision.
 func (r *Reconciler) runSteps(ctx context.Context, p *pass.Pass, s *steps) (ctrl.Result, error) {
-	database.Retain(ctx, p)
 	withdrawErr := backends.WithdrawHostAccess(ctx, p)
 	out := &outcome{}
 	if p.Cinder.Stopped() {
@@ -174,11 +173,10 @@ func (r *Reconciler) observe(ctx context.Context, p *pass.Pass, out *outcome) {
 }
 
 // holdUndecodable replaces the steps for a Cinder whose spec lacks a value that could not be decoded. The steps
-// would apply the default instead. Only the protection of the database and of the nodes goes on.
+// would apply the default instead. Only the protection of the nodes goes on.
 func (r *Reconciler) holdUndecodable(ctx context.Context, p *pass.Pass, why error) (ctrl.Result, error) {
 	pipeline.LogEarlyEnd(ctx, "", why.Error())
 	p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "the operator cannot read the spec, and leaves the services as they are: %v", why)
-	database.Retain(ctx, p)
 	if err := backends.WithdrawHostAccess(ctx, p); err != nil {
 		return r.endPass(ctx, p, err)
 	}

@@ -26,7 +26,7 @@ func TestSharedConnections_EachCinderIsWarnedOnce(t *testing.T) {
 		all = append(all, f)
 		f.secret("db", map[string]string{"username": "cinder", "password": "secret"})
 		f.secret("bus", map[string]string{"transport_url": "rabbit://u:secret@rabbit.openstack.svc/" + all[0].ns})
-		f.cinder(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Host = "db." + all[0].ns + ".svc" })
+		f.cinder(allowSharing, func(cr *v1alpha1.Cinder) { cr.Spec.Database.Host = "db." + all[0].ns + ".svc" })
 	}
 	others := fmt.Sprintf("%d Cinders of other namespaces", n-1)
 	for _, f := range all {

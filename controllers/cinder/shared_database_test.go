@@ -8,11 +8,9 @@ import (
 	"errors"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/projection"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
@@ -25,6 +23,7 @@ func TestSharedDatabase_IsKeptWhenOneCinderIsDeleted(t *testing.T) {
 		"another Cinder": func(f *fixture) {
 			other := sampleCinder(f.ns, f.target)
 			other.Name = "other"
+			allowSharing(other)
 			other.Spec.Database.Host = "mariadb." + f.ns + ".svc"
 			f.create(f.hub, other)
 			f.Cleanup(func() {
@@ -52,7 +51,7 @@ func TestSharedDatabase_IsKeptWhenOneCinderIsDeleted(t *testing.T) {
 			f.secrets()
 			f.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}})
 			f.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running")
-			cr := f.cinder(managedDatabase)
+			cr := f.cinder(managedDatabase, dropDatabase)
 			f.readySQL(sqlKinds...)
 			f.endJob("cinder-db-sync", true)
 			f.awaitField(projection.MariaDBDatabase, cinderName, nil, "spec", "cleanupPolicy")
@@ -80,50 +79,4 @@ func TestSharedDatabase_IsKeptWhenOneCinderIsDeleted(t *testing.T) {
 			f.awaitGoneFromHub(cr)
 		})
 	}
-}
-
-func TestSharedDatabase_IsKeptForACinderThatHasNeverRun(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		// cluster is the server behind the other Cinder's own registration; empty if it has none.
-		cluster, want string
-	}{
-		"on the same cluster":                 {"edge", "Skip"},
-		"on a cluster that is not registered": {"", "Skip"},
-		"on another cluster":                  {"full", ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			f, other := onTarget(t), onTarget(t)
-			f.register("edge")
-			f.installManaged()
-			f.holdSQL(projection.MariaDBDatabase)
-			if c.cluster != "" {
-				other.register(c.cluster)
-			}
-			other.cinder(managedDatabase, func(cr *v1alpha1.Cinder) { cr.Spec.TargetNamespace = f.ns })
-			if c.cluster != "" {
-				other.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable, "does not allow")
-				testenv.Eventually(f, "the other cluster", func(ctx context.Context) error {
-					_, err := suite.deps.Registry.ResolveForDeletion(ctx, &v1alpha1.TargetClusterRefSpec{Name: other.target}, f.ns)
-					return err
-				})
-			}
-			if err := f.hub.Delete(t.Context(), f.get()); err != nil {
-				t.Fatal(err)
-			}
-			if policy := f.awaitCleanup(projection.MariaDBDatabase); policy != c.want {
-				t.Errorf("the Database is deleted with the policy %q", policy)
-			}
-		})
-	}
-}
-
-// On the hub, the garbage collector can delete the Database before the operator sees the deletion.
-func TestSharedDatabase_IsKeptOnTheHubBeforeADeletion(t *testing.T) {
-	t.Parallel()
-	f, other := onHub(t), onHub(t)
-	f.installManaged()
-	other.cinder(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Host = "mariadb-primary." + f.ns })
-	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
 }

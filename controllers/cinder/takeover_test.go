@@ -75,7 +75,7 @@ func TestTakeover_KeepsAManagedDatabaseUntilItsFirstMigration(t *testing.T) {
 	f.secrets()
 	f.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}})
 	f.sayReady(mariaDBKind, "mariadb", "True", "Ready", "")
-	f.cinder(managedDatabase)
+	f.cinder(managedDatabase, dropDatabase)
 	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
 	f.readySQL(sqlKinds...)
 	f.endJob("cinder-db-sync", true)

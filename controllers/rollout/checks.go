@@ -13,9 +13,10 @@ import (
 
 // checkFailures maps the condition reason of a failed check to the reason in the record.
 var checkFailures = map[string]why{
-	v1alpha1.ReasonImageCheckFailed: whyImageCheck,
-	v1alpha1.ReasonDataCheckFailed:  whyDataCheck,
-	v1alpha1.ReasonDBBackupFailed:   whyDBBackup,
+	v1alpha1.ReasonImageCheckFailed:     whyImageCheck,
+	v1alpha1.ReasonImageReleaseMismatch: whyImageCheck,
+	v1alpha1.ReasonDataCheckFailed:      whyDataCheck,
+	v1alpha1.ReasonDBBackupFailed:       whyDBBackup,
 }
 
 // dueChecks returns the checks that have not passed, once the change waits only for its checks. Example: an image check

@@ -194,7 +194,7 @@ var reasons = map[why]string{
 	whyCinderStopped: "the Cinder is stopped",
 	whyUnreachable:   "its cluster is unavailable",
 	whyNoCluster:     "its TargetCluster is missing, so its wave is unknown",
-	whyUpgradeHeld:   "its upgrade is held; DatabaseReady says why",
+	whyUpgradeHeld:   "its change is held; UpToDate says why",
 	whyInvalidWindow: "a maintenance window is invalid",
 	whyLongWindow:    "no maintenance window has let the change begin for 8 days",
 	whyLate:          "the change did not begin after its go-ahead, so it comes last",

@@ -28,24 +28,6 @@ func PrimaryDatabaseHost(c *v1alpha1.Cinder) string {
 	return c.Spec.Database.ClusterRef.Name + "-primary." + c.TargetNamespace() + ".svc"
 }
 
-// NamesManagedDatabase reports whether other names the managed database of c, if both run on one cluster. Any Service or pod
-// of the MariaDB counts, with any port.
-func NamesManagedDatabase(other, c *v1alpha1.Cinder) bool {
-	if !c.Spec.Database.Managed() || other.Spec.Database.Database != c.Spec.Database.Database {
-		return false
-	}
-	host, _ := Server(DatabaseHost(other), other.TargetNamespace())
-	host = "." + strings.TrimSuffix(host, ".svc")
-	for _, suffix := range []string{"", "-primary", "-secondary", "-internal"} {
-		service := "." + c.Spec.Database.ClusterRef.Name + suffix
-		shortNameOfPod := strings.HasSuffix(host, service) && other.TargetNamespace() == c.TargetNamespace()
-		if shortNameOfPod || strings.HasSuffix(host, service+"."+c.TargetNamespace()) {
-			return true
-		}
-	}
-	return false
-}
-
 // DatabaseID returns <host>:<port>/<name> as the identity of the database of a Cinder. The identity
 // does not depend on the database user or on the spelling of the host. It follows from the spec of
 // the Cinder alone: a MariaDB with another port or topology has the same data. local reports whether
@@ -62,9 +44,14 @@ func SameDatabase(c *v1alpha1.Cinder, spec *v1alpha1.CinderSpec) bool {
 	return own == other
 }
 
-// Database is DatabaseID with the host as Server names it. It is for comparing two Cinders.
+// furtherService matches the other Services and the pods of a MariaDB. The groups form the name of its main Service.
+var furtherService = regexp.MustCompile(`^(?:[^.]+\.)?([^.]+)-(?:primary|secondary|internal)(\.[^.]+\.svc)$`)
+
+// Database is DatabaseID with the host as Server names it, and with one name for all Services of a MariaDB. It is for
+// comparing two Cinders.
 func Database(c *v1alpha1.Cinder) (id string, local bool) {
 	host, local := Server(DatabaseHost(c), c.TargetNamespace())
+	host = furtherService.ReplaceAllString(host, "$1$2")
 	return databaseOn(host, c), local
 }
 

@@ -41,26 +41,17 @@ func TestDatabase_DropsTheClusterDomainButTheStoredIDKeepsIt(t *testing.T) {
 	}
 }
 
-func TestNamesManagedDatabase(t *testing.T) {
+func TestDatabase_IsTheSameForEachServiceOfAMariaDB(t *testing.T) {
 	t.Parallel()
-	owner := &v1alpha1.Cinder{}
-	owner.Namespace, owner.Spec.Database = "openstack", v1alpha1.DatabaseSpec{ClusterRef: &v1alpha1.ClusterRefSpec{Name: "mariadb"}, Database: "cinder"}
-	for _, c := range []struct {
-		namespace, host, database string
-		want                      bool
-	}{
-		{"openstack", "mariadb", "cinder", true},
-		{"openstack", "mariadb-0.mariadb-internal", "cinder", true},
-		{"other", "MariaDB-primary.openstack.svc.cluster.example.", "cinder", true},
-		{"other", "mariadb-0.mariadb-internal.openstack", "cinder", true},
-		{"other", "mariadb", "cinder", false},
-		{"openstack", "old-mariadb", "cinder", false},
-		{"openstack", "mariadb", "cinder2", false},
+	for host, want := range map[string]string{
+		"mariadb":                                  "mariadb",
+		"MariaDB-primary.openstack.svc.example.":   "mariadb",
+		"mariadb-0.mariadb-internal.openstack.svc": "mariadb",
+		"old-mariadb":                              "old-mariadb",
 	} {
-		other := &v1alpha1.Cinder{}
-		other.Namespace, other.Spec.Database = c.namespace, v1alpha1.DatabaseSpec{Host: c.host, Database: c.database}
-		if got := NamesManagedDatabase(other, owner); got != c.want {
-			t.Errorf("%+v: got %t", c, got)
+		c := &v1alpha1.Cinder{Namespace: "openstack", Spec: v1alpha1.CinderSpec{Database: v1alpha1.DatabaseSpec{Host: host, Database: "cinder"}}}
+		if got, _ := Database(c); got != want+".openstack.svc:3306/cinder" {
+			t.Errorf("%s: got %s", host, got)
 		}
 	}
 }

@@ -88,7 +88,7 @@ func (in *Input) decideUpdate(next *Record, o Outcome) {
 	c.Restarts = slices.Sorted(slices.Values(names))
 	c.Values = []v1alpha1.ChangedValue{{Field: "operator", From: valueDigest(""), To: valueDigest(o.Version)}}
 	c.Rollout = in.unlessForgotten(in.rolloutOf(next, last, shown), c.ID)
-	in.advance(c, situation{urgent: next.Installing || in.urgentUpdate(c, last), wave: in.goAheadFor(c, in.UpdateGoAhead)})
+	in.advance(c, situation{upgradeHold: in.UpdateHold, urgent: next.Installing || in.urgentUpdate(c, last), wave: in.goAheadFor(c, in.UpdateGoAhead)})
 	if c.InProgress() {
 		in.begin(c, last)
 	}

@@ -32,6 +32,8 @@ type Input struct {
 	Services map[string]string
 	// APIScaledToZero says that the Deployment of the API wants no pods.
 	APIScaledToZero bool
+	// UpdateHold says why an update of the operator must not restart the pods; empty if it may.
+	UpdateHold string
 	// Check may be nil. CheckWait is how long the rest of a commit waits for a running check, so that the services restart only once.
 	Check     Checker
 	CheckWait time.Duration

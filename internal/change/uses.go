@@ -6,6 +6,7 @@ package change
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -39,6 +40,24 @@ func UsesOf(cr *v1alpha1.Cinder, f render.Facts) []Use {
 		}
 		if f.Backup != nil {
 			uses = append(uses, Use{Backend: b.Name, Backup: true, Image: cr.Spec.Image}.perJob(cr, workload.BackupFeatures(b))...)
+		}
+	}
+	return uses
+}
+
+// ReleaseUses returns the checks that the images have the Cinder of the release. An image with which the installed release has
+// run needs none, so that the way back needs no Job.
+func ReleaseUses(cr *v1alpha1.Cinder, f render.Facts) (uses []Use) {
+	release := cr.Spec.OpenStackRelease
+	feature := []string{workload.ReleaseFeature(release)}
+	schema := valueOf(cr.Status.Schema)
+	hasRun := slices.Contains(strings.Fields(schema.Image+" "+schema.EarlierImages), cr.Spec.Image.Reference())
+	if !hasRun || release != cr.Status.InstalledRelease {
+		uses = Use{Image: cr.Spec.Image}.perJob(cr, feature)
+	}
+	for _, b := range f.SortedBackends() {
+		if b.Image != nil && b.Image.Release() == release {
+			uses = append(uses, Use{Backend: b.Name, Image: *b.Image}.perJob(cr, feature)...)
 		}
 	}
 	return uses

@@ -22,8 +22,8 @@ func (n *namespace) describeCinder(e *Entry, f *fleet) {
 		e.warn(Paused, "", "the Cinder is paused, so the operator applies nothing until you resume it")
 	}
 	if a := n.answers[key{v1alpha1.KindCinder, e.Name}]; a != nil && a.deletes {
-		if f.dropsDatabase(before.Cinder) {
-			e.lose(DatabaseDropped, "", "the managed database %s is dropped; to keep it, set spec.database.deletionPolicy to Retain in an earlier commit", before.Cinder.Spec.Database.Database)
+		if spec := &before.Cinder.Spec; !spec.Database.Retained() && spec.Successor == nil {
+			e.lose(DatabaseDropped, "", "the managed database %s is dropped; to keep it, set spec.database.deletionPolicy to Retain in an earlier commit", spec.Database.Database)
 		}
 		return
 	}
@@ -34,7 +34,10 @@ func (n *namespace) describeCinder(e *Entry, f *fleet) {
 		return
 	}
 	if before.Cinder.Spec.KeystoneEnabled() && !after.Cinder.Spec.KeystoneEnabled() {
-		e.lose(KeystoneRemoved, "", "Keystone is removed, so the API has no authentication")
+		e.lose(KeystoneRemoved, "", "Keystone is removed, so no user can log in")
+	}
+	if !before.Cinder.Spec.OpensAPI() && after.Cinder.Spec.OpensAPI() {
+		e.warn(APIOpened, "", "spec.api.allowUnauthenticated: everybody who can connect to the API becomes an administrator")
 	}
 	f.describeMove(e, before.Cinder, after.Cinder)
 	switch was, is := before.Cinder.Stopped(), after.Cinder.Stopped(); {

@@ -5,7 +5,6 @@ package preview
 
 import (
 	"fmt"
-	"slices"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
@@ -33,19 +32,6 @@ func (n *namespace) describeDeletion(e *Entry, k key, f *fleet) {
 	default:
 		e.lose(BackupTargetDeleted, k.object(), "the backup target is deleted, so nobody can restore its backups")
 	}
-}
-
-// dropsDatabase reports whether the deletion of a Cinder drops its database.
-func (f *fleet) dropsDatabase(c *v1alpha1.Cinder) bool {
-	if !c.Spec.Database.Managed() || c.Spec.Successor != nil || c.Spec.Database.DeletionPolicy == v1alpha1.DatabaseDeletionPolicyRetain {
-		return false
-	}
-	// A Cinder that the same commit creates may come too late to keep the database, so only those that exist already count.
-	return !slices.ContainsFunc(f.cinders, func(other v1alpha1.Cinder) bool {
-		isOther := other.Namespace != c.Namespace || other.Name != c.Name
-		runsBeside := other.Status.InstalledRelease != "" && other.TargetClusterName() == c.TargetClusterName()
-		return isOther && runsBeside && address.NamesManagedDatabase(&other, c)
-	})
 }
 
 // warnOfSharedDatabase warns if a commit gives a Cinder the database of another one. before is nil for a new Cinder.

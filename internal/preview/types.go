@@ -89,6 +89,7 @@ const (
 const (
 	EmptyWave        = "EmptyWave"
 	SharedDatabase   = "SharedDatabase"
+	APIOpened        = "APIOpened"
 	SuccessorDiffers = "SuccessorDiffers"
 	CheckSkipped     = "CheckSkipped"
 	Paused           = "Paused"

@@ -55,6 +55,7 @@ var Table = []Meaning{
 	{Kind: NeedsPerson, Limit: AtOnce, Alert: "CinderDBPurgeFailing", Reasons: []string{v1alpha1.ReasonDBPurgeJobFailed}},
 	{Kind: NeedsPerson, Limit: AtOnce, Alert: "CinderBackendDetachStuck", Reasons: []string{v1alpha1.ReasonServiceRemoveJobFailed}},
 	{Kind: NeedsPerson, Limit: AtOnce, Alert: "CinderMaintenanceWindowInvalid", Reasons: []string{v1alpha1.ReasonInvalidWindow}},
+	{Kind: NeedsPerson, Limit: AtOnce, Alert: "CinderAPIOpen", Reasons: []string{v1alpha1.ReasonAccessUndecided}},
 	{Kind: NeedsPerson, Limit: Patience, Alert: "CinderDBBackupOverdue", Reasons: []string{v1alpha1.ReasonDBBackupOverdue, v1alpha1.ReasonCronJobUnusable}},
 	{Kind: NeedsPerson, Limit: 20 * time.Minute, Alert: "CinderSetupIncomplete", Reasons: []string{
 		v1alpha1.ReasonSetupRefused, v1alpha1.ReasonSetupJobFailed, v1alpha1.ReasonBusUnavailable, v1alpha1.ReasonNoConsumer,

@@ -40,6 +40,9 @@ type Facts struct {
 	// APICertificateName is the name of the immutable Secret with the certificate of spec.api.tls.
 	APICertificateName string
 
+	// APIOpenUnasked says that the live API serves everybody, although no spec has asked for that. Package assembly sets it.
+	APIOpenUnasked bool
+
 	// SetupOptions are the options of [DEFAULT] that a setup Job must confirm first: OptionDefaultVolumeType,
 	// OptionInternalProject and OptionInternalUser.
 	SetupOptions map[string]string

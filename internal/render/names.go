@@ -61,6 +61,16 @@ func ReporterName(cinder string) string { return FitName(MaxName, cinder, "repor
 // own, and survives the hub. Annotations show the digests of credentials, so no credential may equal this text.
 const ReportTokenText = "token of the report\n"
 
+// APIKeysName returns the name of the Secret with KeyAPIAccess and KeyTokenCache.
+func APIKeysName(cinder string) string { return cinder + "-api-keys" }
+
+const (
+	// KeyAPIAccess lets our Jobs call an API without Keystone.
+	KeyAPIAccess = "access"
+	// KeyTokenCache signs and encrypts the tokens in memcached.
+	KeyTokenCache = "token-cache"
+)
+
 // ConfigBase returns the base name of the immutable ConfigMaps with the shared configuration.
 func ConfigBase(cinder string) string { return cinder + "-config" }
 

@@ -93,6 +93,10 @@ func start(c *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) Verdict {
 			"spec.database (now %s) and the release were changed together; change one at a time: set spec.openStackRelease and spec.image back to %s and move the database first, or set spec.database back to %s and upgrade to %s first",
 			to, installed, from, wanted)
 	}
+	if keepsDigest(c) {
+		return hold(v1alpha1.ReasonImageReleaseMismatch,
+			"spec.image.digest is still that of release %s, and a digest takes precedence over the tag; set the digest of the image of %s", installed, wanted)
+	}
 	if mismatch := imageMismatches(backends, wanted); mismatch != "" {
 		return hold(v1alpha1.ReasonImageReleaseMismatch, "the upgrade to %s waits, because %s; set the image of the new release there", wanted, mismatch)
 	}
@@ -100,6 +104,14 @@ func start(c *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) Verdict {
 		return hold(v1alpha1.ReasonPending, "the upgrade waits until the services have started again")
 	}
 	return checkStaleServices(c)
+}
+
+// keepsDigest reports whether the spec pins the installed image. The image check would find that too, but this needs no cluster.
+func keepsDigest(c *v1alpha1.Cinder) bool {
+	if c.Status.Schema == nil || c.Annotations[v1alpha1.AnnotationSkipImageCheck] == "true" {
+		return false
+	}
+	return c.Spec.Image.Digest != "" && strings.HasSuffix(c.Status.Schema.Image, "@"+c.Spec.Image.Digest)
 }
 
 func refusesSkips(c *v1alpha1.Cinder) bool {

@@ -55,6 +55,11 @@ func TestOf(t *testing.T) {
 	skipping := func(g *given) {
 		g.cinder.Status.UpgradePhase, g.cinder.Status.TargetRelease = v1alpha1.UpgradePhaseMigrating, "2026.1"
 	}
+	oldDigest := func(g *given) {
+		g.cinder.Spec.Image.Digest = "sha256:01"
+		g.cinder.Status.Schema = &v1alpha1.SchemaStatus{Image: g.cinder.Spec.Image.Reference()}
+	}
+	unchecked := func(g *given) { g.cinder.Annotations = map[string]string{v1alpha1.AnnotationSkipImageCheck: "true"} }
 	back, restored := release("2025.1"), accepted("Current@1970-01-01T00:00:00Z")
 	for name, c := range map[string]struct {
 		given        edits
@@ -65,6 +70,8 @@ func TestOf(t *testing.T) {
 		"a first installation of another image":   {edits{installed(""), tag("2026.2")}, Hold, v1alpha1.ReasonImageReleaseMismatch, "spec.image.tag"},
 		"a phase without an installed release":    {edits{installed(""), next, running}, Sync, "", ""},
 		"another image of the same release":       {edits{tag("2026.1-p1"), stale}, Sync, "", ""},
+		"the next release with the old digest":    {edits{oldDigest, next}, Hold, v1alpha1.ReasonImageReleaseMismatch, "spec.image.digest"},
+		"the same without the image check":        {edits{oldDigest, next, unchecked, noReporter}, Start, "", ""},
 		"another database":                        {edits{moved}, Sync, "", ""},
 		"only the image":                          {edits{tag("2026.2")}, Hold, v1alpha1.ReasonImageReleaseMismatch, "spec.image.tag"},
 		"only the release":                        {edits{next, tag("2026.1")}, Hold, v1alpha1.ReasonImageReleaseMismatch, "spec.image.tag"},

@@ -12,6 +12,7 @@ Only a volume type can choose a backend. So each volume gets a private type, and
 have one name that ends with a random number. The name also says when they expire.
 Until then other runs leave them alone, because their own run may still use them.
 
+CINDER_API_KEY gives access to an API without Keystone.
 TEST_VOLUME_TYPES lists existing types to test instead of the backends.
 TEST_API_CERTIFICATES has the certificates to trust, if the API serves HTTPS.
 TEST_SERIES has six hex digits, which are the same for runs that never overlap.
@@ -128,6 +129,7 @@ class API:
         """Send one request, and return the body of the answer."""
         headers = {
             "X-Auth-Token": self.login.token(),
+            "X-Cinder-API-Key": os.environ.get("CINDER_API_KEY", ""),
             "Content-Type": "application/json",
             "Accept": "application/json",
             # The first version that can delete a volume in the state error_deleting.

@@ -211,6 +211,15 @@ def test_the_check_imports_each_module_but_the_api(image, source, code, says):
     assert got == code and says in log
 
 
+@pytest.mark.parametrize(
+    ("version", "code"), [("29.1.0", 0), ("28.0.0", 1), ("0.0.1.dev1", 0), ("", 0)]
+)
+def test_the_check_refuses_only_a_readable_other_version(image, version, code):
+    image.write("python/cinder-1.dist-info/METADATA", f"Version: {version}\n")
+    got, log = image.start("check", "cinder-29", PYTHONPATH=image.root / "python")
+    assert got == code and (not code or "has Cinder 28.0.0" in log)
+
+
 def test_sudo_runs_the_command_as_it_is(image):
     image.write(
         "usr/bin/tool",

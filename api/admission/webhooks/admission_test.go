@@ -79,7 +79,7 @@ func TestWebhook_DefaultsKeepExistingFields(t *testing.T) {
 		t.Fatal(err)
 	}
 	spec := obj.Spec
-	if *spec.API.Deployment.Replicas != 3 || *spec.Scheduler.Deployment.Replicas != 1 || spec.Database.TLS.Mode != v1alpha1.DatabaseTLSRequire ||
+	if *spec.API.Deployment.Replicas != 3 || *spec.Scheduler.Deployment.Replicas != 1 || spec.Database.TLS.Mode != "" ||
 		spec.ServiceUser.Username != "cinder" || spec.ServiceUser.SecretRef.Key != "password" || spec.Logging.Format != v1alpha1.LogFormatText {
 		t.Errorf("defaults are missing: %+v", spec)
 	}

@@ -68,7 +68,7 @@ func TestDefaulting_DoesNotCreateRequiredBlocks(t *testing.T) {
 		}
 	}
 	patch := strings.Join(patchOf(t, `{"spec":{"cache":{"servers":["a"]},"database":{"tls":{}},"volume":{"deployment":{"replicas":1}}}}`, ""), "\n")
-	for _, want := range []string{"add /spec/cache/backend", "add /spec/database/tls/mode", "add /spec/volume/deployment/strategy", "add /spec/logging", "add /spec/scheduler"} {
+	for _, want := range []string{"add /spec/cache/backend", "add /spec/volume/deployment/strategy", "add /spec/logging", "add /spec/scheduler"} {
 		if !strings.Contains(patch, want) {
 			t.Errorf("there is no %q in\n%s", want, patch)
 		}

@@ -140,6 +140,48 @@ metadata:
     {{- include "cinder-operator.labels" . | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+  name: {{ include "cinder-operator.fullname" $ }}-protect-children.{{ $.Release.Namespace }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    {{- include "cinder-operator.webhookNamespace" . | nindent 4 }}
+    resourceRules:
+    - apiGroups: [cinder.openstack.c5c3.io]
+      apiVersions: [v1alpha1]
+      operations: [DELETE]
+      resources: [cinders]
+  matchConditions:
+  - name: orphans
+    expression: request.?options.?propagationPolicy.orValue('') == 'Orphan' || request.?options.?orphanDependents.orValue(false)
+  - name: unprotected
+    expression: "!oldObject.spec.?deletionProtection.orValue(false)"
+  validations:
+  - expression: has(oldObject.spec.successor) || has(oldObject.metadata.deletionTimestamp)
+    reason: Forbidden
+    messageExpression: >-
+      'Cinder ' + request.namespace + '/' + oldObject.metadata.name
+      + ' cannot be deleted with --cascade=orphan: the operator would still delete its pods. To keep them on a target cluster, first set spec.successor.'
+    message: The operator would delete the pods of this Cinder despite --cascade=orphan. To keep them on a target cluster, first set spec.successor.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    {{- include "cinder-operator.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+  name: {{ include "cinder-operator.fullname" $ }}-protect-children.{{ $.Release.Namespace }}
+spec:
+  policyName: {{ include "cinder-operator.fullname" $ }}-protect-children.{{ $.Release.Namespace }}
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    {{- include "cinder-operator.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
   name: {{ include "cinder-operator.fullname" $ }}-protect-cinders.{{ $.Release.Namespace }}
 spec:
   failurePolicy: Fail

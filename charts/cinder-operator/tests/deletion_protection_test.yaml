@@ -7,15 +7,15 @@ release:
   name: a
   namespace: b
 tests:
-- it: has four policies with their bindings by default, which outlive the release
+- it: has five policies with their bindings by default, which outlive the release
   asserts:
-  - hasDocuments: {count: 8}
+  - hasDocuments: {count: 10}
   - matchRegex: {path: metadata.name, pattern: '^a-cinder-operator-protect-[a-z]+\.b$'}
   - equal: {path: metadata.annotations, value: {helm.sh/resource-policy: keep}}
 - it: has them after an upgrade that reuses older values
   set: {deletionProtection: null}
   asserts:
-  - hasDocuments: {count: 8}
+  - hasDocuments: {count: 10}
 - it: protects the namespace that the operator serves
   set: {watchNamespace: openstack, hubID: hub}
   documentSelector: {path: kind, value: ValidatingAdmissionPolicy, matchMany: true}
@@ -28,7 +28,7 @@ tests:
 - it: has them in such a release on request
   set: {watchNamespace: openstack, hubID: hub, webhooks.enabled: false, metrics.secure: false, deletionProtection.enabled: true}
   asserts:
-  - hasDocuments: {count: 8}
+  - hasDocuments: {count: 10}
 - it: can be switched off
   set: {deletionProtection.enabled: false}
   asserts:

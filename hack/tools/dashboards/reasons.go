@@ -14,6 +14,7 @@ var byReason = []remedy{
 	{"CinderDBPurgeFailing", "reason", "DBPurgeJobFailed"},
 	{"CinderBackendDetachStuck", "reason", "ServiceRemoveJobFailed"},
 	{"CinderMaintenanceWindowInvalid", "reason", "InvalidWindow"},
+	{"CinderAPIOpen", "reason", "AccessUndecided"},
 	{"CinderDBBackupOverdue", "reason", "DBBackupOverdue|CronJobUnusable"},
 	{"CinderSetupIncomplete", "reason", "SetupRefused|SetupJobFailed|BusUnavailable|NoConsumer|UsageAuditFailed|ClassMismatch|VolumeTestFailed|SetupInProgress|WaitingForAddress|WaitingForVolumeTest"},
 	{"CinderReportStale", "reason", "ReportUnavailable"},

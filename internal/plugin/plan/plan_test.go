@@ -49,7 +49,7 @@ func TestPlan(t *testing.T) {
 	registration := func(labels string) string {
 		return `{apiVersion: v1, kind: Secret, metadata: {name: region-1, namespace: c5c3-clusters, labels: {sigs.k8s.io/multicluster-runtime-kubeconfig: "true", ` + labels + `}}}`
 	}
-	protected := with("deletionProtection: true")
+	protected, noKeystone := with("deletionProtection: true"), edit(t, region, "keystoneEndpoint:", "#", "serviceUser:", "#")
 	sharer := edit(t, part(0), "{name: cinder, namespace", "{name: other, namespace")
 	leaving, arrived := with("successor: {namespace: other}"), with("successor: {namespace: region-1}")
 	successor := edit(t, region, "namespace: region-1", "namespace: other", "# more", "targetNamespace: region-1")
@@ -94,10 +94,9 @@ func TestPlan(t *testing.T) {
 		{"a canary loses its Cinder", one, edit(t, one, "namespaces: [region-1]", "namespaces: [edge-1]"), 3, "EmptyWave WaveChanged"},
 		{"an invalid selector", byLabel, edit(t, byLabel, "stage: canary", "stage: a b"), 3, "InvalidRollout"},
 
-		{"a deleted Cinder drops its database", region, "", 4, deleted + " DatabaseDropped"},
-		{"a retained database", edit(t, region, "database: cinder,", "database: cinder, deletionPolicy: Retain,"), "", 4, deleted},
-		{"a database that another Cinder names", join(region, sharer), sharer, 4, deleted},
-		{"a Namespace takes its objects along", join(region, "{apiVersion: v1, kind: Namespace, metadata: {name: region-1}}"), region, 4, deleted + " DatabaseDropped"},
+		{"a deleted Cinder keeps its database", region, "", 4, deleted},
+		{"a database that is not retained", edit(t, region, "database: cinder,", "database: cinder, deletionPolicy: Delete,"), "", 4, deleted + " DatabaseDropped"},
+		{"a Namespace takes its objects along", join(region, "{apiVersion: v1, kind: Namespace, metadata: {name: region-1}}"), region, 4, deleted},
 		{"a successor loses nothing", leaving, successor, 3, "Create Create Create Delete Delete Delete"},
 		{"a successor with another pool", leaving, edit(t, successor, "pool: volumes", "pool: other"), 3, "Create Create Create SuccessorDiffers Delete Delete Delete"},
 		{"no successor exists", leaving, "", 4, "SuccessorMissing SuccessorMissing SuccessorMissing"},
@@ -107,7 +106,8 @@ func TestPlan(t *testing.T) {
 		{"a Cinder that names itself detaches", arrived, edit(t, arrived, part(1), ""), 4, "BackendDeleted backup waits"},
 		{"the successor is removed in the same commit", leaving, join(part(0), part(2)), 4, "BackendDeleted backup waits"},
 		{"a deleted backend", region, join(part(0), part(2)), 4, "BackendDeleted backup waits"},
-		{"a removed Keystone", region, edit(t, region, "keystoneEndpoint:", "#", "serviceUser:", "#"), 4, "KeystoneRemoved " + all + " waits"},
+		{"a removed Keystone", region, noKeystone, 4, "KeystoneRemoved " + all + " waits"},
+		{"an opened API", noKeystone, edit(t, noKeystone, "# more", "api: {allowUnauthenticated: true}"), 3, "APIOpened api waits"},
 		{"a pattern in the rollout", one, edit(t, one, `["*"]`, `["region-*"]`), 4, "RolloutLeft"},
 		{"a deleted rollout", one, region, 4, "RolloutLeft Delete"},
 		{"the protection ends in the same commit", protected, join(part(0), part(1)), 4, "BackupTargetDeleted backup waits"},

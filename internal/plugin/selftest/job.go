@@ -22,7 +22,7 @@ func (r *run) newJob() *tempjob.Job {
 		container.Env = append(container.Env, workload.JSONVariable("TEST_VOLUME_TYPES", r.types))
 	}
 	test := workload.VolumeTest{Host: fmt.Sprintf("%s.%s.svc", c.Name, c.TargetNamespace()), Certificate: r.apiCertificate(), Backends: r.backends, Step: r.step}
-	test.RunIn(container)
+	test.RunIn(c, container)
 	job := tempjob.New(r.s, "test", render.LabelTestRun, template, workload.VolumeTestTime(r.step, r.volumes()))
 	job.OwnerReferences = tempjob.OwnedBy("batch/v1", "CronJob", purge)
 	return job

@@ -117,7 +117,7 @@ func (t *treeBuilder) message(message string) string {
 // All conditions that wait for an earlier one share another.
 func (t *treeBuilder) conditions(parent *output.Node) {
 	good, pending := 0, 0
-	for _, typ := range append(v1alpha1.CinderSubConditions(), v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ConditionDeletionProtected) {
+	for _, typ := range append(v1alpha1.CinderSubConditions(), v1alpha1.ConditionExtraConfigHealthy, v1alpha1.ConditionDeletionProtected, v1alpha1.ConditionAPIProtected) {
 		c := meta.FindStatusCondition(t.s.Cinder.Status.Conditions, typ)
 		switch {
 		case c == nil:

@@ -51,6 +51,8 @@ func (s Service) Over(children Children) (Service, error) {
 		return s, err
 	}
 	switch s.Component {
+	case v1alpha1.ComponentAPI:
+		s.Facts.APIOpenUnasked = workload.OpenUnasked(live.Spec.Template)
 	case v1alpha1.ComponentVolume:
 		s.keepImage(live)
 		s.Backend.Destinations, err = s.keepDataPaths(children, live, s.Backend.Destinations)

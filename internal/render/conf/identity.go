@@ -5,7 +5,10 @@ package conf
 
 import (
 	"slices"
+	"strconv"
 	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -92,12 +95,18 @@ func setTokenValidation(doc *ini.Document, c *v1alpha1.Cinder, f render.Facts) {
 	// Without a timeout, a Keystone that drops packets would hold each API worker forever.
 	set("http_connect_timeout", "30")
 	set("memcached_servers", strings.Join(f.EffectiveCacheServers(c), ","))
+	// The API believes what memcached says about a token, and memcached has no login. The key is in the environment.
+	set("memcache_security_strategy", "ENCRYPT")
 	// Access rules of application credentials name this type. The correction access-rules adds its aliases.
 	set("service_type", "volumev3")
-	if c.Spec.API != nil && c.Spec.API.ServiceTokenRolesRequired {
-		set("service_token_roles_required", "true")
-	}
+	// The default of keystonemiddleware depends on its version.
+	set("service_token_roles_required", strconv.FormatBool(c.Spec.API == nil || ptr.Deref(c.Spec.API.ServiceTokenRolesRequired, true)))
 	set("www_authenticate_uri", strings.TrimSpace(c.Spec.EffectiveKeystonePublicEndpoint()))
+}
+
+// SetsTokenCacheKey reports whether the user gives the key for the tokens in memcached.
+func SetsTokenCacheKey(spec *v1alpha1.CinderSpec) bool {
+	return specSets(spec, "keystone_authtoken", "memcache_secret_key")
 }
 
 func setKeyManager(doc *ini.Document, c *v1alpha1.Cinder) {

@@ -66,12 +66,12 @@ func TestCABundle_HasOnlyCertificates(t *testing.T) {
 	}
 }
 
-func TestCinderConf_ChecksTheRoleOfServiceTokensOnRequest(t *testing.T) {
-	for _, required := range []bool{false, true} {
+func TestCinderConf_ChecksTheRoleOfServiceTokensUnlessToldOtherwise(t *testing.T) {
+	for field, want := range map[*bool]string{nil: "true", new(true): "true", new(false): "false"} {
 		c := rendertest.KeystoneCinder()
-		c.Spec.API = &v1alpha1.APISpec{ServiceTokenRolesRequired: required}
-		if got := strings.Contains(joined(shared(t, c, "")), "service_token_roles_required = true"); got != required {
-			t.Errorf("the field is %t, and the option is %t", required, got)
+		c.Spec.API = &v1alpha1.APISpec{ServiceTokenRolesRequired: field}
+		if !strings.Contains(joined(shared(t, c, "")), "service_token_roles_required = "+want) {
+			t.Errorf("the option is not %s", want)
 		}
 	}
 }

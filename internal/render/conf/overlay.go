@@ -37,7 +37,8 @@ var tunable = []string{
 	"[barbican] barbican_region_name", "[barbican] send_service_user_token", "[barbican_service_user] auth_section",
 	"[database] max_overflow", "[database] max_pool_size", "[database] pool_timeout",
 	"[glance] auth_section", "[glance] region_name",
-	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] service_type",
+	"[keystone_authtoken] http_connect_timeout", "[keystone_authtoken] memcache_security_strategy",
+	"[keystone_authtoken] service_token_roles_required", "[keystone_authtoken] service_type",
 	"[oslo_messaging_notifications] retry", "[oslo_messaging_rabbit] heartbeat_timeout_threshold",
 	"[oslo_middleware] enable_proxy_headers_parsing", "[oslo_policy] enforce_new_defaults",
 }

@@ -55,6 +55,9 @@ func hasOwnFilters(cinderConf string) bool {
 // user.
 var identity = []string{"barbican", "barbican_service_user", "glance", sectionKeyManager, "keystone_authtoken", "nova", "service_user"}
 
+// tokenChecks are the options of keystone_authtoken with which the API checks the tokens of clients.
+var tokenChecks = []string{"memcache_security_strategy", "memcached_servers", "service_token_roles_required", "service_type", "www_authenticate_uri"}
+
 // onlyAPI are the sections that only the API reads.
 var onlyAPI = []string{"cors", "oslo_middleware", "oslo_policy"}
 
@@ -120,8 +123,7 @@ func reads(process v1alpha1.Component, section, option string, loggedIn bool) bo
 		return api
 	case slices.Contains(identity, section) && !loggedIn:
 		return false
-	case section == "keystone_authtoken" && slices.Contains([]string{"memcached_servers", "service_token_roles_required", "service_type", "www_authenticate_uri"}, option):
-		// Only the API checks the tokens of clients.
+	case section == "keystone_authtoken" && slices.Contains(tokenChecks, option):
 		return api
 	case section == "nova":
 		return process != v1alpha1.ComponentBackup

@@ -23,6 +23,7 @@ const correctionsDir = "corrections/"
 
 // The programs that pods other than the services run, as paths below render.ScriptsDir.
 const (
+	APIAccess       = "api_access.py"
 	BackendUsage    = "cinder_jobs/backend_usage.py"
 	CheckHeartbeats = "cinder_jobs/check_heartbeats.py"
 	CheckSchema     = "check_schema.py"
@@ -89,7 +90,7 @@ var runBy = []struct {
 	{"corrections/shared_locks.py", func(p Pod) bool { return p.Coordination || p.Component != api }},
 	{"corrections/glance_region.py", func(p Pod) bool { return p.IgnoresGlanceRegion }},
 	{"on-host host-access.conf", func(p Pod) bool { return p.HostAccess }},
-	{"cinder_results/* corrections/_request_*.py", in(api)},
+	{APIAccess + " cinder_results/* corrections/_request_*.py", in(api)},
 	{"corrections/_budget.py corrections/_lost_quota.py", in(scheduler, volume, backup)},
 	{"corrections/_scratch.py corrections/_flatten.py", in(volume)},
 	{"corrections/_lost_work.py", in(scheduler)},

@@ -41,6 +41,11 @@ func EscapeEnv(value string) string {
 	return strings.ReplaceAll(value, "$", `\$`)
 }
 
+// UnescapeEnv is the inverse of EscapeEnv.
+func UnescapeEnv(value string) string {
+	return strings.ReplaceAll(value, `\$`, "$")
+}
+
 // hostText returns a host in the form that a URL needs, with an IPv6 address in brackets.
 func hostText(host string) (string, error) {
 	if host == "" {

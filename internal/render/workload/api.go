@@ -54,6 +54,7 @@ func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 		Name: volumeConfig, MountPath: render.DefaultConf, SubPath: render.KeyCinderConf, ReadOnly: true,
 	})
 	m.env = append(m.env, fewArenas, corev1.EnvVar{Name: "CINDER_API_THREADS", Value: strconv.Itoa(int(c.Spec.EffectiveUWSGI().Threads))})
+	m.env = append(m.env, accessEnv(c, f)...)
 	readiness := healthcheck(c, 10, 3)
 	if c.Spec.KeystoneEnabled() {
 		requireLogin(c, readiness)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -71,9 +72,22 @@ func BackupFeatures(b render.Backend) (features []string) {
 	return features
 }
 
+// releasePrefix begins the feature that names a major version of Cinder.
+const releasePrefix = "cinder-"
+
+// ReleaseFeature returns the feature of an image that has the Cinder of a release. 2025.1 has version 26, and each release adds one.
+func ReleaseFeature(release string) string {
+	var year, half int
+	_, _ = fmt.Sscanf(release, "%d.%d", &year, &half) // the schema has checked the form
+	return releasePrefix + strconv.Itoa(26+2*(year-2025)+half-1)
+}
+
+// IsReleaseFeature reports whether a feature is a result of ReleaseFeature.
+func IsReleaseFeature(feature string) bool { return strings.HasPrefix(feature, releasePrefix) }
+
 // ImageCheckFor returns the name of the Job that checks a feature.
 func ImageCheckFor(cinder, image, feature string) string {
-	if slices.Contains(separateFeatures, feature) {
+	if slices.Contains(separateFeatures, feature) || IsReleaseFeature(feature) {
 		return render.ImageCheckName(cinder, image, feature)
 	}
 	return render.ImageCheckName(cinder, image)

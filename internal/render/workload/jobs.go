@@ -108,7 +108,7 @@ func FirstDBSync(c *v1alpha1.Cinder, f render.Facts, ownHosts []string, lastChec
 	intent.script = scripts.CheckHeartbeats
 	intent.command = append([]string{checkHeartbeats, strings.Join(ownHosts, ",")}, intent.command...)
 	if c.Status.InstalledRelease == "" && !SkipsImageCheck(c) {
-		intent.command = afterImageCheck(CinderFeatures(c, f), intent.command...)
+		intent.command = afterImageCheck(append(CinderFeatures(c, f), ReleaseFeature(c.Spec.OpenStackRelease)), intent.command...)
 	}
 	intent.failsAtOnce = []int32{exitInUse}
 	if lastCheck != "" {

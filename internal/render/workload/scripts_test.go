@@ -125,6 +125,7 @@ func TestScripts_AChangedFileRestartsOnlyThePodsThatRunIt(t *testing.T) {
 		"corrections/_ceph.py":              volume + backup,
 		"corrections/ceph_backups.py":       "backup-ceph backup-company",
 		"corrections/swift_login.py":        "backup-swift",
+		"api_access.py":                     api,
 		"corrections/backup_folders.py":     "backup-host backup-nfs",
 		"corrections/memcached_ipv6.py":     "api-company api-keystone",
 		"corrections/keystone_url.py":       "api-company api-keystone",

@@ -40,11 +40,15 @@ func VolumeTestTime(step time.Duration, volumes int) time.Duration {
 }
 
 // RunIn makes the test the command of a Job's container. The container does not get the key of the certificate.
-func (t VolumeTest) RunIn(container *corev1.Container) {
+func (t VolumeTest) RunIn(c *v1alpha1.Cinder, container *corev1.Container) {
 	hosts := make([]string, len(t.Backends))
 	for i, backend := range t.Backends {
 		hosts[i] = backend.ServiceHost() + "#" + backend.EffectiveNames().VolumeBackendName
 	}
+	// The plugin can be newer than the operator that writes this Secret.
+	key := apiKey(c.Name)
+	key.ValueFrom.SecretKeyRef.Optional = new(true)
+	container.Env = append(container.Env, key)
 	if t.Certificate != "" {
 		container.Env = append(container.Env, fromSecret("TEST_API_CERTIFICATES", t.Certificate, render.KeyTrustedCertificates))
 	}
@@ -64,7 +68,7 @@ func (t VolumeTest) Job(c *v1alpha1.Cinder, f render.Facts, rerun string) *batch
 	})
 	test.Spec.BackoffLimit = new(int32(volumeTestAttempts - 1))
 	test.Spec.Template.Labels[render.LabelTestRun] = test.Name
-	t.RunIn(OwnContainer(&test.Spec.Template.Spec))
+	t.RunIn(c, OwnContainer(&test.Spec.Template.Spec))
 	test.Annotations[render.AnnotationJobHash] = jobHash(test)
 	return test
 }

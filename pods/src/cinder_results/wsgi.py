@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import threading
 
+from api_access import protect
 from corrections._patch import load
 
 from .requests import Recorder
@@ -15,10 +16,11 @@ from .store import Writer
 # Seconds that the last write may delay the end of the process.
 LAST_WRITE = 3
 
-application = Recorder(load(os.environ["CINDER_API_MODULE"]).application)
+recorder = Recorder(load(os.environ["CINDER_API_MODULE"]).application)
+application = protect(recorder, load("oslo_config.cfg").CONF.auth_strategy)
 
 ending = threading.Event()
-writer = threading.Thread(target=Writer(application).run, args=(ending,), daemon=True)
+writer = threading.Thread(target=Writer(recorder).run, args=(ending,), daemon=True)
 writer.start()
 
 

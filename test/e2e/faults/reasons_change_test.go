@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -14,7 +16,21 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-var changeCases = []reasonCase{{"change", onPlain, (*caseFixture).waitingChange}}
+var changeCases = []reasonCase{{"change", onPlain, (*caseFixture).waitingChange}, {"open-api", onPlain, (*caseFixture).openAPI}}
+
+// openAPI gives the API the pods that a repair leaves while nobody has decided about its access.
+func (f *caseFixture) openAPI() {
+	f.cinder = harness.Cinder(f.ns, "cinder", f.lab.Register(f, f.ns, f.cluster).Name)
+	f.lab.Hub.Create(f, harness.Backend(f.cinder, "nfs"))
+	f.lab.Hub.Create(f, f.cinder)
+	ready := isTrue(v1alpha1.ConditionReady, v1alpha1.ReasonAllReady)
+	f.waitCinder(ready)
+	harness.Change(f, f.cluster, &appsv1.Deployment{Namespace: f.ns, Name: f.cinder.Name}, func(d *appsv1.Deployment) {
+		api := &d.Spec.Template.Spec.Containers[0]
+		api.Env[len(api.Env)-1] = corev1.EnvVar{Name: "CINDER_API_OPEN", Value: "undecided"}
+	})
+	f.waitCinder(ready, isFalse(v1alpha1.ConditionAPIProtected, v1alpha1.ReasonAccessUndecided))
+}
 
 // waitingChange takes one change through everything that it can wait for.
 func (f *caseFixture) waitingChange() {

@@ -152,6 +152,7 @@ var reasonTable = slices.Concat(
 	isFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForCertificate),
 	isFalse(v1alpha1.ConditionHTTPRouteReady, v1alpha1.ReasonBackendTLSNotAccepted),
 
+	isFalse(v1alpha1.ConditionAPIProtected, v1alpha1.ReasonAccessUndecided),
 	isTrue(v1alpha1.ConditionUpToDate, v1alpha1.ReasonUpToDate),
 	isFalse(v1alpha1.ConditionUpToDate, v1alpha1.ReasonUpgradeHeld, v1alpha1.ReasonInvalidWindow, v1alpha1.ReasonWaitingForWindow, v1alpha1.ReasonWaitingForWave,
 		v1alpha1.ReasonWaitingForIdle, v1alpha1.ReasonPaused, v1alpha1.ReasonTargetClusterUnavailable, v1alpha1.ReasonChangeInProgress),

@@ -61,13 +61,17 @@ func TestDeletionProtection(t *testing.T) {
 	for _, f := range protected {
 		t.Run("the API server refuses each deletion of a Cinder on "+f.edge.Name, func(t *testing.T) { f.in(t).expectRefusals() })
 	}
-	t.Run("other objects of the namespace can be deleted", func(t *testing.T) {
+	t.Run("other objects of the namespace can be deleted, but not with the promise to keep their children", func(t *testing.T) {
 		other := harness.Cinder(protected[0].cinder.Namespace, "other", "")
 		for _, obj := range []client.Object{
 			other, harness.Backend(other, "of-the-other"), harness.Backend(harness.Cinder("default", "missing", ""), "without-a-cinder"),
 		} {
 			lab.Hub.Create(t, obj)
 			defer lab.Hub.Delete(t, obj)
+		}
+		err := lab.Hub.Client.Delete(t.Context(), other, client.PropagationPolicy(metav1.DeletePropagationOrphan))
+		if !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "first set spec.successor") {
+			t.Errorf("a deletion that should keep the children gets the answer %v", err)
 		}
 	})
 

@@ -261,7 +261,7 @@ func (u *operatorUpdate) deploy() {
 		harness.Cinder(updateNamespace, "hub-c", ""), u.unready,
 	}
 	for _, cinder := range u.cinders {
-		nfs, backup := u.lab.Deploy(u, cinder)
+		nfs, backup := u.deployWithKeystone(cinder)
 		if u.all = append(u.all, nfs, backup); cinder != u.unready {
 			u.all = append(u.all, cinder)
 		}
@@ -279,6 +279,16 @@ func (u *operatorUpdate) deploy() {
 		u.all = append(u.all, rbd)
 	}
 	u.waitReady()
+}
+
+// deployWithKeystone creates a Cinder with its backends. Without Keystone, its update would wait for a decision.
+func (u *operatorUpdate) deployWithKeystone(c *v1alpha1.Cinder) (*v1alpha1.CinderBackend, *v1alpha1.CinderBackupBackend) {
+	u.Helper()
+	const secret = "cinder-keystone"
+	u.clusterOf(c).Ensure(u, &corev1.Secret{Namespace: c.Namespace, Name: secret, StringData: map[string]string{"password": "demonstration"}})
+	c.Spec.KeystoneEndpoint = "https://keystone.example.org/v3"
+	c.Spec.ServiceUser = &v1alpha1.ServiceUserSpec{SecretRef: v1alpha1.SecretRefSpec{Name: secret}}
+	return u.lab.Deploy(u, c)
 }
 
 func (u *operatorUpdate) clusterOf(c *v1alpha1.Cinder) *harness.Cluster {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -37,9 +39,12 @@ func (u *operatorUpdate) updateWithWaitingChanges() {
 	first, second := harness.Cinder(rolloutNamespace, "first", ""), harness.Cinder(rolloutNamespace, "second", "")
 	u.cinders = []*v1alpha1.Cinder{windowed, first, second}
 	for _, c := range u.cinders {
-		nfs, backup := u.lab.Deploy(u, c)
+		nfs, backup := u.deployWithKeystone(c)
 		u.all = append(u.all, nfs, backup, c)
 	}
+	open := harness.Cinder(updateNamespace, "open", target)
+	u.lab.Deploy(u, open)
+	u.lab.WaitReady(u, harness.ReadyTimeout, open)
 	u.waitHealthy()
 
 	rollout, failed, held := u.stopRollout(first, second)
@@ -66,6 +71,7 @@ func (u *operatorUpdate) updateWithWaitingChanges() {
 		delete(pods, held)
 	}
 	u.waitHealthy()
+	u.closeAfterDecision(open)
 	// After an edit, the status of the rollout is that of the new operator.
 	harness.Change(u, u.lab.Hub, rollout, func(r *v1alpha1.CinderRollout) { r.Spec.ProgressDeadline = "31m" })
 	u.lab.WaitRollout(u, rollout, "shows the edit", func(*v1alpha1.CinderRolloutStatus) bool { return true })
@@ -101,6 +107,27 @@ func (u *operatorUpdate) updateWithWaitingChanges() {
 	u.lab.WaitRollout(u, rollout, "ends", func(s *v1alpha1.CinderRolloutStatus) bool {
 		return s.Phase == v1alpha1.RolloutIdle && s.RolloutCounts == v1alpha1.RolloutCounts{Updated: 2}
 	})
+}
+
+// closeAfterDecision checks that the update leaves an API without Keystone open until its spec decides.
+func (u *operatorUpdate) closeAfterDecision(c *v1alpha1.Cinder) {
+	u.Helper()
+	isOpen := func() bool {
+		api := &appsv1.Deployment{}
+		u.clusterOf(c).Get(u, client.ObjectKeyFromObject(c), api)
+		return workload.OpenUnasked(api.Spec.Template)
+	}
+	u.waitForPass(c)
+	if !isOpen() {
+		u.Fatalf("the update has closed the API of Cinder %s, and its clients fail", c.Name)
+	}
+	u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.Want{Type: v1alpha1.ConditionAPIProtected, Status: metav1.ConditionFalse, Message: "spec.api.allowUnauthenticated"})
+	u.lab.WaitFor(u, harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpgradeHeld))
+	harness.Change(u, u.lab.Hub, c, func(c *v1alpha1.Cinder) { c.Spec.API.AllowUnauthenticated = new(false) })
+	u.lab.WaitFor(u, 2*harness.ReadyTimeout, c, harness.UpToDate(v1alpha1.ReasonUpToDate))
+	if isOpen() {
+		u.Errorf("the API of Cinder %s is still open", c.Name)
+	}
 }
 
 // stopRollout changes two Cinders in a new rollout, which stops because the first pods hang. The

@@ -55,7 +55,7 @@ func TestCinder_BecomesReadyWithChildrenOnlyOnItsTarget(t *testing.T) {
 	for _, want := range []string{
 		"Deployment/cinder", "Deployment/cinder-scheduler", "Deployment/cinder-volume-cinder-nfs", "Deployment/cinder-backup",
 		"Service/cinder", "PodDisruptionBudget/cinder", "CronJob/cinder-db-purge", "Job/cinder-db-sync",
-		"Secret/cinder-db-connection", "Secret/cinder-transport-url", "Secret/cinder-applied", "ConfigMap/cinder-release-state",
+		"Secret/cinder-db-connection", "Secret/cinder-transport-url", "Secret/cinder-api-keys", "Secret/cinder-applied", "ConfigMap/cinder-release-state",
 		"Deployment/cinder-reporter", "Service/cinder-reporter", "ConfigMap/cinder-script-files",
 	} {
 		if !slices.Contains(have, want) {

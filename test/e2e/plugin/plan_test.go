@@ -89,6 +89,7 @@ func TestPlan_ComparesWithTheHub(t *testing.T) {
 	})
 	t.Run("an upgrade", func(t *testing.T) {
 		next := harness.Cinder(ns, "cinder", "edge-1")
+		next.Annotations = nil
 		next.Spec.OpenStackRelease, next.Spec.Image.Tag = "2026.2", "2026.2"
 		got := plan(next)
 		if golden(t, "plan-hub.txt", got.both()); got.Code != 3 {

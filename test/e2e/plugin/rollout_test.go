@@ -253,6 +253,7 @@ func withChanges(t *testing.T, namespace, name string, change, update *v1alpha1.
 		})
 	}
 	cinder := harness.Cinder(namespace, name, "")
+	cinder.Annotations = nil
 	withStatus(t, cinder, status)
 	return cinder
 }

@@ -55,7 +55,7 @@ func TestFleet(t *testing.T) {
 	f.run(t, "upgrade", f.upgrades)
 	f.run(t, "detach of a backend with a volume", func(t *testing.T) { f.holdsABackendWithAVolume(t, "rbd-a") })
 	f.run(t, "purge", f.purges)
-	t.Run("deletion", f.dropsItsDatabase)
+	t.Run("deletion", f.keepsItsDatabase)
 }
 
 // restartFaster shortens the many restarts of TestFleet. TestFaults keeps the defaults.
@@ -151,12 +151,12 @@ func (f *fixture) runPurge(t *testing.T) {
 	f.kubectl(t, "wait", "--for=condition=complete", "--timeout=100s", "job/purge")
 }
 
-func (f *fixture) dropsItsDatabase(t *testing.T) {
+func (f *fixture) keepsItsDatabase(t *testing.T) {
 	f.lab.Hub.Delete(t, f.cinder)
 	f.lab.Hub.WaitGone(t, timeout, f.cinder)
 	f.target.WaitNoChildren(t, timeout, f.cinder)
-	if left := f.sql(t, "SHOW DATABASES LIKE 'cinder'; SELECT user, host FROM mysql.user WHERE user = 'cinder'"); left != "" {
-		t.Errorf("MariaDB still has the database or its user:\n%s", left)
+	if left := f.sql(t, "SHOW DATABASES LIKE 'cinder'; SELECT user, host FROM mysql.user WHERE user = 'cinder'"); strings.TrimSpace(left) != "cinder" {
+		t.Errorf("MariaDB has %q, want the database without its user", left)
 	}
 }
 

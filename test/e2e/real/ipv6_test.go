@@ -65,7 +65,7 @@ func (f *fixture) servesTLSOnItsPod(t *testing.T) {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(certificate["ca.crt"])
 	api := f.apiVersion("3.0")
-	api.HTTPClient = http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: apiHost}}}
+	api.HTTPClient = http.Client{Transport: withAPIKey{&http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: apiHost}}, f.target, f.cinder}}
 	root := "https://" + net.JoinHostPort(f.podsOf(t, render.ComponentAPI)[0].Status.PodIP, "8776") + "/v3/"
 	var versions struct{ Versions []any }
 	if _, err := api.Get(t.Context(), root, &versions, nil); err != nil || len(versions.Versions) == 0 { //nolint:bodyclose // Get closes it

@@ -37,6 +37,7 @@ func TestLostCluster(t *testing.T) {
 	w.run(t, "the Cinder is created again", func(t *testing.T) {
 		w.lab.Hub.Delete(t, w.cinder.DeepCopy())
 		w.lab.Hub.WaitGone(t, timeout, w.cinder)
+		w.sql(t, "DROP DATABASE cinder")
 		w.applyChanged(t, "  region: RegionOne", "  region: RegionOne\n  stopped: true")
 		w.restoresItsVolumes(t)
 	})
@@ -47,8 +48,9 @@ func TestLostCluster(t *testing.T) {
 			kubectl --context edge-1 -n openstack delete job restore-latest
 			for kind in grants.k8s.mariadb.com users.k8s.mariadb.com databases.k8s.mariadb.com deployments cronjobs jobs services configmaps secrets; do
 			  kubectl --context edge-1 -n openstack delete $kind -l openstack.c5c3.io/owner-name=cinder
-			done
-			kubectl cinder resume cinder -n openstack --wait=false`})
+			done`})
+		w.sql(t, "DROP DATABASE cinder")
+		w.shell.run(t, pageCommand{text: "kubectl cinder resume cinder -n openstack --wait=false"})
 		w.restoresItsVolumes(t)
 	})
 	t.Run("a move to another namespace", w.movesWithoutARestart)

@@ -160,6 +160,7 @@ func (l *modelLab) client(t *testing.T, project string) *fixture {
 	own := *l.fixture
 	own.api = blockStorage(t, l.lab.Hub, l.cinder, project)
 	own.api.Endpoint, own.api.HTTPClient = l.apiURL+"/v3/"+project+"/", redialing()
+	own.api.HTTPClient.Transport = withAPIKey{own.api.HTTPClient.Transport, l.lab.Hub, l.cinder}
 	own.api.HTTPClient.Timeout = timeout
 	return &own
 }

@@ -25,6 +25,7 @@ import (
 // This is the case of `make test-real`.
 func TestSmallCinder_WorksWithTheDefaults(t *testing.T) {
 	r := newRegion(t)
+	t.Run("the API refuses other callers", r.refusesOtherCallers)
 	r.check(t, "a backup and its restore", func(t *testing.T) { r.backUpAndRestore(t, modelNFS) })
 	r.check(t, "a large backend restarts", func(t *testing.T) { r.restartsWith(t, 2*usualSize) })
 	r.check(t, "volumes from one image", func(t *testing.T) { r.createsFromAnImage(t, modelCeph, 10) })

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"os"
 	"strings"
 	"testing"
@@ -23,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -142,7 +144,7 @@ func blockStorage(t *testing.T, c *harness.Cluster, cinder *v1alpha1.Cinder, pro
 	if err != nil {
 		t.Fatal(err)
 	}
-	provider.HTTPClient = *client
+	provider.HTTPClient = http.Client{Transport: withAPIKey{client.Transport, c, cinder}}
 	api, err := noauth.NewBlockStorageNoAuthV3(provider, noauth.EndpointOpts{
 		CinderEndpoint: fmt.Sprintf("%s/api/v1/namespaces/%s/services/%s:8776/proxy/v3", c.Config.Host, cinder.Namespace, cinder.Name),
 	})
@@ -150,6 +152,38 @@ func blockStorage(t *testing.T, c *harness.Cluster, cinder *v1alpha1.Cinder, pro
 		t.Fatal(err)
 	}
 	return api
+}
+
+// withAPIKey sends the key of the operator's Jobs, because an API without Keystone refuses other callers.
+type withAPIKey struct {
+	http.RoundTripper
+	on     *harness.Cluster
+	cinder *v1alpha1.Cinder
+}
+
+func (w withAPIKey) RoundTrip(request *http.Request) (*http.Response, error) {
+	var secret corev1.Secret
+	name := client.ObjectKey{Namespace: w.cinder.Namespace, Name: render.APIKeysName(w.cinder.Name)}
+	if err := w.on.Client.Get(request.Context(), name, &secret); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	request = request.Clone(request.Context())
+	request.Header.Set("X-Cinder-API-Key", string(secret.Data[render.KeyAPIAccess]))
+	return w.RoundTripper.RoundTrip(request)
+}
+
+// refusesOtherCallers calls the Service as another pod would.
+func (f *fixture) refusesOtherCallers(t *testing.T) {
+	plain, err := rest.HTTPClientFor(f.target.Config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	api := f.apiVersion("3.0")
+	api.ProviderClient = &gophercloud.ProviderClient{HTTPClient: *plain, TokenID: f.api.Token()}
+	_, err = api.Get(t.Context(), api.ServiceURL("volumes"), &struct{}{}, nil) //nolint:bodyclose // Get closes it
+	if !gophercloud.ResponseCodeIs(err, http.StatusForbidden) {
+		t.Errorf("a caller without the key gets %v, want status 403", err)
+	}
 }
 
 // cinderUser is the user and the group of Cinder's processes.

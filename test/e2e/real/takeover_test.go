@@ -161,6 +161,8 @@ func (f *fixture) expectDatabaseInUse(t *testing.T, c *v1alpha1.Cinder, service 
 
 func (f *fixture) refusesASecondCinder(t *testing.T) {
 	second := &v1alpha1.Cinder{ObjectMeta: named("second"), Spec: f.cinder.Spec}
+	// The hub knows nothing of a Cinder elsewhere, so the heartbeats must be enough.
+	second.Annotations = map[string]string{v1alpha1.AnnotationAllowSharing: "true"}
 	f.lab.Hub.Create(t, second)
 	f.expectDatabaseInUse(t, second, "cinder-scheduler cinder-scheduler")
 	f.lab.Remove(t, second)

@@ -74,10 +74,10 @@ func CredentialSecrets(t testing.TB, c *Cluster, namespace string) {
 }
 
 // Cinder returns a Cinder with an existing database and message queue, but without Keystone. An
-// empty target stands for the hub.
+// empty target stands for the hub. The Cinders of a namespace have one Secret for the message queue, so they may share it.
 func Cinder(namespace, name, target string) *v1alpha1.Cinder {
 	c := &v1alpha1.Cinder{
-		Name: name, Namespace: namespace,
+		Name: name, Namespace: namespace, Annotations: map[string]string{v1alpha1.AnnotationAllowSharing: "true"},
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/openstack/cinder", Tag: "2026.1"},

@@ -45,6 +45,7 @@ data:
     add("NeedsPerson", 0, {"DBPurgeJobFailed"})
     add("NeedsPerson", 0, {"ServiceRemoveJobFailed"})
     add("NeedsPerson", 0, {"InvalidWindow"})
+    add("NeedsPerson", 0, {"AccessUndecided"})
     add("NeedsPerson", 15, {"DBBackupOverdue", "CronJobUnusable"})
     add("NeedsPerson", 20, {"SetupRefused", "SetupJobFailed", "BusUnavailable", "NoConsumer", "UsageAuditFailed"})
     add("NeedsPerson", 20, {"ClassMismatch", "VolumeTestFailed"})

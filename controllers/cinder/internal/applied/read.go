@@ -19,8 +19,12 @@ import (
 	"c5c3.io/cinder-operator/controllers/rollout"
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
+
+const undecidedAccess = "the API has no Keystone, and every pod can delete its volumes; " +
+	"set spec.api.allowUnauthenticated to false to refuse other pods, or to true to keep it open"
 
 // Read reads all that the decision needs.
 func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
@@ -40,6 +44,9 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 		r.in.Services[d.Name] = d.Labels[render.LabelComponent]
 		if d.Name == cr.Name {
 			r.in.APIScaledToZero = ptr.Deref(d.Spec.Replicas, 1) == 0
+			if !cr.Spec.DecidesAPIAccess() && workload.OpenUnasked(d.Spec.Template) {
+				r.in.UpdateHold = undecidedAccess
+			}
 		}
 		if d.Name == render.SchedulerName(cr.Name) {
 			r.in.Proof.HasScheduler, r.in.Proof.Label = true, d.Labels[render.LabelAppliedSpecs]

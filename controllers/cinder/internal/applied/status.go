@@ -35,6 +35,11 @@ func (r *Run) show(record *change.Record) {
 	announceBegin(p, status.OperatorUpdate, record.Update, subject(record.Update, record.Update))
 	announcePartial(p, status.PreviousChange, record.Previous)
 	showChanges(p, record)
+	if r.in.UpdateHold == "" {
+		meta.RemoveStatusCondition(p.Conditions(), v1alpha1.ConditionAPIProtected)
+	} else {
+		p.SetFalse(v1alpha1.ConditionAPIProtected, v1alpha1.ReasonAccessUndecided, "%s", r.in.UpdateHold)
+	}
 	// Only a waiting change can list a check. An edit that restarts nothing has no change.
 	unlisted := p.Facts.Held
 	if !record.Change.Waits() {

@@ -77,8 +77,10 @@ func (r *Run) mustKeep(ctx context.Context, t *change.Template, intent, live *ap
 		}
 		*t = change.Template{Operator: r.Version, Kept: digestOf(live)}
 	}
-	// While a step keeps an earlier configuration, the intent differs although no input has changed.
-	if !p.Facts.KeepsOldConfig && !p.Facts.AnyBackend(pass.KeepConfig, pass.Freeze) {
+	// While a step keeps an earlier configuration, the intent differs although no input has changed. The edit that closes
+	// the API changes the intent too, and belongs to the update.
+	awaitsEdit := r.in.UpdateHold != "" && intent.Name == p.Cinder.Name
+	if !awaitsEdit && !p.Facts.KeepsOldConfig && !p.Facts.AnyBackend(pass.KeepConfig, pass.Freeze) {
 		if t.Intent != "" && t.Intent != digestOf(intent) {
 			return false, nil
 		}

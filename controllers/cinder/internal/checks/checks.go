@@ -122,7 +122,11 @@ func (r *Run) object(ctx context.Context, object string, s step, missing []chang
 	if object != change.CinderObject && s.next.storage(backend) != nil {
 		missing = nil // only another backup target, which is not used, can still lack its Secret
 	}
-	checks := slices.Concat(missing, r.images(ctx, object, s.next.Specs, change.NewUses(s.current.uses(), s.next.uses())))
+	images := r.images(ctx, object, s.next.Specs, change.NewUses(s.current.uses(), s.next.uses()))
+	if len(images) == 0 { // an image that cannot be pulled gets one message
+		images = r.images(ctx, object, s.next.Specs, change.NewUses(s.current.releaseUses(), s.next.releaseUses()))
+	}
+	checks := slices.Concat(missing, images)
 	var data []change.Check
 	switch {
 	case object != change.CinderObject:
@@ -163,6 +167,9 @@ func (r *Run) Begun(ctx context.Context, served change.Specs, hasRun bool) {
 	if next := r.p.Next; next != nil {
 		migration, facts.HoldsConfig = r.render(ctx, *next), len(image) > 0
 		image = r.images(ctx, change.CinderObject, *next, ofObject(migration.uses(), change.CinderObject))
+		if len(image) == 0 && r.p.Cinder.Status.UpgradePhase == "" {
+			image = r.images(ctx, change.CinderObject, *next, ofObject(migration.releaseUses(), change.CinderObject))
+		}
 	}
 	held := slices.Concat(image, r.database(ctx, unchanged(migration), true))
 	for _, backend := range s.names() {
@@ -207,7 +214,9 @@ func Show(p *pass.Pass, due []change.Check) {
 // HoldStart ends the pass while no service runs and a check has no result, so that no pod restarts for it. A stopped Cinder does
 // not start on its former storage at all.
 func HoldStart(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	holds := slices.ContainsFunc(p.Facts.Held, func(c change.Check) bool { return c.Reason != v1alpha1.ReasonImageCheckFailed })
+	holds := slices.ContainsFunc(p.Facts.Held, func(c change.Check) bool {
+		return c.Reason != v1alpha1.ReasonImageCheckFailed && c.Reason != v1alpha1.ReasonImageReleaseMismatch
+	})
 	if !holds {
 		return ctrl.Result{}, nil
 	}

@@ -63,6 +63,9 @@ func (r *Run) image(ctx context.Context, specs change.Specs, u change.Use) *chan
 	case jobs.Refused:
 		check.Message = r.refusal(t)
 	default:
+		if t.Phase == jobs.Found && workload.IsReleaseFeature(features[0]) {
+			check.Reason = v1alpha1.ReasonImageReleaseMismatch
+		}
 		check.Message = fmt.Sprintf("%s. Set another image or revert the change; to check again, delete %s on %s", r.findings(ctx, t), jobs.Handle(t.Job), p.Target)
 	}
 	check.Message = fmt.Sprintf("%s: %s. To skip all checks of images until you remove the annotation, run on the hub: kubectl annotate cinder %s -n %s --overwrite %s=true",

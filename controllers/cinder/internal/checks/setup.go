@@ -121,3 +121,5 @@ func (s *setup) uses() []change.Use {
 	}
 	return change.UsesOf(s.cinder, f)
 }
+
+func (s *setup) releaseUses() []change.Use { return change.ReleaseUses(s.cinder, s.facts) }

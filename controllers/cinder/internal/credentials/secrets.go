@@ -44,6 +44,9 @@ func (s *Steps) Secrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	if !render.CreatesDatabaseUser(spec) {
 		s.NoteStrayCharacters(p, secret.Name, render.KeyUsername, strings.TrimSpace(string(secret.Data[render.KeyUsername])))
 	}
+	if spec.TLS.IgnoresCA() {
+		s.Note(fmt.Sprintf("the CA of spec.database.tls is unused, because the mode %s accepts any server; set spec.database.tls.mode to verify-full", spec.TLS.Mode))
+	}
 	key := keys[len(keys)-1]
 	s.warnOfLineBreak(p, userPassword{Of: "the database", Secret: secret.Name, Key: key, Value: string(secret.Data[key])})
 	if res, err := s.Exposure.Certificate(ctx, p); err != nil || !res.IsZero() {
@@ -52,7 +55,26 @@ func (s *Steps) Secrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	if res, err := awaitLockServerSecrets(ctx, p); err != nil || !res.IsZero() {
 		return res, err
 	}
+	if err := applyAPIKeys(ctx, p); err != nil {
+		return ctrl.Result{}, err
+	}
 	return s.applyServiceUser(ctx, p)
+}
+
+// applyAPIKeys renders the Secret with the keys of the API. They follow from the key of the digests, so they change only
+// together with the digests that restart the pods.
+func applyAPIKeys(ctx context.Context, p *pass.Pass) error {
+	data := map[string][]byte{}
+	for _, name := range []string{render.KeyAPIAccess, render.KeyTokenCache} {
+		// Annotations show the digests of credentials. No credential equals this text: an environment variable has no null byte.
+		key, err := p.Digest(ctx, "\x00"+name)
+		if err != nil {
+			return err
+		}
+		data[name] = []byte(key)
+	}
+	_, err := pass.Apply(ctx, p, pass.DerivedSecret(p.Cinder, render.APIKeysName(p.Cinder.Name), data))
+	return err
 }
 
 // awaitLockServerSecrets keeps the services from a restart into pods that cannot mount their certificates, or lack the URL.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,11 +41,18 @@ func (s *Steps) TransportURL(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	if err != nil {
 		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, "the URL of the message bus: "+err.Error())
 	}
+	digests := vhostDigests(p, transport)
+	if message, err = holdNewVhost(ctx, p, digests); err != nil {
+		return ctrl.Result{}, err
+	}
+	if message != "" {
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, message)
+	}
 	derived := pass.DerivedSecret(p.Cinder, render.TransportURLName(p.Cinder.Name), map[string][]byte{render.KeyTransportURL: []byte(urls.EscapeEnv(raw))})
 	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
 	}
-	if s.sharedVhost, err = sharing.Vhost.Report(ctx, p, vhostDigests(p, transport)...); err != nil {
+	if s.sharedVhost, err = sharing.Vhost.Report(ctx, p, digests...); err != nil {
 		return ctrl.Result{}, err
 	}
 	if p.Facts.TransportURLHash, err = p.Digest(ctx, raw); err != nil {
@@ -53,6 +61,23 @@ func (s *Steps) TransportURL(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	p.Facts.BrokerPort = transport.Port
 	p.Facts.BrokerPorts = transport.Ports
 	return ctrl.Result{}, nil
+}
+
+// holdNewVhost keeps a Cinder from the virtual host of another one, unless its services have run with it. Their Secret
+// says so, because a rebuilt hub has no status. If that is lost too, nothing may keep them from starting again.
+func holdNewVhost(ctx context.Context, p *pass.Pass, digests []string) (string, error) {
+	if p.Cinder.Status.InstalledRelease == "" {
+		return sharing.Vhost.Hold(ctx, p, digests...)
+	}
+	var live corev1.Secret
+	if err := p.Scope.GetShared(ctx, render.TransportURLName(p.Cinder.Name), &live); err != nil {
+		return "", client.IgnoreNotFound(err)
+	}
+	used, _ := urls.ParseTransport(urls.UnescapeEnv(string(live.Data[render.KeyTransportURL])))
+	if slices.ContainsFunc(vhostDigests(p, used), func(d string) bool { return slices.Contains(digests, d) }) {
+		return "", nil
+	}
+	return sharing.Vhost.Hold(ctx, p, digests...)
 }
 
 // transportURL returns the URL of the message broker. The message says what is missing.

@@ -60,11 +60,23 @@ func (s *Steps) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
 	}
-	if s.sharedDatabase, err = sharing.Database.Report(ctx, p, databaseDigest(next)); err != nil {
+	if err := s.claimDatabase(ctx, p, next); err != nil {
 		return ctrl.Result{}, err
 	}
 	p.Facts.MigrationHash, err = p.Digest(ctx, login.wanted)
 	return ctrl.Result{}, err
+}
+
+// claimDatabase notes which other Cinders use the database of the next spec. If it is new to this one, Migrate waits for them.
+func (s *Steps) claimDatabase(ctx context.Context, p, next *pass.Pass) (err error) {
+	digest := databaseDigest(next)
+	if usesNewDatabase(next.Cinder) {
+		if s.databaseHold, err = sharing.Database.Hold(ctx, p, digest); err != nil || s.databaseHold != "" {
+			return err
+		}
+	}
+	s.sharedDatabase, err = sharing.Database.Report(ctx, p, digest)
+	return err
 }
 
 // login is the connection of one spec.

@@ -43,8 +43,8 @@ type Steps struct {
 	// ServicesGoOn says that the later steps may run, although Migrate has returned an error.
 	ServicesGoOn bool
 
-	// sharedDatabase names the other Cinders that use the same database.
-	sharedDatabase string
+	// sharedDatabase names the other Cinders that use the same database. databaseHold says that they keep this one from it.
+	sharedDatabase, databaseHold string
 }
 
 // New registers the metrics.
@@ -135,13 +135,12 @@ func hasSpecsAlready(ctx context.Context, p *pass.Pass) bool {
 }
 
 func (s *Steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	typ := v1alpha1.ConditionDatabaseReady
-	ready, res, err := provisionDatabase(ctx, p)
+	typ, wait := v1alpha1.ConditionDatabaseReady, ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
+	ready, res, err := s.provisionDatabase(ctx, p)
 	if err != nil || !res.IsZero() {
 		return res, err
 	}
 	p.Facts.HasAccount = ready
-	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
 	if p.Facts.ConfigMapName == "" {
 		// The Jobs mount the ConfigMap. The API server rejects a volume without a name.
 		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "there is no valid configuration yet; SecretsReady says why")

@@ -11,7 +11,8 @@
 //	ClusterNotReady -> WaitingForDatabase -> the schema
 //
 // An unready server does not end the pass of an installed Cinder that has nothing to migrate. Finalize deletes the three objects with
-// the Cinder. The data stays if it is retained, shared, not migrated yet, or that of a former spec.
+// the Cinder. The data stays, and a ConfigMap beside it names its release (retained_release.go). The policy Delete drops it, unless it
+// is shared, not migrated yet, or that of a former spec.
 //
 // # The schema
 //
@@ -23,7 +24,7 @@
 // These states come before the migration:
 //
 //   - ImageCheck* and DataCheck*: the rare checks that run after the start of a change (package checks).
-//   - DatabaseInUse: another Cinder sends heartbeats to a new database (heartbeats.go). A first start then also waits until the names
+//   - DatabaseInUse: another Cinder has claimed a new database (package sharing), or sends heartbeats to it (heartbeats.go). A first start then also waits until the names
 //     fit, and makes them immutable (takeover.go).
 //   - SchemaEmpty, SchemaOlder, SchemaNewer: the database was lost or replaced, and the user must decide (schema_state.go).
 //   - DBRestoreInProgress, SchemaCheckInProgress, SchemaCheckFailed: after a stop, a Job reads the schema first (start.go).

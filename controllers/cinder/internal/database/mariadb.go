@@ -29,16 +29,20 @@ var mariaDBKinds = []schema.GroupVersionKind{projection.MariaDBGrant, projection
 // provisionDatabase creates the database, its user and its grant on a managed MariaDB. It creates
 // nothing if the spec names a host instead. If the database is not ready, it sets the condition, and
 // the result says whether the pass ends.
-func provisionDatabase(ctx context.Context, p *pass.Pass) (ready bool, res ctrl.Result, err error) {
+func (s *Steps) provisionDatabase(ctx context.Context, p *pass.Pass) (ready bool, res ctrl.Result, err error) {
+	typ, wait := v1alpha1.ConditionDatabaseReady, ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
+	if s.databaseHold != "" {
+		p.SetFalse(typ, v1alpha1.ReasonDatabaseInUse, "%s", s.databaseHold)
+		return false, wait, nil
+	}
 	if !p.Cinder.Spec.Database.Managed() {
 		return true, ctrl.Result{}, deleteUnusedMariaDBObjects(ctx, p)
 	}
-	typ, wait := v1alpha1.ConditionDatabaseReady, ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
 	if message := reservedNameMessage(p.Cinder); message != "" {
 		p.SetFalse(typ, v1alpha1.ReasonWaitingForDatabase, "%s", message)
 		return false, wait, nil
 	}
-	_, notReady, err := getMariaDB(ctx, p)
+	server, notReady, err := getMariaDB(ctx, p)
 	if err != nil {
 		return false, ctrl.Result{}, err
 	}
@@ -46,7 +50,7 @@ func provisionDatabase(ctx context.Context, p *pass.Pass) (ready bool, res ctrl.
 		res, err := waitForMariaDB(ctx, p, notReady)
 		return false, res, err
 	}
-	waiting, err := applyMariaDBObjects(ctx, p)
+	waiting, err := applyMariaDBObjects(ctx, p, server)
 	if err != nil {
 		return false, ctrl.Result{}, err
 	}
@@ -89,11 +93,11 @@ func reservedNameMessage(cr *v1alpha1.Cinder) string {
 }
 
 // applyMariaDBObjects applies the MariaDB objects and returns which of them are not ready.
-func applyMariaDBObjects(ctx context.Context, p *pass.Pass) (waiting []string, err error) {
+func applyMariaDBObjects(ctx context.Context, p *pass.Pass, server *unstructured.Unstructured) (waiting []string, err error) {
 	if waiting, err = deleteFormerMariaDBObjects(ctx, p); err != nil || len(waiting) > 0 {
 		return waiting, err
 	}
-	intents := []*unstructured.Unstructured{databaseIntent(p.Cinder, p.Facts.KeepsDatabase)}
+	intents := []*unstructured.Unstructured{databaseIntent(p.Cinder)}
 	if p.Cinder.Spec.Database.EffectiveCredentialsMode() == v1alpha1.CredentialsModeDynamic {
 		// Another system creates the users. Delete the former user, because it would keep its
 		// privileges.
@@ -104,6 +108,9 @@ func applyMariaDBObjects(ctx context.Context, p *pass.Pass) (waiting []string, e
 		}
 	} else {
 		if waiting, err = deleteAccountWithUnwantedTLS(ctx, p); err != nil || len(waiting) > 0 {
+			return waiting, err
+		}
+		if waiting, err = awaitOwnAccount(ctx, p, server); err != nil || len(waiting) > 0 {
 			return waiting, err
 		}
 		services, err := countVolumeServices(ctx, p)

@@ -112,6 +112,9 @@ func Finalize(ctx context.Context, p *pass.Pass) (left []string, err error) {
 	if err := keepWantedData(ctx, p); err != nil {
 		return nil, err
 	}
+	if err := leaveRelease(ctx, p); err != nil && !pass.AbandonRequested(p.Cinder) {
+		return nil, err
+	}
 	there, err := anyMariaDBObject(ctx, p)
 	if err != nil {
 		return nil, err
@@ -159,7 +162,7 @@ func FinalizedNote(cr *v1alpha1.Cinder) string {
 	if cr.Spec.Database.ClusterRef == nil {
 		return "the finalizer is removed; the database is not managed by this operator and stays as it is"
 	}
-	if retainsDatabase(cr) {
+	if cr.Spec.Database.Retained() {
 		return "the finalizer is removed; no MariaDB resource of this Cinder remains, and the database " + cr.Spec.Database.Database + " is kept"
 	}
 	return "the finalizer is removed; no MariaDB resource of this Cinder remains"

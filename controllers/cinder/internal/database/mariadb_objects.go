@@ -33,10 +33,10 @@ func mariaDBIntent(cr *v1alpha1.Cinder, gvk schema.GroupVersionKind, spec map[st
 	return u
 }
 
-func databaseIntent(cr *v1alpha1.Cinder, keep bool) *unstructured.Unstructured {
+func databaseIntent(cr *v1alpha1.Cinder) *unstructured.Unstructured {
 	spec := map[string]any{"name": cr.Spec.Database.Database}
 	// Until the first migration, the database may belong to another Cinder.
-	if keep || usesNewDatabase(cr) {
+	if cr.Spec.Database.Retained() || usesNewDatabase(cr) || cr.Status.HasWarning(v1alpha1.EventSharedDatabase) {
 		spec["cleanupPolicy"] = cleanupSkip
 	}
 	return mariaDBIntent(cr, projection.MariaDBDatabase, spec)

@@ -4,11 +4,9 @@
 package database
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -31,10 +29,6 @@ const (
 	cleanupDelete = "Delete"
 )
 
-func retainsDatabase(cr *v1alpha1.Cinder) bool {
-	return cr.Spec.Database.DeletionPolicy == v1alpha1.DatabaseDeletionPolicyRetain
-}
-
 func skipsCleanup(obj *unstructured.Unstructured) bool {
 	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "cleanupPolicy")
 	return policy == cleanupSkip
@@ -49,23 +43,18 @@ func patchCleanupPolicy(ctx context.Context, p *pass.Pass, live *unstructured.Un
 	return nil
 }
 
-// Retain writes the deletion policy Retain to an existing Database, on the hub also if another Cinder names it. It runs before the steps,
-// because any of them can end the pass. The finalizer of the Cinder can be too late: the garbage
+// Retain writes the deletion policy Retain to an existing Database. It runs before the steps, because any of them can end the
+// pass, and also for a paused Cinder. The finalizer of the Cinder can be too late: the garbage
 // collector deletes the Database at once in a foreground deletion, and so does the deletion of its
 // namespace. An error does not end the pass. The step Database makes the same change, and reports it.
 func Retain(ctx context.Context, p *pass.Pass) {
-	p.Facts.KeepsDatabase = retainsDatabase(p.Cinder)
-	if !p.Facts.KeepsDatabase && p.Target.IsHub() && p.Cinder.Spec.Database.Managed() {
-		named, err := sharing.OthersNameDatabase(ctx, p)
-		p.Facts.KeepsDatabase = named || err != nil
-	}
-	if !p.Facts.KeepsDatabase {
+	if !p.Cinder.Spec.Database.Retained() {
 		return
 	}
 	if served, _ := p.Target.Serves(projection.MariaDBDatabase); !served {
 		return
 	}
-	if err := keepDatabase(ctx, p); client.IgnoreNotFound(err) != nil {
+	if err := keepDatabase(ctx, p); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 		log.FromContext(ctx).Error(err, "write spec.database.deletionPolicy to the Database")
 		p.PollAfter(p.Intervals.DatabaseWait)
 	}
@@ -125,7 +114,7 @@ func keepDataIntent(cr *v1alpha1.Cinder, live *unstructured.Unstructured) (*unst
 // no longer names, or that others use. It reads from the API server, because the cache may miss an
 // object that the deletion would find.
 func keepWantedData(ctx context.Context, p *pass.Pass) error {
-	wanted := retainsDatabase(p.Cinder)
+	wanted := p.Cinder.Spec.Database.Retained()
 	if !wanted {
 		var err error
 		if wanted, err = databaseIsShared(ctx, p); err != nil {
@@ -153,29 +142,13 @@ func keepWantedData(ctx context.Context, p *pass.Pass) error {
 	return nil
 }
 
-// databaseIsShared reports whether another Cinder of this hub names or uses the managed database, or another
+// databaseIsShared reports whether another Cinder of this hub uses the managed database, or another
 // Database object describes it, which can belong to another hub.
 func databaseIsShared(ctx context.Context, p *pass.Pass) (bool, error) {
-	if !p.Cinder.Spec.Database.Managed() {
-		return false, nil
-	}
-	if named, err := sharing.OthersNameDatabase(ctx, p); err != nil || named {
-		return named, err
-	}
-	// The services of a Cinder can still use a database that its spec has left.
 	others, err := sharing.Others(ctx, p.Hub, p.Cinder, databaseDigest(p))
 	if err != nil || len(others) > 0 {
 		return len(others) > 0, err
 	}
-	var list unstructured.UnstructuredList
-	list.SetGroupVersionKind(projection.MariaDBDatabase)
-	if err := p.Target.APIReader().List(ctx, &list, client.InNamespace(p.Cinder.TargetNamespace())); err != nil {
-		return false, fmt.Errorf("list the Databases of %s on %s: %w", p.Cinder.TargetNamespace(), p.Target, err)
-	}
-	return slices.ContainsFunc(list.Items, func(o unstructured.Unstructured) bool {
-		// By default, the database has the name of its object.
-		name, _, _ := unstructured.NestedString(o.Object, "spec", "name")
-		server, _, _ := unstructured.NestedString(o.Object, "spec", "mariaDbRef", "name")
-		return o.GetName() != p.Cinder.Name && server == p.Cinder.Spec.Database.ClusterRef.Name && cmp.Or(name, o.GetName()) == p.Cinder.Spec.Database.Database
-	}), nil
+	other, err := otherObjectFor(ctx, p, projection.MariaDBDatabase, p.Cinder.Spec.Database.Database)
+	return other != "", err
 }

@@ -41,7 +41,7 @@ func (s *Steps) KeepAccount(ctx context.Context, p *pass.Pass) error {
 	conditions := slices.Clone(*p.Conditions())
 	res, err := s.Connect(ctx, p)
 	if err == nil && res.IsZero() {
-		_, _, err = provisionDatabase(ctx, p)
+		_, _, err = s.provisionDatabase(ctx, p)
 	}
 	// The stop has made both conditions Unknown.
 	waitsFor := slices.IndexFunc(*p.Conditions(), func(c metav1.Condition) bool {

@@ -22,6 +22,9 @@ import (
 // syncDatabase runs the db-sync Job if no upgrade runs and the schema needs it. move is a suffix for its messages.
 func (s *Steps) syncDatabase(ctx context.Context, p *pass.Pass, move string) (ctrl.Result, error) {
 	wait := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
+	if waits, err := awaitRetainedRelease(ctx, p); err != nil || waits {
+		return wait, err
+	}
 	if waits, err := awaitTakeover(ctx, p); err != nil || waits {
 		return wait, err
 	}
@@ -99,6 +102,11 @@ func (s *Steps) runSyncJob(ctx context.Context, p *pass.Pass, move string) (ctrl
 		setWaiting(p, v1alpha1.ReasonDBSyncFailed, result.Describe(ctx, p, "").Within("",
 			"; it runs again once spec.database, its credentials or the configuration change, or once you delete it"+move))
 		return wait, nil
+	}
+	if usesNewDatabase(p.Cinder) {
+		if err := forgetRetainedRelease(ctx, p); err != nil {
+			return ctrl.Result{}, err
+		}
 	}
 	// Otherwise the next pass checks the Job again, until its end is reported. Services that wait do not wait for that.
 	if p.Cinder.Annotations[jobs.Annotation(suffixDBSync)] == string(result.Job.UID) || databaseChanged(p.Cinder) || p.Next != nil {

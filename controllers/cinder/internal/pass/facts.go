@@ -37,8 +37,6 @@ type Facts struct {
 	HoldsConfig bool
 	// Down says that the services have no pods, because the Cinder was stopped.
 	Down bool
-	// KeepsDatabase says that the managed database must stay if its object is deleted.
-	KeepsDatabase bool
 	// HasAccount says that the database of the spec is ready for Jobs.
 	HasAccount bool
 	// NextDatabasePort is the port of the database that the migration uses.

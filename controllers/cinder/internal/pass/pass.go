@@ -31,8 +31,6 @@ type Env struct {
 	// Hub reads the cache of the hub. HubReader reads its API server.
 	Hub       client.Client
 	HubReader client.Reader
-	// ClusterOf returns the cluster that a Cinder names, also if the registration does not allow that Cinder.
-	ClusterOf func(context.Context, *v1alpha1.Cinder) (clusters.Target, error)
 	Recorder  events.EventRecorder
 	Intervals Intervals
 	Now       func() time.Time

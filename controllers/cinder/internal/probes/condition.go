@@ -93,8 +93,8 @@ func Reset(p *pass.Pass) {
 
 func healthyMessage(c *v1alpha1.Cinder) string {
 	const message = "the API answers on " + healthPath
-	if c.Spec.KeystoneEnabled() {
+	if !c.Spec.OpensAPI() {
 		return message
 	}
-	return message + ", without authentication: everybody who can connect to it can delete every volume; set spec.keystoneEndpoint and spec.serviceUser"
+	return message + ", without authentication: spec.api.allowUnauthenticated lets everybody who can connect to it delete every volume"
 }

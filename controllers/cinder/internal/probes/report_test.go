@@ -11,10 +11,12 @@ import (
 
 func TestHealthyMessage_SaysThatAnAPIHasNoAuthentication(t *testing.T) {
 	t.Parallel()
-	const open = "the API answers on /healthcheck, without authentication: everybody who can connect to it can delete every volume; set spec.keystoneEndpoint and spec.serviceUser"
-	for keystone, want := range map[string]string{"": open, "https://keystone.example.org/v3": "the API answers on /healthcheck"} {
-		if got := healthyMessage(&v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{KeystoneEndpoint: keystone}}); got != want {
-			t.Errorf("with Keystone at %q: %q", keystone, got)
+	for open, want := range map[bool]string{
+		true:  "the API answers on /healthcheck, without authentication: spec.api.allowUnauthenticated lets everybody who can connect to it delete every volume",
+		false: "the API answers on /healthcheck",
+	} {
+		if got := healthyMessage(&v1alpha1.Cinder{Spec: v1alpha1.CinderSpec{API: &v1alpha1.APISpec{AllowUnauthenticated: &open}}}); got != want {
+			t.Errorf("with allowUnauthenticated %t: %q", open, got)
 		}
 	}
 }

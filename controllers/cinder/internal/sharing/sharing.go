@@ -20,23 +20,23 @@ import (
 type Connection struct {
 	// kind is the start of the hashes.
 	kind render.ConnectionKind
-	// event is the reason of the warning, and note the start of its text.
-	event, note string
+	// noun names it in a message. event is the reason of the warning, and note the start of its text.
+	noun, event, note string
 }
 
 // The kinds of connections.
 var (
 	Database = Connection{
-		render.ConnectionDatabase, v1alpha1.EventSharedDatabase,
+		render.ConnectionDatabase, "database", v1alpha1.EventSharedDatabase,
 		"the database is shared with other Cinders, and each treats all volumes in it as its own; give each Cinder its own database. The others:",
 	}
 	// RPC topics are named after the service, not the deployment.
 	Vhost = Connection{
-		render.ConnectionVhost, v1alpha1.EventSharedBrokerVhost,
+		render.ConnectionVhost, "virtual host", v1alpha1.EventSharedBrokerVhost,
 		"the virtual host of the message bus is shared with other Cinders, so requests reach the wrong services; give each Cinder its own virtual host. The others:",
 	}
 	Export = Connection{
-		render.ConnectionExport, v1alpha1.EventSharedExport,
+		render.ConnectionExport, "export", v1alpha1.EventSharedExport,
 		"an NFS export for volumes is shared with other Cinders, and each offers all of its free space; give each Cinder its own export. The others:",
 	}
 )

@@ -25,6 +25,7 @@ func describe(name, help string, labels ...string) *prometheus.Desc {
 
 var (
 	infoMetric        = describe("cinder_info", "The installed OpenStack release of a Cinder; always 1.", "release")
+	imageMetric       = describe("cinder_image_info", "The digest of the image that the API runs, as in status.apiImage; always 1.", "digest")
 	pausedMetric      = describe("cinder_paused", "Always 1, while a Cinder is paused.")
 	dbBackupMetric    = describe("db_backup_timestamp_seconds", "Unix time of the last backup of the database, as in status.lastDBBackupTime.")
 	causeMetric       = describe("cinder_condition_cause", "The cause of a condition that is not True, as in status.causes; always 1.", "type", "cause")
@@ -64,6 +65,9 @@ func Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	}
 	if release := c.Status.InstalledRelease; release != "" {
 		send(infoMetric, 1, release)
+	}
+	if image := c.Status.APIImage; image != nil && image.Digest != "" {
+		send(imageMetric, 1, image.Digest)
 	}
 	if at := c.Status.LastDBBackupTime; at != nil {
 		send(dbBackupMetric, float64(at.Unix()))

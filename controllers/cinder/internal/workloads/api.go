@@ -96,7 +96,9 @@ func runAPIDeployment(ctx context.Context, p *pass.Pass) (missing string, _ erro
 	if err != nil {
 		return "", err
 	}
-	return deployments.Track(ctx, p, live).Message, nil
+	missing = deployments.Track(ctx, p, live).Message
+	noteAPIImage(ctx, p, live)
+	return missing, nil
 }
 
 // applyAPIDeployment applies the API Deployment. With autoscaling, it keeps the number of replicas

@@ -30,6 +30,11 @@ Cinder:
     serviceUser: {secretRef: {name: keystone}}
     caBundle: {configMapRef: {name: ca}}
     logging: {format: json}
+  - openStackRelease: "2026.1"
+    image: {repository: registry.example.org/cinder, tag: "2026.1"}
+    database: {host: db.example.org, database: cinder, secretRef: {name: db}}
+    cache: {servers: ["cache.example.org:11211"]}
+    messaging: {secretRef: {name: bus}}
 CinderBackend:
   - type: NFS
     nfs: {server: nfs.example.org, path: /volumes, additionalExports: [{server: nfs.example.org, path: /more}]}

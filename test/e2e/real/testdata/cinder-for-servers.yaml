@@ -15,7 +15,6 @@ spec:
   keystoneEndpoint: http://keystone.openstack.svc:5000/v3
   region: RegionOne
   serviceUser: {username: cinder, secretRef: {name: cinder-keystone}}
-  api: {serviceTokenRolesRequired: true}
   keyManager: {type: Barbican, barbican: {endpoint: "http://compute.openstack.svc:9311"}}
   registration: {adminSecretRef: {name: keystone-admin}}
   volumeTypes:

@@ -110,6 +110,11 @@ spec:
           value: "2"
         - name: CINDER_API_THREADS
           value: "2"
+        - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+          valueFrom:
+            secretKeyRef:
+              key: token-cache
+              name: cinder-api-keys
         image: registry.example.org/openstack/cinder@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
         imagePullPolicy: IfNotPresent
         lifecycle:

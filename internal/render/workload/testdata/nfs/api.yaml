@@ -124,6 +124,11 @@ spec:
           value: "2"
         - name: CINDER_API_THREADS
           value: "1"
+        - name: OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY
+          valueFrom:
+            secretKeyRef:
+              key: token-cache
+              name: cinder-api-keys
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         lifecycle:

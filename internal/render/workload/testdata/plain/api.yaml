@@ -108,6 +108,11 @@ spec:
           value: "2"
         - name: CINDER_API_THREADS
           value: "1"
+        - name: CINDER_API_KEY
+          valueFrom:
+            secretKeyRef:
+              key: access
+              name: cinder-api-keys
         image: registry.example.org/openstack/cinder:2026.1
         imagePullPolicy: Always
         lifecycle:
