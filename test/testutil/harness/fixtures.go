@@ -74,10 +74,10 @@ func CredentialSecrets(t testing.TB, c *Cluster, namespace string) {
 }
 
 // Cinder returns a Cinder with an existing database and message queue, but without Keystone. An
-// empty target stands for the hub. The Cinders of a namespace have one Secret for the message queue, so they may share it.
+// empty target stands for the hub. A namespace has one virtual host. It belongs to the Cinder "cinder", and others may share it.
 func Cinder(namespace, name, target string) *v1alpha1.Cinder {
 	c := &v1alpha1.Cinder{
-		Name: name, Namespace: namespace, Annotations: map[string]string{v1alpha1.AnnotationAllowSharing: "true"},
+		Name: name, Namespace: namespace,
 		Spec: v1alpha1.CinderSpec{
 			OpenStackRelease: "2026.1",
 			Image:            v1alpha1.ImageSpec{Repository: "registry.example.org/openstack/cinder", Tag: "2026.1"},
@@ -87,6 +87,9 @@ func Cinder(namespace, name, target string) *v1alpha1.Cinder {
 			Cache:     v1alpha1.CacheSpec{Servers: []string{"memcached.openstack.svc:11211"}},
 			Messaging: v1alpha1.MessagingSpec{SecretRef: &v1alpha1.SecretRefSpec{Name: messagingSecret}},
 		},
+	}
+	if name != "cinder" {
+		c.Annotations = map[string]string{v1alpha1.AnnotationAllowSharing: "true"}
 	}
 	if target != "" {
 		c.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: target}
