@@ -40,8 +40,8 @@ type Facts struct {
 	// APICertificateName is the name of the immutable Secret with the certificate of spec.api.tls.
 	APICertificateName string
 
-	// APIOpenUnasked says that the live API serves everybody, although no spec has asked for that. Package assembly sets it.
-	APIOpenUnasked bool
+	// APIOpenUndecided says that the live API serves everybody, although no spec has asked for that. Package assembly sets it.
+	APIOpenUndecided bool
 
 	// SetupOptions are the options of [DEFAULT] that a setup Job must confirm first: OptionDefaultVolumeType,
 	// OptionInternalProject and OptionInternalUser.

@@ -52,7 +52,7 @@ func (s Service) Over(children Children) (Service, error) {
 	}
 	switch s.Component {
 	case v1alpha1.ComponentAPI:
-		s.Facts.APIOpenUnasked = workload.OpenUnasked(live.Spec.Template)
+		s.Facts.APIOpenUndecided = workload.OpenUndecided(live.Spec.Template)
 	case v1alpha1.ComponentVolume:
 		s.keepImage(live)
 		s.Backend.Destinations, err = s.keepDataPaths(children, live, s.Backend.Destinations)

@@ -29,7 +29,7 @@ func accessEnv(c *v1alpha1.Cinder, f render.Facts) []corev1.EnvVar {
 		return []corev1.EnvVar{fromSecret("OS_KEYSTONE_AUTHTOKEN__MEMCACHE_SECRET_KEY", render.APIKeysName(c.Name), render.KeyTokenCache)}
 	case c.Spec.OpensAPI():
 		return []corev1.EnvVar{{Name: envAPIOpen, Value: openOnPurpose}}
-	case f.APIOpenUnasked && !c.Spec.DecidesAPIAccess():
+	case f.APIOpenUndecided && !c.Spec.DecidesAPIAccess():
 		return []corev1.EnvVar{{Name: envAPIOpen, Value: openUndecided}}
 	}
 	return []corev1.EnvVar{apiKey(c.Name)}
@@ -39,9 +39,9 @@ func apiKey(cinder string) corev1.EnvVar {
 	return fromSecret(envAPIKey, render.APIKeysName(cinder), render.KeyAPIAccess)
 }
 
-// OpenUnasked reports whether the API pods of a template serve everybody, although no spec has asked for that. Up to version
+// OpenUndecided reports whether the API pods of a template serve everybody, although no spec has asked for that. Up to version
 // 0.5.0, all pods without Keystone do. A template that has merely lost a variable does not count.
-func OpenUnasked(template corev1.PodTemplateSpec) bool {
+func OpenUndecided(template corev1.PodTemplateSpec) bool {
 	api := OwnContainer(&template.Spec)
 	for _, e := range api.Env {
 		if e.Name == envAPIOpen || e.Name == envAPIKey {

@@ -115,7 +115,7 @@ func (u *operatorUpdate) closeAfterDecision(c *v1alpha1.Cinder) {
 	isOpen := func() bool {
 		api := &appsv1.Deployment{}
 		u.clusterOf(c).Get(u, client.ObjectKeyFromObject(c), api)
-		return workload.OpenUnasked(api.Spec.Template)
+		return workload.OpenUndecided(api.Spec.Template)
 	}
 	u.waitForPass(c)
 	if !isOpen() {

@@ -44,7 +44,7 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 		r.in.Services[d.Name] = d.Labels[render.LabelComponent]
 		if d.Name == cr.Name {
 			r.in.APIScaledToZero = ptr.Deref(d.Spec.Replicas, 1) == 0
-			if !cr.Spec.DecidesAPIAccess() && workload.OpenUnasked(d.Spec.Template) {
+			if !cr.Spec.DecidesAPIAccess() && workload.OpenUndecided(d.Spec.Template) {
 				r.in.UpdateHold = undecidedAccess
 			}
 		}
