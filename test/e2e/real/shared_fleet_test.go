@@ -28,6 +28,7 @@ func TestSharedFleet(t *testing.T) {
 	run("takeover", (*fixture).takesOverACinder) // it needs empty pools
 	run("drivers", (*fixture).runsBackendsOfTypeDriver)
 	run("object storage", (*fixture).usesObjectStorage)
+	run("defaults", (*fixture).isSafeByDefault)
 	run("Tempest", (*fixture).servesTempest)
 }
 
