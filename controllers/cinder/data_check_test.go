@@ -175,6 +175,55 @@ func TestDataCheck_HoldsAnotherDatabaseBeforeItIsFilled(t *testing.T) {
 	f.awaitReady()
 }
 
+func TestDataCheck_ComparesTheDatabasesAgainIfTheServicesRanDuringTheMigration(t *testing.T) {
+	t.Parallel()
+	const name = "cinder-data-check-db"
+	f := installedWithData(t)
+	f.backend("nfs-a")
+	f.awaitReady()
+	used := f.secretValue("cinder-db-connection", "connection")
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "copy" })
+	first := f.endJobAt(name, true, metav1.NewTime(time.Now().Add(-time.Minute)))
+	f.endNextJob(syncJob)
+	f.another(first)
+	f.failJob(name, batchv1.JobReasonPodFailurePolicy, "missing=0 unchecked=0 example=none writers=2", time.Now())
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDataCheckFailed, "write to the former database", "stop the Cinder")
+	if f.secretValue("cinder-db-connection", "connection") != used {
+		t.Error("the services use the copy")
+	}
+}
+
+func TestDataCheck_ReadsTheFormerDatabaseWithItsOwnCA(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.backend("nfs-a")
+	use := func(database string) {
+		ca := &corev1.Secret{Name: database + "-ca", Namespace: f.ns, StringData: map[string]string{"ca.crt": database}}
+		if err := f.children.Create(t.Context(), ca); err != nil {
+			t.Fatal(err)
+		}
+		f.update(func(cr *v1alpha1.Cinder) {
+			cr.Spec.Database.Database = database
+			cr.Spec.Database.TLS = &v1alpha1.DatabaseTLSSpec{CABundleSecretRef: &v1alpha1.SecretRefSpec{Name: ca.Name}}
+		})
+	}
+	use("cinder")
+	f.awaitReady()
+	f.awaitUpToDate()
+	use("copy")
+	var job batchv1.Job
+	f.awaitChild(&job, "cinder-data-check-db")
+	pod, mounted := job.Spec.Template.Spec, map[string]string{}
+	for _, m := range pod.Containers[0].VolumeMounts {
+		if v := pod.Volumes[slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == m.Name })]; v.Projected != nil && v.Projected.Sources[0].Secret != nil {
+			mounted[m.MountPath] = v.Projected.Sources[0].Secret.Name
+		}
+	}
+	if mounted[render.DatabaseTLSDir] != "copy-ca" || mounted[render.FormerDatabaseTLSDir] != "cinder-ca" {
+		t.Errorf("the Job mounts %v", mounted)
+	}
+}
+
 func TestDataCheck_RunsEarlyWithItsOwnObjectsAndAgainAtTheTurn(t *testing.T) {
 	const name = "cinder-data-check-volume-nfs-a"
 	f := withClosedWindow(t)
@@ -291,7 +340,7 @@ func TestDataCheck_ADatabaseAndAStorageMoveTogether(t *testing.T) {
 	withData.Store(f.ns, true)
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "copy" })
 	toOtherExport(f, true)
-	f.endJob("cinder-data-check-db", true)
+	f.endJobAt("cinder-data-check-db", true, metav1.NewTime(time.Now().Add(-time.Minute)))
 	job := f.endJob("cinder-data-check-volume-nfs-a", true)
 	env := job.Spec.Template.Spec.Containers[0].Env
 	from := env[slices.IndexFunc(env, func(v corev1.EnvVar) bool { return v.Name == "OS_DATABASE__CONNECTION" })].ValueFrom.SecretKeyRef
@@ -301,6 +350,7 @@ func TestDataCheck_ADatabaseAndAStorageMoveTogether(t *testing.T) {
 	before := f.generations()["cinder-volume-nfs-a"]
 	f.update(openWindow)
 	f.endNextJob(syncJob)
+	f.endNextJob("cinder-data-check-db")
 	f.awaitLocations("/other")
 	f.awaitUpToDate()
 	f.awaitGeneration("cinder-volume-nfs-a", before+1)

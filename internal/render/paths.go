@@ -31,6 +31,9 @@ const (
 	DatabaseCert    = DatabaseTLSDir + "/tls.crt"
 	DatabaseKeyFile = DatabaseTLSDir + "/tls.key"
 
+	// FormerDatabaseTLSDir has these files for the database that a Cinder leaves.
+	FormerDatabaseTLSDir = "/etc/cinder-former-db-tls"
+
 	BrokerCADir  = "/etc/rabbitmq-ca"
 	BrokerCAFile = BrokerCADir + "/ca.crt"
 

@@ -53,6 +53,8 @@ type AuditRequest struct {
 	Moves            Move              `json:"moves"`
 	// Early marks a data check that begins before the Cinder's turn. The pod does not need to know that.
 	Early bool `json:"-"`
+	// Former is a pod with the TLS files of the database that the Cinder leaves.
+	Former *corev1.PodSpec `json:"-"`
 }
 
 // BackendsByService returns the names of the backends by the host of their first replica, and by their cluster.

@@ -5,6 +5,7 @@ package workload
 
 import (
 	"cmp"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -32,7 +33,7 @@ const (
 const LabelDataCheck = "cinder.c5c3.io/data-check"
 
 // DataCheckFormat is the termination message of a Job that has not found all data.
-const DataCheckFormat = "missing=%d unchecked=%d example=%36s"
+const DataCheckFormat = "missing=%d unchecked=%d example=%s writers=%d"
 
 // dataCheckDeadline is in seconds. A pod waits without end for an export that cannot be mounted.
 const dataCheckDeadline int64 = 600
@@ -51,6 +52,9 @@ func DataCheck(c *v1alpha1.Cinder, f render.Facts, name, key string, service *ap
 			fromSecret("OS_DATABASE__CONNECTION", cmp.Or(f.MigrationSecret, render.DBConnectionName(c.Name)), render.KeyMigration),
 			fromSecret("OS_DATABASE__FORMER_CONNECTION", render.DBConnectionName(c.Name), render.KeyConnection))
 	}
+	if task.Former != nil {
+		addFormerDatabaseTLS(&template.Spec, task.Former)
+	}
 	annotations := connectsWith(f.MigrationHash)
 	if task.Early {
 		annotations[annotationEarly] = "true"
@@ -62,6 +66,23 @@ func DataCheck(c *v1alpha1.Cinder, f render.Facts, name, key string, service *ap
 	check.Spec.Template = *template
 	check.Annotations[render.AnnotationJobHash] = jobHash(check)
 	return check, nil
+}
+
+// addFormerDatabaseTLS mounts the TLS files of another pod. If their Secrets are gone, the former database counts as lost.
+func addFormerDatabaseTLS(pod, former *corev1.PodSpec) {
+	i := slices.IndexFunc(former.Volumes, func(v corev1.Volume) bool { return v.Name == volumeDatabaseTLS && v.Projected != nil })
+	if i < 0 {
+		return
+	}
+	volume := former.Volumes[i].DeepCopy()
+	volume.Name = "former-" + volumeDatabaseTLS
+	for _, source := range volume.Projected.Sources {
+		if source.Secret != nil {
+			source.Secret.Optional = new(true)
+		}
+	}
+	pod.Volumes = append(pod.Volumes, *volume)
+	pod.Containers[0].VolumeMounts = append(pod.Containers[0].VolumeMounts, corev1.VolumeMount{Name: volume.Name, MountPath: render.FormerDatabaseTLSDir, ReadOnly: true})
 }
 
 // checkResources returns those of all Jobs, which fit the LimitRange of the namespace. Only their default is too small.

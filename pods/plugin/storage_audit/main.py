@@ -34,6 +34,8 @@ NFS = "cinder.volume.drivers.nfs.NfsDriver"
 ATTEMPTS, RETRY_AFTER = 3, 2
 # The exit code for a move that must not go on.
 REFUSED = 10
+# The folders with the TLS files of the new database, and of the former one. render/paths.go has them too.
+TLS_DIR, FORMER_TLS_DIR = "/etc/cinder-db-tls/", "/etc/cinder-former-db-tls/"
 
 
 @dataclass(frozen=True)
@@ -59,10 +61,11 @@ def option(conf: Any, name: str, group: str | None = None, default: str = "") ->
     return str((conf[group] if group else conf)[name])
 
 
-def connect(conf: Any, url_option: str = "connection") -> Query:
+def connect(conf: Any, former: bool = False) -> Query:
     """Each statement has a connection of its own, so none is open while the storage is read."""
+    url = option(conf, "former_connection" if former else "connection", "database")
     database = Database(
-        option(conf, url_option, "database"),
+        url.replace(TLS_DIR, FORMER_TLS_DIR) if former else url,
         option(conf, "connection_parameters", "database"),
     )
 
@@ -165,7 +168,8 @@ def check_move(conf: Any, query: Query, request: Request) -> dict[str, Any]:
         return check_takeover(conf, query, request)
     storage = partial(connect_backend, conf, request)
     if request.part == "database":
-        verdict = moves.of_rows(query, connect(conf, "former_connection"))
+        interval = float(option(conf, "report_interval", default="10"))
+        verdict = moves.of_rows(query, connect(conf, former=True), interval)
     elif request.moves != "storage":
         verdict = moves.of_database(query, storage, request.moves == "both")
     elif request.part == "volumes":

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import NamedTuple
 
 from . import backups, rows, volumes
+from .ceph import Pool
 from .findings import AuditError, Finding, Only, Outcome, UnknownDriver, confirm
 from .rows import Query
 from .storage import Store, Template
@@ -17,6 +19,8 @@ from .table import BY_ID, Table
 KINDS = {"Volume": "volumes", "Snapshot": "snapshots", "Backup": "backups"}
 # A row in one of these states has no data that a user expects to keep.
 DISPENSABLE = ("creating", "error", "deleting", "error_deleting", "error_managing")
+# The seconds between two looks at the heartbeats.
+LOOK_EVERY = 1.0
 
 
 class Verdict(NamedTuple):
@@ -25,10 +29,15 @@ class Verdict(NamedTuple):
     missing: int = 0
     unchecked: int = 0
     example: str = ""
+    # The services or the attachments that write to the former place, but not to the new one.
+    writers: int = 0
 
     def message(self) -> str:
         """workload.DataCheckFormat reads this."""
-        return f"missing={self.missing} unchecked={self.unchecked} example={self.example or 'none'}"
+        return (
+            f"missing={self.missing} unchecked={self.unchecked} "
+            f"example={self.example or 'none'} writers={self.writers}"
+        )
 
 
 def verdict(missing: Iterable[str], unchecked: int = 0) -> Verdict:
@@ -65,7 +74,11 @@ def of_volumes(
         if unchanged.missing:
             return unchanged
     outcome = confirm(partial(volumes.check, query, backend))
-    return verdict(lacking(outcome), sum(outcome.unchecked.values()))
+    # A server keeps the pool of its attachment, also after a restart.
+    pools = {store.name for store in backend.stores if isinstance(store, Pool)}
+    attached = (rows.pool_of(info) for _, info in rows.ceph_connections(query, own))
+    found = verdict(lacking(outcome), sum(outcome.unchecked.values()))
+    return found._replace(writers=sum(pool not in pools for pool in attached))
 
 
 def stored_ids(backend: volumes.Backend, store: Store) -> Iterator[str]:
@@ -100,7 +113,7 @@ def live_ids(query: Query, table: str) -> Table[str]:
     return Table(str, (uuid for uuid, _ in rows.read(query, table, "NULL")))
 
 
-def of_rows(query: Query, former: Query) -> Verdict:
+def of_rows(query: Query, former: Query, report_interval: float) -> Verdict:
     """Compare two databases. If the former one is lost, the operator asks of_database for each backend."""
     filled = has_schema(query)
 
@@ -117,7 +130,27 @@ def of_rows(query: Query, former: Query) -> Verdict:
         readable = has_schema(former)
     except AuditError:
         readable = False
-    return verdict(lacking(confirm(compare))) if readable else Verdict(unchecked=1)
+    if not readable:
+        return Verdict(unchecked=1)
+    # The time of the comparison counts too, because a service could write and then end.
+    before = heartbeats(former)
+    if any(lacks := verdict(lacking(confirm(compare)))):
+        return lacks
+    written: set[tuple[object, ...]] = set()
+    end = time.monotonic() + 2 * report_interval
+    while True:
+        written |= heartbeats(former) - before
+        if filled and written & heartbeats(query):
+            return Verdict()  # another address of the same data, or a replica
+        if time.monotonic() >= end:
+            return Verdict(writers=len({beat[0] for beat in written}))
+        time.sleep(LOOK_EVERY)
+
+
+def heartbeats(query: Query) -> set[tuple[object, ...]]:
+    """Return the last heartbeat of each service. Only a service with heartbeats changes data on the storage."""
+    sql = "SELECT id, report_count, updated_at FROM services WHERE deleted = 0"
+    return set(map(tuple, query(sql, {})))
 
 
 def of_database(

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -123,6 +124,26 @@ def backups(query: Query) -> Iterator[Backup]:
 def attachments(query: Query) -> Iterator[Attachment]:
     columns = "volume_id, attach_status, instance_uuid, created_at, updated_at"
     return (Attachment(*row) for row in read(query, "volume_attachment", columns))
+
+
+def ceph_connections(
+    query: Query, own: Table[Any]
+) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield when each attachment of these volumes was made, and what its server was told."""
+    columns = "volume_id, created_at, connection_info"
+    for _, volume, at, text in read(query, "volume_attachment", columns):
+        if not text or not own.has(volume):
+            continue
+        try:
+            info = json.loads(text)
+        except ValueError:
+            continue
+        if isinstance(info, dict) and info.get("driver_volume_type") == "rbd":
+            yield str(at or ""), info
+
+
+def pool_of(connection: Mapping[str, str]) -> str:
+    return connection.get("name", "").rpartition("/")[0]
 
 
 def deleted(query: Query, table: str, column: str, ids: Table[Any]) -> Table[str]:

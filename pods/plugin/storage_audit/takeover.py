@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import heapq
 import importlib.util
-import json
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -262,27 +261,16 @@ class Comparison:
         """The newest attachment shows what the old Cinder tells the hypervisors."""
         if not self.settings.pool:
             return
-        _, newest = max(self.connections(), key=lambda c: c[0], default=("", {}))
+        connections = rows.ceph_connections(self.query, self.own)
+        _, newest = max(connections, key=lambda c: c[0], default=("", {}))
         secret = self.settings.secret_uuid or (self.pool.fsid() if self.pool else "")
         for kind, new, old in (
-            ("Pool", self.settings.pool, newest.get("name", "").rpartition("/")[0]),
+            ("Pool", self.settings.pool, rows.pool_of(newest)),
             ("User", self.settings.user, newest.get("auth_username")),
             ("SecretUUID", secret.lower(), (newest.get("secret_uuid") or "").lower()),
         ):
             if new and old and new != old:
                 yield Line(kind, 1, old)
-
-    def connections(self) -> Iterator[tuple[str, dict[str, str]]]:
-        columns = "volume_id, created_at, connection_info"
-        for _, volume, at, text in rows.read(self.query, "volume_attachment", columns):
-            if not text or not self.own.has(volume):
-                continue
-            try:
-                info = json.loads(text)
-            except ValueError:
-                continue
-            if isinstance(info, dict) and info.get("driver_volume_type") == "rbd":
-                yield str(at or ""), info
 
     def storage(self) -> Iterator[Line]:
         backend = self.backend

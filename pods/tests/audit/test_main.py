@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 import hashlib
+import itertools
 import json
 import os
 import socket
@@ -11,12 +12,13 @@ import uuid
 from functools import partial
 
 import pytest
+from cinder import objects
 
-from storage_audit import backups, findings, main, nfs, table
+from storage_audit import backups, findings, main, moves, nfs, table, volumes
 from storage_audit.moves import of_backups
-from tests.audit.support import BACKENDS, query
+from tests.audit.support import BACKENDS, MockPool, query
 from tests.pod_files import until
-from tests.real_cinder import GIB, SHARE, backup_row, change, row
+from tests.real_cinder import CONTEXT, GIB, SHARE, backup_row, change, row
 
 
 class Pod:
@@ -27,7 +29,7 @@ class Pod:
         os.mkdir(self.export.folder)
         (folder / "shares").write_text(SHARE + "\n")
         (folder / "cinder.conf").write_text(
-            f"[DEFAULT]\nenabled_backends = NFS_1\nvolume_name_template = disk.%s.img\n"
+            f"[DEFAULT]\nreport_interval = 0\nenabled_backends = NFS_1\nvolume_name_template = disk.%s.img\n"
             f"backup_driver = vendor.Driver\n[NFS_1]\nvolume_driver = {main.NFS}\n"
             f"nfs_shares_config = {folder}/shares\nnfs_mount_point_base = {folder}\n"
         )
@@ -92,11 +94,11 @@ def test_a_stopped_cinder_has_findings_for_unfinished_work(pod, database):
         assert got == {("Unfinished", stored.id) for stored in want}
 
 
-GOES_ON, CANNOT_CHECK = (0, ""), (10, "missing=0 unchecked=1 example=none")
+GOES_ON, CANNOT_CHECK = (0, ""), (10, "missing=0 unchecked=1 example=none writers=0")
 
 
 def lacks(stored):
-    return 10, f"missing=1 unchecked=0 example={stored.id}"
+    return 10, f"missing=1 unchecked=0 example={stored.id} writers=0"
 
 
 def test_a_new_storage_needs_all_volumes(pod, database):
@@ -109,6 +111,19 @@ def test_a_new_storage_needs_all_volumes(pod, database):
     assert check() == GOES_ON
     assert lacks(change(busy, status="available", size=2)) == check()
     assert lacks(change(busy, size=1, provider_location="former:/export")) == check()
+
+
+@pytest.mark.parametrize(("attached_in", "writers"), [("pool", 0), ("former", 1)])
+def test_a_server_must_not_write_to_the_former_pool(pod, attached_in, writers):
+    pool, volume = MockPool(), row()
+    pool.add(volume.name)
+    info = {"driver_volume_type": "rbd", "name": f"{attached_in}/{volume.name}"}
+    attachment = objects.VolumeAttachment(CONTEXT, volume_id=volume.id)
+    attachment.create()
+    change(attachment, connection_info=info)
+    backend = volumes.Backend("a", BACKENDS, [pool], "volume-%s", "snapshot-%s", False)
+    got = moves.of_volumes(query, backend, lambda: backend)
+    assert got == moves.Verdict(writers=writers)
 
 
 def test_a_new_backup_target_needs_all_backups(pod, database):
@@ -148,7 +163,7 @@ def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):
         raise findings.AuditError("no answer")
 
     def check(former, new, part="database", moves="database"):
-        main.connect = lambda _, option=None: former if option else new
+        main.connect = lambda _, **kind: former if kind else new
         return pod.start(part, moves=moves)
 
     assert check(filled, empty) == check(dead, empty, "volumes") == GOES_ON
@@ -159,6 +174,27 @@ def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):
     assert check(filled, filled) == check(dead, filled, "volumes") == GOES_ON
     assert check(dead, filled) == check(empty, filled) == CANNOT_CHECK
     assert check(filled, dead) == (1, "no answer")
+
+
+def test_a_new_database_must_get_the_writes_of_the_former_one():
+    def database(count):
+        """A mock of a server with one service, whose heartbeat has this count."""
+
+        def answer(sql, _):
+            if "FROM services" in sql:
+                return [(1, count(), None)]
+            return [["workers"]] if sql.startswith("SHOW") else []
+
+        return answer
+
+    moves.LOOK_EVERY = 0
+    copy, live = database(lambda: 0), database(itertools.count().__next__)
+    assert moves.of_rows(copy, copy, 0.1) == moves.Verdict()
+    assert moves.of_rows(copy, live, 0.1) == moves.Verdict(writers=1)
+
+    # The replica is three heartbeats behind. Its answer ends the wait.
+    live, replica = (database(itertools.count(n).__next__) for n in (3, 0))
+    assert moves.of_rows(replica, live, 3600) == moves.Verdict()
 
 
 def test_a_long_result_is_served(pod, database):

@@ -63,6 +63,7 @@ func (r *Run) storage(ctx context.Context, backend string, s step, begun bool) [
 	}
 	if backend != "" {
 		m.subject, m.objects, m.condition = "CinderBackend "+backend, "volumes and snapshots", v1alpha1.ConditionBackendsReady
+		m.repair, m.writers = "detach the volumes, "+repairByCopy, "servers write to the former pool"
 		if hasExports := len(former.Addresses) > 0; hasExports {
 			m.repair = repairByMigration
 		}
@@ -89,7 +90,10 @@ func (r *Run) storage(ctx context.Context, backend string, s step, begun bool) [
 // database checks that another database has the rows of the one that was migrated last.
 func (r *Run) database(ctx context.Context, s step, begun bool) []change.Check {
 	cr := r.p.Cinder
-	m := move{subject: "the database", objects: "volumes, snapshots and backups", repair: repairByCopy, condition: v1alpha1.ConditionDatabaseReady}
+	m := move{
+		subject: "the database", objects: "volumes, snapshots and backups", writers: "the services write to the former database",
+		repair: repairByCopy, condition: v1alpha1.ConditionDatabaseReady,
+	}
 	m.from, m.to = upgrade.DatabaseChange(s.next.cinder)
 	if m = m.on(s.next.cinder); m.from == m.to || m.accepted(cr) {
 		return nil
@@ -141,6 +145,8 @@ type dataJob struct {
 	nextDatabase, begun bool
 }
 
+func (j dataJob) comparesDatabases() bool { return j.storage == "" }
+
 func (r *Run) needData(ctx context.Context, j dataJob, m move, s step) *task {
 	var t *task
 	t = r.need(ctx, j.name, m.id, func(ctx context.Context, turn bool) (*batchv1.Job, error) {
@@ -149,14 +155,15 @@ func (r *Run) needData(ctx context.Context, j dataJob, m move, s step) *task {
 	})
 	t.object, t.begun = j.object, j.begun
 	if t.Job != nil {
-		t.outdated = isOutdated(t.Phase, findingOf(ctx, r.p, t), r.age(ctx, t), workload.IsEarly(t.Job))
+		t.outdated = isOutdated(t.Phase, findingOf(ctx, r.p, t), r.age(ctx, j, t), workload.IsEarly(t.Job))
 	}
 	return t
 }
 
 // age returns the age of a result. After the start of a change, that of a storage counts twice as long, so that it does not expire
-// while the pods get it. That of a database is as old as it was at the end of the migration.
-func (r *Run) age(ctx context.Context, t *task) time.Duration {
+// while the pods get it. That of a database is as old as it was at the end of the migration. But if the services have run during
+// the migration, the two databases are compared again: the former one may take writes by now that the new one lacks.
+func (r *Run) age(ctx context.Context, j dataJob, t *task) time.Duration {
 	end := jobstatus.EndTime(t.Job)
 	switch {
 	case !t.begun:
@@ -168,7 +175,11 @@ func (r *Run) age(ctx context.Context, t *task) time.Duration {
 	if r.failed(err) || !jobstatus.Succeeded(migration) {
 		return 0
 	}
-	return jobstatus.EndTime(migration).Sub(end)
+	age := jobstatus.EndTime(migration).Sub(end)
+	if age > 0 && j.comparesDatabases() && !r.p.Facts.Down {
+		age += maxAge
+	}
+	return age
 }
 
 // stageData applies the configuration of a data check, and renders its Job. Before the turn, that Job runs the images that the
@@ -193,7 +204,7 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 	f.Backends, f.Backup, f.ScriptKeys = nil, nil, scripts.Keys()
 	request := workload.AuditRequest{Part: workload.AuditDatabase, Backends: workload.BackendsByService(staged.backends), Moves: j.moves, Early: early}
 	_, request.Backend, _ = strings.Cut(j.storage, "/")
-	if j.storage != "" {
+	if !j.comparesDatabases() {
 		b := staged.storage(request.Backend)
 		if b == nil {
 			return nil, nil // its Secret has just changed
@@ -221,7 +232,18 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 	case workload.AuditBackups:
 		service = assembly.Backup(next.Cinder, *f)
 	}
-	return workload.DataCheck(next.Cinder, *f, j.name, id, service.Render(), request)
+	rendered := service.Render()
+	if j.comparesDatabases() {
+		var former appsv1.Deployment
+		switch err := p.Scope.GetShared(ctx, rendered.Name, &former); {
+		case apierrors.IsNotFound(err):
+			former = *rendered
+		case err != nil:
+			return nil, err
+		}
+		request.Former = &former.Spec.Template.Spec
+	}
+	return workload.DataCheck(next.Cinder, *f, j.name, id, rendered, request)
 }
 
 func (r *Run) stageSecret(ctx context.Context, data map[string][]byte) (name string, _ error) {

@@ -23,10 +23,12 @@ const maxAge = 5 * time.Minute
 type finding struct {
 	missing, unchecked int
 	example            string
+	// writers counts the services or the attachments that write to the former place, but not to the new one.
+	writers int
 }
 
 func parseFinding(output string) (f finding) {
-	_, _ = fmt.Sscanf(output, workload.DataCheckFormat, &f.missing, &f.unchecked, &f.example)
+	_, _ = fmt.Sscanf(output, workload.DataCheckFormat, &f.missing, &f.unchecked, &f.example, &f.writers)
 	if !objectID.MatchString(f.example) {
 		f.example = "none"
 	}
@@ -38,8 +40,8 @@ func findingOf(ctx context.Context, p *pass.Pass, t *task) finding {
 		return finding{}
 	}
 	output, _ := keptOutput(ctx, p, t.Job, func(output string) (string, error) {
-		if f := parseFinding(output); f.missing+f.unchecked > 0 {
-			return fmt.Sprintf("missing=%d unchecked=%d example=%s", f.missing, f.unchecked, f.example), nil
+		if f := parseFinding(output); f.missing+f.unchecked+f.writers > 0 {
+			return fmt.Sprintf(workload.DataCheckFormat, f.missing, f.unchecked, f.example, f.writers), nil
 		}
 		return "", nil
 	})
@@ -91,6 +93,8 @@ func (m move) failure(ctx context.Context, p *pass.Pass, t *task) string {
 		return "the check has failed (" + jobs.Failure(ctx, p, t.Job).Message + ")"
 	case found.missing > 0 && objectID.MatchString(found.example):
 		return fmt.Sprintf("Cinder would not find %d of its %s there, such as %s", found.missing, m.objects, found.example)
+	case found.writers > 0:
+		return m.writers + ", and the new one does not get these writes"
 	case found.unchecked > 0:
 		return fmt.Sprintf("the operator cannot check whether the %s are there", m.objects)
 	}
