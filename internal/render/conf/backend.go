@@ -5,12 +5,19 @@ package conf
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/ini"
 	"c5c3.io/cinder-operator/internal/storage"
+)
+
+const (
+	sectionBackendDefaults = "backend_defaults"
+	// Drivers ignore the CA in optionArrayCA unless optionVerifyArray is true, and that defaults to false.
+	optionArrayCA, optionVerifyArray = "driver_ssl_cert_path", "driver_ssl_cert_verify"
 )
 
 // Backend returns the data of the Secret that the volume service of a backend mounts: backend.conf,
@@ -41,6 +48,9 @@ func Backend(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend, values storage.Value
 			doc.Set(section, "image_volume_cache_max_size_gb", strconv.Itoa(int(*cache.MaxSizeGB)))
 		}
 	}
+	if hasUnusedCA(&c.Spec, &b.Spec) {
+		doc.Set(section, optionVerifyArray, "true")
+	}
 	data, err := withDriver(doc, render.KeyBackendConf, section, "volume_driver", storage.ForBackend(b), values)
 	if err != nil {
 		return nil, err
@@ -54,6 +64,22 @@ func Backend(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend, values storage.Value
 		return nil, fmt.Errorf("render %s: %w", render.KeyVolumeConf, err)
 	}
 	return data, nil
+}
+
+// hasUnusedCA reports whether a backend of type Driver has a CA for its array, and no spec says whether to verify the array.
+func hasUnusedCA(c *v1alpha1.CinderSpec, b *v1alpha1.CinderBackendSpec) bool {
+	if b.Driver == nil {
+		return false
+	}
+	sets := func(option string) bool {
+		if value, own := b.ExtraOptions[option]; own {
+			return render.Unquote(value) != ""
+		}
+		return specSets(c, sectionBackendDefaults, option) ||
+			slices.ContainsFunc(b.Driver.Files, func(f v1alpha1.DriverFile) bool { return f.Option == option }) ||
+			slices.ContainsFunc(b.Driver.SecretOptions, func(o v1alpha1.DriverSecretOption) bool { return o.Name == option })
+	}
+	return sets(optionArrayCA) && !sets(optionVerifyArray)
 }
 
 // Backup returns the data of the Secret that the backup service mounts: backup.conf and the files of

@@ -157,3 +157,38 @@ func TestBackup_RefusesInvalidValues(t *testing.T) {
 		})
 	}
 }
+
+func TestBackend_ACAOfTheArrayTurnsVerificationOn(t *testing.T) {
+	const verify, path = "driver_ssl_cert_verify", "driver_ssl_cert_path"
+	secret := v1alpha1.KeyRefSpec{Name: "array"}
+	ca := []v1alpha1.DriverFile{{Name: "ca.crt", SecretRef: secret, Option: path}}
+	for name, tt := range map[string]struct {
+		driver            v1alpha1.DriverBackendSpec
+		options, defaults map[string]string
+		want              string
+	}{
+		"no CA":                          {},
+		"a file":                         {driver: v1alpha1.DriverBackendSpec{Files: ca}, want: "true"},
+		"a path in the image":            {options: map[string]string{path: "/var/lib/openstack/ca.crt"}, want: "true"},
+		"a path for all backends":        {defaults: map[string]string{path: "/var/lib/openstack/ca.crt"}, want: "true"},
+		"an empty path":                  {options: map[string]string{path: ""}, defaults: map[string]string{path: "/var/lib/openstack/ca.crt"}},
+		"switched off":                   {driver: v1alpha1.DriverBackendSpec{Files: ca}, options: map[string]string{verify: "false"}, want: "false"},
+		"switched off for all backends":  {driver: v1alpha1.DriverBackendSpec{Files: ca}, defaults: map[string]string{verify: "false"}},
+		"switched on or off in a Secret": {driver: v1alpha1.DriverBackendSpec{Files: ca, SecretOptions: []v1alpha1.DriverSecretOption{{Name: verify, SecretRef: secret}}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, b := rendertest.Cinder(), rendertest.NFSBackend("array")
+			c.Spec.ExtraConfig = map[string]map[string]string{"backend_defaults": tt.defaults}
+			tt.driver.Class = "cinder.volume.drivers.pure.PureISCSIDriver"
+			b.Spec.Type, b.Spec.NFS, b.Spec.Driver, b.Spec.ExtraOptions = v1alpha1.CinderBackendTypeDriver, nil, &tt.driver, tt.options
+			data, err := conf.Backend(c, b, rendertest.Values(storage.ForBackend(b), "value"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, rest, _ := strings.Cut(data["backend.conf"], verify+" = ")
+			if got, _, _ := strings.Cut(rest, "\n"); got != tt.want {
+				t.Errorf("%s is %q, want %q", verify, got, tt.want)
+			}
+		})
+	}
+}
