@@ -4,6 +4,7 @@
 """Keeps other pods away from an API without Keystone, where each caller is an administrator.
 
 CINDER_API_KEY is the key of the operator's Jobs. Any value of CINDER_API_OPEN opens the API.
+CINDER_API_PREFIX is the path that the Gateway removes, and the only one that a caller may claim.
 This is no correction, so that nothing else can switch it off.
 """
 
@@ -52,3 +53,22 @@ def protect(application: Application, auth_strategy: str) -> Application:
         return [body]
 
     return protected
+
+
+def with_own_prefix(application: Application) -> Application:
+    """Access rules are compared with X-Forwarded-Prefix and the path together.
+
+    With a prefix of its choice, a client of the Service could make any path match a rule.
+    """
+    prefix = os.environ.get("CINDER_API_PREFIX")
+    if not prefix:
+        return application
+
+    def filtered(
+        environ: dict[str, Any], start_response: Callable[..., Any]
+    ) -> Iterable[bytes]:
+        if environ.get("HTTP_X_FORWARDED_PREFIX") != prefix:
+            environ.pop("HTTP_X_FORWARDED_PREFIX", None)
+        return application(environ, start_response)
+
+    return filtered

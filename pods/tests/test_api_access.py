@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Who may call an API without Keystone. The tests with a real Cinder have uWSGI and a Service."""
+"""Who may call an API without Keystone, and with which prefix. The tests with a real Cinder have uWSGI and a Service."""
 
 import pytest
 import webob
 
-from api_access import protect
+from api_access import protect, with_own_prefix
 
 POD = "192.0.2.7"
 
@@ -39,3 +39,20 @@ def test_only_keystone_or_the_variable_opens_a_pod_without_a_key(monkeypatch):
     assert status(POD, strategy="keystone") == 200
     monkeypatch.setenv("CINDER_API_OPEN", "allowUnauthenticated")
     assert status(POD) == 200
+
+
+@pytest.mark.parametrize(
+    ("own", "sent", "want"),
+    [
+        ("/volume", "/volume", "/volume"),
+        ("/volume", "/volume/v3/types/x", None),
+        ("/volume", "/v3/types/x", None),
+        ("/volume", None, None),
+        ("", "/of-another-proxy", "/of-another-proxy"),
+    ],
+)
+def test_only_the_prefix_of_the_route_counts(monkeypatch, own, sent, want):
+    monkeypatch.setenv("CINDER_API_PREFIX", own)
+    header = "HTTP_X_FORWARDED_PREFIX"
+    application = with_own_prefix(lambda environ, _: [environ.get(header)])
+    assert application({header: sent} if sent else {}, None) == [want]

@@ -55,7 +55,7 @@ func HTTPRoute(c *v1alpha1.Cinder) *gatewayv1.HTTPRoute {
 				Matches: []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{
 					Type: new(gatewayv1.PathMatchPathPrefix), Value: new(render.GatewayPath(spec)),
 				}}},
-				Filters:  prefixFilters(render.GatewayPrefix(c)),
+				Filters:  prefixFilters(ForwardedPrefix(c)),
 				Timeouts: timeouts(ptr.Deref(spec.RequestTimeoutSeconds, DefaultRequestTimeoutSeconds)),
 				BackendRefs: []gatewayv1.HTTPBackendRef{{
 					Name: gatewayv1.ObjectName(c.Name), Port: new(gatewayv1.PortNumber(render.APIPort))}},
@@ -87,15 +87,21 @@ func gatewayNamespace(c *v1alpha1.Cinder) string {
 	return cmp.Or(c.Spec.Gateway.ParentRef.Namespace, c.TargetNamespace())
 }
 
+// ForwardedPrefix returns the value that the route sends in X-Forwarded-Prefix. It is empty if the route sends none.
+func ForwardedPrefix(c *v1alpha1.Cinder) string {
+	prefix := render.GatewayPrefix(c)
+	// The API encodes the value of the header when it makes a link.
+	if plain, err := url.PathUnescape(prefix); err == nil && !strings.ContainsFunc(plain, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return plain
+	}
+	return prefix
+}
+
 // prefixFilters remove the prefix from the path, and pass it on in a header. So the API serves the
 // same paths to the Gateway and to clients of its Service, and each gets links that work for it.
 func prefixFilters(prefix string) []gatewayv1.HTTPRouteFilter {
 	if prefix == "" {
 		return nil
-	}
-	// The API encodes the value of the header when it makes a link.
-	if plain, err := url.PathUnescape(prefix); err == nil && !strings.ContainsFunc(plain, func(r rune) bool { return r < ' ' || r > '~' }) {
-		prefix = plain
 	}
 	return []gatewayv1.HTTPRouteFilter{{
 		Type: gatewayv1.HTTPRouteFilterURLRewrite,

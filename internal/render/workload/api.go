@@ -55,6 +55,10 @@ func API(c *v1alpha1.Cinder, f render.Facts) *appsv1.Deployment {
 	})
 	m.env = append(m.env, fewArenas, corev1.EnvVar{Name: "CINDER_API_THREADS", Value: strconv.Itoa(int(c.Spec.EffectiveUWSGI().Threads))})
 	m.env = append(m.env, accessEnv(c, f)...)
+	if prefix := network.ForwardedPrefix(c); prefix != "" {
+		// api_access.py accepts only this prefix. The kubelet would expand $(NAME).
+		m.env = append(m.env, corev1.EnvVar{Name: "CINDER_API_PREFIX", Value: strings.ReplaceAll(prefix, "$", "$$")})
+	}
 	readiness := healthcheck(c, 10, 3)
 	if c.Spec.KeystoneEnabled() {
 		requireLogin(c, readiness)

@@ -7,7 +7,7 @@ from __future__ import annotations
 import os
 import threading
 
-from api_access import protect
+from api_access import protect, with_own_prefix
 from corrections._patch import load
 
 from .requests import Recorder
@@ -17,7 +17,8 @@ from .store import Writer
 LAST_WRITE = 3
 
 recorder = Recorder(load(os.environ["CINDER_API_MODULE"]).application)
-application = protect(recorder, load("oslo_config.cfg").CONF.auth_strategy)
+auth_strategy = load("oslo_config.cfg").CONF.auth_strategy
+application = protect(with_own_prefix(recorder), auth_strategy)
 
 ending = threading.Event()
 writer = threading.Thread(target=Writer(recorder).run, args=(ending,), daemon=True)
