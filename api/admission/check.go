@@ -35,6 +35,16 @@ func (c *check) warn(format string, args ...any) {
 	c.warnings = append(c.warnings, fmt.Sprintf(format, args...))
 }
 
+// harmful refuses a value that earlier versions have accepted. If the stored object has the value, it only
+// warns, so that the object stays editable. The error does not quote the value.
+func (c *check) harmful(path *field.Path, stored bool, message string) {
+	if stored {
+		c.warn("%s: %s", path, message)
+		return
+	}
+	c.errs = append(c.errs, field.Forbidden(path, message))
+}
+
 // required rejects an empty value. It checks any other value like optional.
 func (c *check) required(path *field.Path, value string, limit int, pattern *pattern) {
 	if value == "" {

@@ -94,7 +94,10 @@ func (c *check) release(obj, old *v1alpha1.Cinder) {
 }
 
 func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
-	spec, path := &obj.Spec, field.NewPath("spec")
+	spec, before, path := &obj.Spec, &v1alpha1.CinderSpec{}, field.NewPath("spec")
+	if old != nil {
+		before = &old.Spec
+	}
 	for _, block := range []struct {
 		name  string
 		value any
@@ -122,6 +125,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.keystone(path, spec)
 	c.caBundle(path.Child("caBundle"), spec.CABundle)
 	c.keyManager(path.Child("keyManager"), spec.KeyManager, spec.KeystoneEnabled())
+	c.endpointPasswords(path, spec, before)
 	c.internalTenant(path.Child("internalTenant"), spec.InternalTenant)
 	c.volumeTypes(path.Child("volumeTypes"), spec)
 	c.purge(path.Child("dbPurge"), spec.DBPurge)

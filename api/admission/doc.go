@@ -10,8 +10,9 @@
 // The package has the rules that a schema cannot express. It also repeats the rules of the older
 // fields, because programs that call it rely on them. That set is closed: a new rule of a schema
 // gets no copy here, but a rule that is loosened there must be loosened here too.
-// Input that an earlier version accepted is never rejected: if it is harmful, or if
-// the controller will not act on it, the user gets a warning.
+// Input that an earlier version accepted is rejected only if it is harmful at every site, and
+// only if the stored object does not have it. If it may be harmful, or if the controller will not
+// act on it, the user gets a warning.
 //
 // A rule about the object alone runs on every create and update. A rule with other input, such as
 // an option catalog or another object, runs on create and when the user changes the fields that the

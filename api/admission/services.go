@@ -136,9 +136,27 @@ func (c *check) endpoint(path *field.Path, endpoint string, must bool) {
 	}
 	if u, err := url.Parse(strings.TrimSpace(endpoint)); err != nil || u.Hostname() == "" {
 		c.invalid(path, withoutPassword(endpoint), "must be a URL with a host, such as https://service.example.org:8443, and not a list of URLs")
-	} else if withoutPassword(endpoint) != endpoint {
-		c.warn("%s: the URL has a password, and anyone who can read this Cinder can see it; remove it", path)
 	}
+}
+
+// endpointPasswords refuses a password in a URL. The API even sends the URL of Keystone to clients without a token.
+func (c *check) endpointPasswords(path *field.Path, spec, before *v1alpha1.CinderSpec) {
+	compare := func(at *field.Path, now, was string) {
+		if withoutPassword(now) != now && !c.refused(at) {
+			c.harmful(at, now == was, "the URL has a password, and anyone who can read this Cinder can see it; remove the password")
+		}
+	}
+	compare(path.Child("keystoneEndpoint"), spec.KeystoneEndpoint, before.KeystoneEndpoint)
+	compare(path.Child("keystonePublicEndpoint"), spec.KeystonePublicEndpoint, before.KeystonePublicEndpoint)
+	compare(path.Child("glanceEndpoint"), spec.GlanceEndpoint, before.GlanceEndpoint)
+	compare(path.Child("keyManager", "barbican", "endpoint"), barbicanEndpoint(spec), barbicanEndpoint(before))
+}
+
+func barbicanEndpoint(spec *v1alpha1.CinderSpec) string {
+	if spec.KeyManager == nil || spec.KeyManager.Barbican == nil {
+		return ""
+	}
+	return spec.KeyManager.Barbican.Endpoint
 }
 
 // withoutPassword returns a URL in the form that a message may show.

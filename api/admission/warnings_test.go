@@ -4,6 +4,7 @@
 package admission
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -111,7 +112,7 @@ func TestValidateCinder_NamesACredentialButNotItsValue(t *testing.T) {
 		`extraConfig: {glance: {password: "made-up\n"}}`:                    {move, "must not contain a newline"},
 		"extraConfig: {nova: {password: made-up}}":                          {violation: "set it in spec.secretConfig"},
 		"secretConfig: {nova: {password: {name: nova}}}":                    {},
-		"glanceEndpoint: 'https://a:made-up@glance.example.org'":            {warning: "spec.glanceEndpoint: the URL has a password"},
+		"glanceEndpoint: 'https://a:made-up@glance.example.org'":            {violation: "the URL has a password"},
 		"glanceEndpoint: 'https://a:made-up@'":                              {violation: "must be a URL with a host"},
 	} {
 		t.Run(fields, func(t *testing.T) {
@@ -120,6 +121,27 @@ func TestValidateCinder_NamesACredentialButNotItsValue(t *testing.T) {
 				if got, want := pair[0], pair[1]; !strings.Contains(got, want) || (got == "") != (want == "") || strings.Contains(got, "made-up") {
 					t.Errorf("the response has %q, want %q without the value", got, want)
 				}
+			}
+		})
+	}
+}
+
+func TestValidateCinder_OnlyWarnsOfAHarmfulValueThatIsStored(t *testing.T) {
+	for _, tc := range []struct{ stored, other, warning string }{
+		{"glanceEndpoint: 'https://a:b@glance'", "glanceEndpoint: 'https://a:c@glance'", "spec.glanceEndpoint: the URL has a password"},
+	} {
+		t.Run(tc.stored, func(t *testing.T) {
+			old, changed := newCinder(), newCinder()
+			if err := errors.Join(yaml.UnmarshalStrict([]byte(tc.stored), &old.Spec), yaml.UnmarshalStrict([]byte(tc.other), &changed.Spec)); err != nil {
+				t.Fatal(err)
+			}
+			edited := old.DeepCopy()
+			edited.Spec.Region = "north"
+			warnings, errs := ValidateCinder(edited, old, CinderFacts{})
+			wantErrors(t, errs, nil)
+			wantWarnings(t, warnings, []string{tc.warning})
+			if _, errs = ValidateCinder(changed, old, CinderFacts{}); !has(errs, tc.warning) {
+				t.Errorf("another harmful value is not refused with %q:\n%s", tc.warning, list(errs))
 			}
 		})
 	}

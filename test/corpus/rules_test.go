@@ -42,6 +42,7 @@ var admissionRules = map[string]map[string]verbs{
 		"database-reserved":      both,       // of a managed database: not a database of the server
 		"endpoint-host":          both,       // Keystone, Glance, Barbican
 		"endpoint-parses":        both,
+		"endpoint-password":      both,
 		"purge-schedule":         both, // the syntax of cron, with descriptors such as @daily
 		"maintenance-window":     both, // schedule, duration and time zone
 		"singleton-spread":       both, // not for volume and backup
