@@ -127,7 +127,7 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	c.keyManager(path.Child("keyManager"), spec.KeyManager, spec.KeystoneEnabled())
 	c.endpointPasswords(path, spec, before)
 	c.internalTenant(path.Child("internalTenant"), spec.InternalTenant)
-	c.volumeTypes(path.Child("volumeTypes"), spec)
+	c.volumeTypes(path.Child("volumeTypes"), spec, before)
 	c.purge(path.Child("dbPurge"), spec.DBPurge)
 	c.gateway(path.Child("gateway"), spec)
 	c.apiService(path.Child("api", "service"), spec)

@@ -61,8 +61,7 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 		qos("limits: {total_iops_sec: '5', read_bytes_sec_max: '5'}"): "",
 		qos("limits: {maxIOPS: '5'}, consumer: both"):                 "",
 		qos("limits: {maxIOPS: '5'}"):                                 limits + "[maxIOPS]: Nova ignores",
-		qos("limits: {total_bytes_sec: 100Mi}"):                       limits + "[total_bytes_sec]: attachments fail",
-		qos("limits: {total_iops_sec: '5', read_iops_sec: '5'}"):      limits + "[read_iops_sec]: libvirt refuses",
+		qos("limits: {total_iops_sec: '0', read_iops_sec: '5'}"):      "",
 
 		egress("ports: [{port: 80, endPort: 90}, {port: https}, {}]"):     "",
 		egress("ports: [{protocol: tcp}]"):                                rule + "ports[0].protocol: ",
@@ -129,6 +128,10 @@ func TestValidateCinder_NamesACredentialButNotItsValue(t *testing.T) {
 func TestValidateCinder_OnlyWarnsOfAHarmfulValueThatIsStored(t *testing.T) {
 	for _, tc := range []struct{ stored, other, warning string }{
 		{"glanceEndpoint: 'https://a:b@glance'", "glanceEndpoint: 'https://a:c@glance'", "spec.glanceEndpoint: the URL has a password"},
+		{
+			"volumeTypes: [{name: a, qos: {limits: {total_bytes_sec: 1Mi}}}]", "volumeTypes: [{name: b, qos: {limits: {total_bytes_sec: 1Mi}}}]",
+			"spec.volumeTypes[0].qos.limits[total_bytes_sec]: attachments fail",
+		},
 	} {
 		t.Run(tc.stored, func(t *testing.T) {
 			old, changed := newCinder(), newCinder()

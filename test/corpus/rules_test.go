@@ -43,6 +43,7 @@ var admissionRules = map[string]map[string]verbs{
 		"endpoint-host":          both,       // Keystone, Glance, Barbican
 		"endpoint-parses":        both,
 		"endpoint-password":      both,
+		"qos-limits":             both, // values with which libvirt attaches a volume
 		"purge-schedule":         both, // the syntax of cron, with descriptors such as @daily
 		"maintenance-window":     both, // schedule, duration and time zone
 		"singleton-spread":       both, // not for volume and backup
