@@ -40,7 +40,8 @@ func RolloutWarnings(obj *v1alpha1.CinderRollout, facts CinderRolloutFacts) []st
 	return c.warnings
 }
 
-// selectsNamespace reports whether an entry of a list can select a namespace, and warns if not.
+// selectsNamespace reports whether an entry of a list can select a namespace, and warns if not. The schema refuses
+// a new entry of this kind, but a stored rollout may have one.
 func (c *check) selectsNamespace(path *field.Path, entry string) bool {
 	if entry == "*" || len(validation.IsDNS1123Label(entry)) == 0 {
 		return true

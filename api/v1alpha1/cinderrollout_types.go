@@ -24,6 +24,7 @@ type CinderRolloutSpec struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=63
+	// +kubebuilder:validation:items:XValidation:rule=`self == '*' || self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="must be the name of a namespace, or * for all; patterns do not work"
 	Namespaces []string `json:"namespaces"`
 
 	// settleTime is how long no new change must arrive before a wave begins, because
@@ -87,6 +88,7 @@ type RolloutWave struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=63
+	// +kubebuilder:validation:items:XValidation:rule=`self == '*' || self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="must be the name of a namespace, or * for all; patterns do not work"
 	Namespaces []string `json:"namespaces,omitempty"`
 
 	// The pattern cannot be in the CEL rule: Kubernetes 1.31 to 1.33 ignore the maxLength of an

@@ -33,8 +33,8 @@ func TestWebhook_WarnsOfARolloutThatMissesCinders(t *testing.T) {
 
 	r.Namespace = operatorNamespace
 	want(user.Create(t.Context(), r), "")
-	r.Spec.Namespaces = append(r.Spec.Namespaces, "region-*")
-	want(user.Update(t.Context(), r), `CinderRollout c5c3-system/production: spec.namespaces[1]: "region-*"`)
+	r.Spec.Waves = []v1alpha1.RolloutWave{{Name: "canary", Namespaces: []string{"region-1"}}}
+	want(user.Update(t.Context(), r), `CinderRollout c5c3-system/production: spec.waves[0].namespaces[0]: "region-1"`)
 	r.Annotations = map[string]string{v1alpha1.AnnotationSuspended: "true"}
 	want(user.Update(t.Context(), r), "") // the API server does not call the webhook
 	want(user.Delete(t.Context(), r), "")

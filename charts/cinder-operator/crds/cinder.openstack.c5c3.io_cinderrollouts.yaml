@@ -82,6 +82,10 @@ spec:
                 items:
                   maxLength: 63
                   type: string
+                  x-kubernetes-validations:
+                  - message: must be the name of a namespace, or * for all; patterns
+                      do not work
+                    rule: self == '*' || self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 maxItems: 256
                 minItems: 1
                 type: array
@@ -218,6 +222,10 @@ spec:
                       items:
                         maxLength: 63
                         type: string
+                        x-kubernetes-validations:
+                        - message: must be the name of a namespace, or * for all;
+                            patterns do not work
+                          rule: self == '*' || self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       maxItems: 256
                       type: array
                       x-kubernetes-list-type: set

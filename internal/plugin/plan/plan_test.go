@@ -108,7 +108,9 @@ func TestPlan(t *testing.T) {
 		{"a deleted backend", region, join(part(0), part(2)), 4, "BackendDeleted backup waits"},
 		{"a removed Keystone", region, noKeystone, 4, "KeystoneRemoved " + all + " waits"},
 		{"an opened API", noKeystone, edit(t, noKeystone, "# more", "api: {allowUnauthenticated: true}"), 3, "APIOpened api waits"},
-		{"a pattern in the rollout", one, edit(t, one, `["*"]`, `["region-*"]`), 4, "RolloutLeft"},
+		{"a pattern in the rollout", one, edit(t, one, `["*"]`, `["region-*"]`), 5, "refused:spec.namespaces[0]"},
+		{"a rollout keeps its pattern", edit(t, rollout, `["*"]`, `["region-*"]`), edit(t, rollout, `["*"]`, `["region-*"]`, "soak: 1h", "soak: 2h"), 3, ""},
+		{"another namespace in the rollout", one, edit(t, one, `["*"]`, `["other"]`), 4, "RolloutLeft"},
 		{"a deleted rollout", one, region, 4, "RolloutLeft Delete"},
 		{"the protection ends in the same commit", protected, join(part(0), part(1)), 4, "BackupTargetDeleted backup waits"},
 
