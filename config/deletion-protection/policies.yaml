@@ -84,6 +84,7 @@ spec:
 ---
 # The schema refuses a volume type with "access:" or "encryption:" without a value. But kubectl apply drops such a key before
 # the schema sees it, and the type would be public or unencrypted. Only kubectl's copy of the manifest still has the key.
+# The same holds for "tls:" and "networkPolicy:", which only this policy refuses.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -107,6 +108,9 @@ spec:
   - expression: >-
       variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(access|encryption)":null')
     message: 'spec.volumeTypes: an entry has access or encryption without a value; write {} for a private or an encrypted type, or remove the key'
+  - expression: >-
+      variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(tls|networkPolicy)":null')
+    message: 'spec: tls or networkPolicy has no value, which switches it off; give it its fields, or remove the key'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -60,6 +60,11 @@ func TestVolumeTypes_AKeyWithoutAValueIsRefusedWithoutWebhooks(t *testing.T) {
 		return nil
 	})
 	must(kubectl("label cinder older an=update", ""))
+	for _, key := range []string{"networkPolicy:", "api: {tls: null}"} {
+		if err := kubectl("apply -f -", string(base)+"  "+key+"\n"); !isRefusal(err, "tls or networkPolicy has no value") {
+			t.Errorf("kubectl apply with %q returns %v", key, err)
+		}
+	}
 
 	for name, command := range map[string]string{"client": "apply -f -", "server": "apply --server-side -f -"} {
 		refused := func(key string) {

@@ -120,6 +120,9 @@ spec:
   - expression: >-
       variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(access|encryption)":null')
     message: 'spec.volumeTypes: an entry has access or encryption without a value; write {} for a private or an encrypted type, or remove the key'
+  - expression: >-
+      variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(tls|networkPolicy)":null')
+    message: 'spec: tls or networkPolicy has no value, which switches it off; give it its fields, or remove the key'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
