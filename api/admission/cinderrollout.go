@@ -18,7 +18,7 @@ type CinderRolloutFacts struct {
 	Namespace string
 }
 
-// RolloutWarnings returns the mistakes with which Cinders miss the waves of a CinderRollout. Only the schema refuses a rollout.
+// RolloutWarnings returns the mistakes with which Cinders miss the waves of a CinderRollout.
 func RolloutWarnings(obj *v1alpha1.CinderRollout, facts CinderRolloutFacts) []string {
 	c, path := &check{}, field.NewPath("spec")
 	if facts.Namespace != "" && facts.Namespace != obj.Namespace {

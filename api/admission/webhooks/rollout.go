@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 
+	admissionv1 "k8s.io/api/admission/v1"
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"c5c3.io/cinder-operator/api/admission"
@@ -20,8 +21,12 @@ import (
 
 const rolloutPath = "/validate-cinder-openstack-c5c3-io-v1alpha1-cinderrollout"
 
-// warnOfRollout allows every CinderRollout, with its warnings.
-func (o Options) warnOfRollout(_ context.Context, req crwebhook.Request) crwebhook.Response {
+// validateRollout refuses a new CinderRollout that the operator would ignore. It allows all others, with their warnings.
+func (o Options) validateRollout(_ context.Context, req crwebhook.Request) crwebhook.Response {
+	misplaced := o.RolloutNamespace != "" && req.Namespace != o.RolloutNamespace
+	if misplaced && req.Operation == admissionv1.Create {
+		return crwebhook.Denied("metadata.namespace: the operator would ignore this rollout, so no change would wait for it; create it in namespace " + o.RolloutNamespace)
+	}
 	r := &v1alpha1.CinderRollout{}
 	var warnings []string
 	if err := json.Unmarshal(req.Object.Raw, r); err != nil {

@@ -29,7 +29,9 @@ func TestWebhook_WarnsOfARolloutThatMissesCinders(t *testing.T) {
 	}
 	r := &v1alpha1.CinderRollout{Spec: v1alpha1.CinderRolloutSpec{Namespaces: []string{"openstack"}}}
 	r.Namespace, r.Name = "default", "production"
-	want(user.Create(t.Context(), r.DeepCopy(), client.DryRunAll), "CinderRollout default/production: metadata.namespace: ")
+	if err := user.Create(t.Context(), r.DeepCopy(), client.DryRunAll); err == nil || !strings.Contains(err.Error(), "create it in namespace "+operatorNamespace) {
+		t.Errorf("a rollout in another namespace gets the error %v, want a refusal", err)
+	}
 
 	r.Namespace = operatorNamespace
 	want(user.Create(t.Context(), r), "")

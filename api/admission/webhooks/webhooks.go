@@ -46,7 +46,7 @@ type Options struct {
 	// WithoutHubWorkloads rejects new Cinders without a target cluster.
 	WithoutHubWorkloads bool
 	// RolloutNamespace is the namespace in which the operator reads CinderRollouts. Without it, a rollout in
-	// another namespace gets no warning.
+	// another namespace is accepted without a warning.
 	RolloutNamespace string
 	// Restarts returns the names of the services that a change restarts, for the warning of a dry run.
 	// Without it, there is no such warning.
@@ -74,7 +74,7 @@ func SetupWithManager(mgr manager.Manager, opts Options) error {
 			fill:  admission.DefaultCinderBackupBackend,
 			spec:  func(obj *v1alpha1.CinderBackupBackend) any { return obj.Spec },
 		},
-		rolloutPath: crwebhook.HandlerFunc(opts.warnOfRollout),
+		rolloutPath: crwebhook.HandlerFunc(opts.validateRollout),
 	} {
 		mgr.GetWebhookServer().Register(path, &crwebhook.Webhook{Handler: handler})
 	}
