@@ -2474,8 +2474,8 @@ spec:
                     description: |-
                       path is the path prefix of the API, such as /volume. The Gateway removes it
                       from requests, so it must support the filter URLRewrite. status.endpoint and
-                      the links of the API contain it. The API restarts when you change the path
-                      from or to /. Defaults to /.
+                      the links of the API contain it. The API restarts when you change the path.
+                      Defaults to /.
                     type: string
                   requestTimeoutSeconds:
                     description: |-

@@ -120,7 +120,7 @@ var cinderRestarts = []restart{
 	{"spec.gateway", "", "", func(c *v1alpha1.Cinder) {
 		c.Spec.Gateway = &v1alpha1.GatewaySpec{ParentRef: v1alpha1.GatewayParentRefSpec{Name: "public"}, Hostname: "cinder.example.org"}
 	}, nil},
-	{"spec.gateway.path", "a", "only if the old or the new path is /", func(c *v1alpha1.Cinder) { c.Spec.Gateway.Path = "/volume" }, nil},
+	{"spec.gateway.path", "a", "", func(c *v1alpha1.Cinder) { c.Spec.Gateway.Path = "/volume" }, nil},
 	{"spec.networkPolicy", "", "", func(c *v1alpha1.Cinder) {
 		c.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{}}}
 	}, nil},
