@@ -42,6 +42,7 @@ class Driver:
     delete_volume = (failures.remove_all_files,)
     initialize_connection = (
         unsupported.refuse_unreadable_file,
+        failures.refuse_outdated_file,
         enforce,
         qcow2.check_backup_source,
         formats.with_format,

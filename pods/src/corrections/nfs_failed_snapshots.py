@@ -5,6 +5,7 @@
 Cinder leaves the new overlay behind, and the temporary snapshot of a clone or a backup stays in
 creating. The overlay is kept if a server may use it. Its snapshot then gets the status error.
 The deletion of that snapshot merges or removes the overlay, and that of a volume removes all its files.
+While such an overlay has the newest data, the volume refuses attachments and other operations.
 """
 
 from __future__ import annotations
@@ -18,11 +19,23 @@ from typing import Any
 from . import _nfs as nfs
 from ._correction import NFS, Correction
 from ._patch import Patch, Proceed, load, need, setting
-from ._refusals import attached, refusal, volume_of
+from ._refusals import Operation, Request, attached, refusal, refuse, volume_of
 from ._states import LOG
 
 # The temporary snapshot of the current clone, by its ID.
 TEMPORARY: ContextVar[dict[str, Any] | None] = ContextVar("temporary", default=None)
+# These operations read or change the active file.
+ON_ACTIVE_FILE = (
+    Operation.SNAPSHOT,
+    Operation.REVERT,
+    Operation.CLONE,
+    Operation.EXTEND,
+    Operation.UPLOAD,
+    Operation.REIMAGE,
+    Operation.BACKUP,
+    Operation.RESTORE,
+    Operation.MIGRATE,
+)
 
 
 def nova_took_no_request(error: Exception) -> bool:
@@ -96,19 +109,51 @@ def is_written(overlay: str, volume: Any) -> bool:
 
 
 def has_newest_data(driver: Any, snapshot: Any, overlay: str) -> bool:
-    """Tell whether a server has switched to an overlay that NAME.info does not list."""
-    volume, in_use = snapshot.volume, is_open(driver, overlay)
-    active = nfs.active_path(driver, volume)
-    backing = driver._qemu_img_info(overlay, volume.name).backing_file
-    if backing != os.path.basename(active):
+    """Tell whether a server may have switched to an overlay that NAME.info does not list."""
+    volume = snapshot.volume
+    active, written = nfs.active_path(driver, volume), is_written(overlay, volume)
+    if attached(volume):
+        # Nova sets this progress after the switch. An export may lack locks.
+        used = written or snapshot.progress == "90%" or is_open(driver, overlay)
+    else:
+        used = written and os.path.getmtime(overlay) > os.path.getmtime(active)
+    if not used:
         return False
-    written = is_written(overlay, volume)
-    if not attached(volume):
-        return written and os.path.getmtime(overlay) > os.path.getmtime(active)
-    # Nova sets this progress after the switch. An export may lack locks.
-    if not in_use and (written or snapshot.progress == "90%"):
-        raise refusal(f"a server may use {overlay}; detach the volume first")
-    return in_use
+    backing = driver._qemu_img_info(overlay, volume.name).backing_file
+    return bool(backing == os.path.basename(active))
+
+
+def unmerged_writes(driver: Any, volume: Any) -> str | None:
+    """Return why the active file must not be used, or None."""
+    if not volume.provider_location:
+        return None
+    snapshots = load("cinder.objects").SnapshotList
+    context = volume.obj_context.elevated()
+    # A running snapshot has an unlisted overlay too, but only a server writes to that.
+    running = ("deleting", "creating") if attached(volume) else ("deleting",)
+    for snapshot in snapshots.get_all_for_volume(context, volume.id):
+        if snapshot.status in ("available", "backing-up", *running):
+            continue
+        overlay = driver._get_new_snap_path(snapshot)
+        # Most failed snapshots have no overlay, and another request can remove one at any time.
+        with contextlib.suppress(FileNotFoundError):
+            unlisted = snapshot.id not in nfs.read_info(driver, volume)
+            if unlisted and has_newest_data(driver, snapshot, overlay):
+                return (
+                    f"its newest data is in the failed snapshot {snapshot.id}; "
+                    "delete that snapshot, which gives the data to the volume"
+                )
+    return None
+
+
+def misses_writes(driver: Any, request: Request) -> str | None:
+    return unmerged_writes(driver, request.volume)
+
+
+def refuse_outdated_file(proceed: Proceed, self: Any, volume: Any) -> Any:
+    if volume_of(volume) and (text := unmerged_writes(self, volume)):
+        raise refusal(f"volume {volume.id} cannot be attached: {text}")
+    return proceed()
 
 
 def may_have_writes(driver: Any, snapshot: Any, overlay: str) -> bool:
@@ -124,11 +169,17 @@ def handle_unlisted_overlay(proceed: Proceed, self: Any, snapshot: Any) -> Any:
     if not volume or not volume.provider_location:
         return proceed()
     files, overlay = nfs.read_info(self, volume), self._get_new_snap_path(snapshot)
+    if snapshot.id in files and (text := unmerged_writes(self, volume)):
+        # A merge can remove the file below that overlay. With this error, the snapshot stays available.
+        LOG.warning("volume %s keeps snapshot %s: %s", volume.id, snapshot.id, text)
+        raise load("cinder.exception").SnapshotIsBusy(snapshot_name=snapshot.name)
     name = os.path.basename(overlay)
     unlisted = snapshot.id not in files and nfs.exists(overlay)
     if not unlisted or name in nfs.chain(self, volume):
         return proceed()
     if has_newest_data(self, snapshot, overlay):
+        if attached(volume) and not is_open(self, overlay):
+            raise refusal(f"a server may use {overlay}; detach the volume first")
         for attachment in volume.volume_attachment:
             info = attachment.connection_info or {}
             attachment.connection_info = info | {"name": name, "format": nfs.QCOW2}
@@ -157,6 +208,7 @@ def apply(patch: Patch) -> None:
     need(patch.model, "_qemu_img_info", "path", "volume_name")
     need(patch.model, "_write_info_file", "info_path", "snap_info")
     need(patch.model, "_delete", "path")
+    refuse(patch, misses_writes, *ON_ACTIVE_FILE)
 
 
 CORRECTION = Correction(apply, driver=NFS)

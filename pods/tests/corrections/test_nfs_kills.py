@@ -201,6 +201,36 @@ class Attached(KillCase):
         self.assertEqual(self.clean_up(temporary), {self.source.name})
         self.expect(self.source, 2, offset=0)
 
+    def test_the_volume_refuses_work_until_it_has_the_writes_of_that_overlay(self):
+        change(self.source, attach_status="detached")
+        older = self.snapshot(self.source)
+        change(self.source, attach_status="attached")
+        self.kill_a_backup("_create_snapshot_online")
+        self.start_server()
+        [failed] = [s for s in self.snapshots() if s.id != older.id]
+        change(failed, status="error")
+        reason = f"newest data is in the failed snapshot {failed.id}"
+        with self.refused(reason):
+            self.backup_source(self.source, was="in-use")
+        self.stop_server()
+        change(self.source, attach_status="detached", status="available")
+        with self.refused(reason):
+            self.attach(self.source)
+        with self.refused(reason):
+            self.driver.extend_volume(fresh(self.source), 2)
+        self.delete_snapshot(fresh(older))
+        self.assertEqual(fresh(older).status, "available")
+        self.delete_snapshot(fresh(failed))
+        self.delete_snapshot(fresh(older))
+        self.assertEqual(len(self.snapshots()), 0)
+        self.expect(self.source, 1)
+        self.expect(self.source, 2, offset=0)
+
+    def test_a_failed_snapshot_without_writes_refuses_nothing(self):
+        self.kill_a_backup("_do_create_snapshot")
+        change(self.snapshots()[0], status="error")
+        self.expect(self.source, 1)
+
     def test_a_written_overlay_stays_after_a_later_change_of_the_volume(self):
         temporary = self.kill_a_backup("_create_snapshot_online")
         self.start_server()
