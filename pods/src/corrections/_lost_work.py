@@ -102,6 +102,7 @@ WHERE id = :id AND status = :status AND COALESCE(updated_at, created_at) = :chan
 REPORT = """REPLACE INTO driver_initiator_data (initiator, namespace, `key`, created_at, updated_at)
 VALUES (:id, 'cinder-operator.lost-work', :table, :now, :now)"""
 FORGET = "DELETE FROM driver_initiator_data WHERE namespace = 'cinder-operator.lost-work' AND updated_at < :old"
+IMPORT = "SELECT 1 FROM driver_initiator_data WHERE initiator = :id AND namespace = 'cinder-operator.imports'"
 
 
 def first_replica(host: str) -> str:
@@ -238,8 +239,14 @@ def deletes_again(row: Row, backup_hosts: list[str]) -> bool:
     return wanted
 
 
+def is_import(row: Row) -> bool:
+    """The driver may have taken over the original. In error, the owner could delete it."""
+    creating = (row.table, row.status) == ("snapshots", "creating")
+    return creating and bool(sql(IMPORT, id=row.id))
+
+
 def end(row: Row, backup_hosts: list[str]) -> None:
-    safe = row.role != "migration" and not row.group
+    safe = row.role != "migration" and not row.group and not is_import(row)
     if safe and deletes_again(row, backup_hosts):
         return
     final = FINAL.get((row.table, row.status)) if safe else None

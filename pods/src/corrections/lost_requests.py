@@ -32,6 +32,7 @@ CURRENT: ContextVar[list[object] | None] = ContextVar("current", default=None)
 BEGINS_IN = {
     "create_volume": ("volume", "Volume", ("creating", "downloading")),
     "create_snapshot": ("snapshot", "Snapshot", ("creating",)),
+    "manage_existing_snapshot": ("snapshot", "Snapshot", ("creating",)),
     "restore_backup": ("volume_id", "Volume", ("creating", "restoring-backup")),
     "delete_backup": ("backup", "Backup", ("deleting",)),
 }
@@ -49,6 +50,10 @@ BACKUP_STEPS = ("create_backup", "get_backup_device", "continue_backup")
 
 ATTEMPT = """REPLACE INTO driver_initiator_data (initiator, namespace, `key`, value, created_at, updated_at)
 VALUES ('cinder-operator.results.attempts', 'volume', :id, :host, :now, :now)"""
+# _lost_work.py reads these rows.
+BEGIN_IMPORT = """REPLACE INTO driver_initiator_data (initiator, namespace, `key`, created_at, updated_at)
+VALUES (:id, 'cinder-operator.imports', 'snapshots', :now, :now)"""
+END_IMPORT = "DELETE FROM driver_initiator_data WHERE initiator = :id AND namespace = 'cinder-operator.imports'"
 
 
 def _on_incoming(proceed: Proceed, self: Any, incoming: Any) -> None:
@@ -126,12 +131,25 @@ def note_failed_attempt(volume: dict[str, Any], host: str) -> None:
         sql(ATTEMPT, id=volume["versioned_object.data"]["id"], host=host, now=utc_now())
 
 
+def import_snapshot(proceed: Proceed, snapshot_id: str) -> Any:
+    """Mark the import while it runs, because its row looks like that of a new snapshot."""
+    sql(BEGIN_IMPORT, id=snapshot_id, now=utc_now())
+    try:
+        return proceed()
+    finally:
+        # The mark has no effect once the snapshot has left creating.
+        with contextlib.suppress(Exception):
+            sql(END_IMPORT, id=snapshot_id)
+
+
 def _do_dispatch(
     proceed: Proceed, self: Any, endpoint: Any, method: str, ctxt: Any, args: Any
 ) -> Any:
     if has_ended(method, args):
         LOG.warning("dropping the message %s, because its work has ended", method)
         return None
+    if method == "manage_existing_snapshot" and "@" in endpoint.host:
+        return import_snapshot(proceed, args["snapshot"]["versioned_object.data"]["id"])
     try:
         return proceed()
     except Exception:

@@ -56,6 +56,7 @@ class Manager:
 
     create_volume = delete_volume = delete_snapshot = hold
     restore_backup = delete_backup = reimage = revert_to_snapshot = hold
+    manage_existing_snapshot = hold
 
 
 def volume(status, **fields):
@@ -243,6 +244,18 @@ class LostRequests(unittest.TestCase):
         )
         self.sweep()
         self.assertEqual(set(statuses(*kept)), {"error"})
+
+    def test_the_lost_import_of_a_snapshot_is_only_reported(self):
+        imported = snapshot("creating")
+        send = volume_rpcapi.VolumeAPI().manage_existing_snapshot
+        send(CONTEXT, imported, {"source-name": "original"}, HOST)
+        self.request()
+        # After a kill, the service does not know the message.
+        with mock.patch.object(lost_requests, "UNFINISHED", {}):
+            self.sweep()
+        self.assertEqual(statuses(imported), ["creating"])
+        reported = "SELECT initiator FROM driver_initiator_data WHERE namespace LIKE '%.lost-work'"
+        self.assertEqual([id for (id,) in sql(reported)], [imported.id])
 
     def test_unsafe_work_is_only_reported(self):
         work = (
