@@ -16,6 +16,7 @@ from typing import Any
 
 from ._backups import is_usable, make_full
 from ._correction import BACKUP, Correction
+from ._database import sql, utc_now
 from ._patch import Patch, Proceed, extension, load, need
 from ._refusals import (
     GIB,
@@ -43,6 +44,10 @@ from ._states import LOG
 
 # A key in the metadata of a backup on Ceph. Without it, data that starts like qcow2 may be such a file.
 FORMAT_KEY = "data_format"
+# The owner can remove that key, so a row has the same mark. Only the key is in an exported record.
+MARK_RAW = """REPLACE INTO driver_initiator_data (initiator, namespace, `key`, created_at, updated_at)
+VALUES (:id, 'cinder-operator.raw-backups', 'backups', :now, :now)"""
+IS_RAW = "SELECT 1 FROM driver_initiator_data WHERE initiator = :id AND namespace = 'cinder-operator.raw-backups'"
 
 
 def may_skip_zeros(backup: Any) -> bool:
@@ -76,6 +81,7 @@ def backup(proceed: Proceed, self: Any, backup: Any, volume_file: Any) -> Any:
         or os.path.getsize(volume_file.name) == backup.size * GIB
     )
     if raw and starts_as_image(volume_file, backup.size):
+        sql(MARK_RAW, id=backup.id, now=utc_now())
         backup.metadata = dict(backup.metadata) | {FORMAT_KEY: "raw"}
         backup.save()
     return proceed()
@@ -84,7 +90,7 @@ def backup(proceed: Proceed, self: Any, backup: Any, volume_file: Any) -> Any:
 def may_hold_image(driver: Any, backup: Any, volume: Any) -> bool:
     """Tell whether a backup can have a qcow2 file in place of its data, as those without nfs-qcow2 do."""
     if from_ceph():
-        marked = backup.metadata.get(FORMAT_KEY) == "raw"
+        marked = backup.metadata.get(FORMAT_KEY) == "raw" or sql(IS_RAW, id=backup.id)
         return not marked and volume.admin_metadata.get("format") == "qcow2"
     full = chain_of(backup)[-1]
     entries = driver._read_metadata(full)["objects"]
