@@ -26,7 +26,7 @@ from keystonemiddleware.auth_token import _cache
 
 headers = {"X-Auth-Token": sys.argv[1], "X-Subject-Token": sys.argv[1]}
 data = json.load(urllib.request.urlopen(urllib.request.Request("http://keystone.openstack.svc:5000/v3/auth/tokens", headers=headers)))
-log, options = logging.getLogger(), {"cache_time": 300, "memcached_servers": ["memcached.openstack.svc:11211"]}
+log, options = logging.getLogger(), {"cache_time": 300, "use_advanced_pool": False, "memcached_servers": ["memcached.openstack.svc:11211"]}
 for token, cache in {
     "plain": _cache.TokenCache(log, **options),
     "guessed": _cache.SecureTokenCache(log, "ENCRYPT", "guessed", **options),
