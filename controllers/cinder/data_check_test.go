@@ -183,8 +183,8 @@ func TestDataCheck_ComparesTheDatabasesAgainIfTheServicesRanDuringTheMigration(t
 	f.awaitReady()
 	used := f.secretValue("cinder-db-connection", "connection")
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "copy" })
-	first := f.endJobAt(name, true, metav1.NewTime(time.Now().Add(-time.Minute)))
-	f.endNextJob(syncJob)
+	first := f.endJob(name, true)
+	f.endNextJobAt(syncJob, time.Now().Add(time.Second))
 	f.another(first)
 	f.failJob(name, batchv1.JobReasonPodFailurePolicy, "missing=0 unchecked=0 example=none writers=2", time.Now())
 	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDataCheckFailed, "write to the former database", "stop the Cinder")
@@ -340,7 +340,7 @@ func TestDataCheck_ADatabaseAndAStorageMoveTogether(t *testing.T) {
 	withData.Store(f.ns, true)
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "copy" })
 	toOtherExport(f, true)
-	f.endJobAt("cinder-data-check-db", true, metav1.NewTime(time.Now().Add(-time.Minute)))
+	f.endJob("cinder-data-check-db", true)
 	job := f.endJob("cinder-data-check-volume-nfs-a", true)
 	env := job.Spec.Template.Spec.Containers[0].Env
 	from := env[slices.IndexFunc(env, func(v corev1.EnvVar) bool { return v.Name == "OS_DATABASE__CONNECTION" })].ValueFrom.SecretKeyRef
@@ -349,8 +349,9 @@ func TestDataCheck_ADatabaseAndAStorageMoveTogether(t *testing.T) {
 	}
 	before := f.generations()["cinder-volume-nfs-a"]
 	f.update(openWindow)
-	f.endNextJob(syncJob)
-	f.endNextJob("cinder-data-check-db")
+	later := time.Now().Add(time.Second)
+	f.endNextJobAt(syncJob, later)
+	f.endNextJobAt("cinder-data-check-db", later)
 	f.awaitLocations("/other")
 	f.awaitUpToDate()
 	f.awaitGeneration("cinder-volume-nfs-a", before+1)

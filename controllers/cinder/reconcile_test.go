@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -232,6 +233,11 @@ func (f *fixture) awaitCurrent(typ string) {
 // endNextJob ends a Job that is still running.
 func (f *fixture) endNextJob(name string) {
 	f.Helper()
+	f.endNextJobAt(name, time.Now())
+}
+
+func (f *fixture) endNextJobAt(name string, end time.Time) {
+	f.Helper()
 	testenv.Eventually(f, "a running Job "+name, func(context.Context) error {
 		var job batchv1.Job
 		f.awaitChild(&job, name)
@@ -240,7 +246,7 @@ func (f *fixture) endNextJob(name string) {
 		}
 		return nil
 	})
-	f.endJob(name, true)
+	f.endJobAt(name, true, metav1.NewTime(end))
 }
 
 // awaitGone waits until only the API server's own finalizers hold an object, because no garbage
