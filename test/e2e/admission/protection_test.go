@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -107,9 +108,14 @@ func prepare(t *testing.T, obj client.Object) {
 	} {
 		lab.Hub.Ensure(t, &corev1.Secret{Namespace: namespace, Name: name, StringData: data})
 	}
+	cinder := obj
 	if _, isCinder := obj.(*v1alpha1.Cinder); !isCinder {
-		cinder := corpus.Load(t, "invalid-cinder-cr/base.yaml")[0].Object
+		cinder = corpus.Load(t, "invalid-cinder-cr/base.yaml")[0].Object
 		cinder.SetNamespace(namespace)
+	}
+	// All Cinders of the corpus name one database.
+	cinder.SetAnnotations(labels.Merge(cinder.GetAnnotations(), labels.Set{v1alpha1.AnnotationAllowSharing: "true"}))
+	if cinder != obj {
 		lab.Hub.Ensure(t, cinder)
 	}
 }

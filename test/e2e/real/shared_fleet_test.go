@@ -4,6 +4,7 @@
 package real
 
 import (
+	"strings"
 	"testing"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -39,5 +40,10 @@ func (f *fixture) removeCinder(t *testing.T) {
 		f.lab.Run(t, "kubectl", harness.HubName, "--", "delete", kinds, "--all", "--namespace", namespace)
 	}
 	f.kubectl(t, "delete", "pods", "--selector", "app.kubernetes.io/name=cinder")
-	f.sql(t, "DROP DATABASE IF EXISTS cinder") // a takeover retains it
+	f.sql(t, "DROP DATABASE IF EXISTS cinder")
+	for name := range strings.FieldsSeq(f.kubectl(t, "get", "configmaps", "--output=name")) {
+		if strings.HasPrefix(name, "configmap/cinder-retained-") {
+			f.kubectl(t, "delete", name)
+		}
+	}
 }

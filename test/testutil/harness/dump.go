@@ -123,6 +123,7 @@ func StatusOf(obj client.Object) (string, error) {
 	if c, ok := obj.(*v1alpha1.Cinder); ok && c.Status.Change != nil && c.Status.Change.State == v1alpha1.ChangeApplied {
 		delete(status, "change")
 	}
+	unstructured.RemoveNestedField(status, "apiImage", "deploymentGeneration") // it counts the writes
 	if status != nil {
 		status["conditions"] = conditions
 	}
