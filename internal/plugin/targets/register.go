@@ -82,7 +82,7 @@ func newRegisterCommand(env *cli.Env) *cobra.Command {
 The command creates a ServiceAccount for the operator on the target, with only the permissions
 that the operator needs, and only in the namespaces that the registration opens. It tests this
 account, and writes the registration on the hub. It ends when the operator is connected.
-It also installs a policy that keeps the pods of other namespaces from mounting NFS exports.
+It also installs a policy that refuses inline volumes of csi-driver-nfs in other namespaces.
 
 With --authentication HubToken, the hub stores no credential. The target's API server must then
 trust the hub's ServiceAccount issuer. Until it does, the command prints the configuration for it.
