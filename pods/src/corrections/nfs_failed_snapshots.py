@@ -111,12 +111,14 @@ def is_written(overlay: str, volume: Any) -> bool:
 def has_newest_data(driver: Any, snapshot: Any, overlay: str) -> bool:
     """Tell whether a server may have switched to an overlay that NAME.info does not list."""
     volume = snapshot.volume
-    active, written = nfs.active_path(driver, volume), is_written(overlay, volume)
+    active = nfs.active_path(driver, volume)
+    # This comes first, because a missing overlay must raise FileNotFoundError.
+    is_newer = os.path.getmtime(overlay) > os.path.getmtime(active)
     if attached(volume):
         # Nova sets this progress after the switch. An export may lack locks.
-        used = written or snapshot.progress == "90%" or is_open(driver, overlay)
+        used = may_have_writes(driver, snapshot, overlay) or snapshot.progress == "90%"
     else:
-        used = written and os.path.getmtime(overlay) > os.path.getmtime(active)
+        used = is_newer and is_written(overlay, volume)
     if not used:
         return False
     backing = driver._qemu_img_info(overlay, volume.name).backing_file
@@ -125,12 +127,12 @@ def has_newest_data(driver: Any, snapshot: Any, overlay: str) -> bool:
 
 def unmerged_writes(driver: Any, volume: Any) -> str | None:
     """Return why the active file must not be used, or None."""
-    if not volume.provider_location:
+    if not volume.provider_location or volume.status == "deleting":
         return None
     snapshots = load("cinder.objects").SnapshotList
     context = volume.obj_context.elevated()
     # A running snapshot has an unlisted overlay too, but only a server writes to that.
-    running = ("deleting", "creating") if attached(volume) else ("deleting",)
+    running = ("creating",) if attached(volume) else ()
     for snapshot in snapshots.get_all_for_volume(context, volume.id):
         if snapshot.status in ("available", "backing-up", *running):
             continue

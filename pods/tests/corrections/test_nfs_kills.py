@@ -218,6 +218,7 @@ class Attached(KillCase):
             self.attach(self.source)
         with self.refused(reason):
             self.driver.extend_volume(fresh(self.source), 2)
+        change(failed, status="deleting")  # both deletions are requested at once
         self.delete_snapshot(fresh(older))
         self.assertEqual(fresh(older).status, "available")
         self.delete_snapshot(fresh(failed))
