@@ -172,11 +172,13 @@ func (r *Run) age(ctx context.Context, j dataJob, t *task) time.Duration {
 		return r.p.Now().Sub(end) / 2
 	}
 	migration, err := jobs.Get(ctx, r.p, render.DBSyncName(r.p.Cinder.Name))
+	again := j.comparesDatabases() && !r.p.Facts.Down
 	if r.failed(err) || !jobstatus.Succeeded(migration) {
+		r.p.Facts.ComparesAgain = r.p.Facts.ComparesAgain || again && t.Phase == jobs.Succeeded
 		return 0
 	}
 	age := jobstatus.EndTime(migration).Sub(end)
-	if age > 0 && j.comparesDatabases() && !r.p.Facts.Down {
+	if age > 0 && again {
 		age += maxAge
 	}
 	return age

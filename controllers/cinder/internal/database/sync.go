@@ -91,6 +91,9 @@ func (s *Steps) runSyncJob(ctx context.Context, p *pass.Pass, move string) (ctrl
 		return next, nil
 	case setWrongSchema(p, state):
 		return wait, nil
+	case result.Phase == jobs.Succeeded && p.Facts.ComparesAgain: // the Job has ended during this pass
+		setWaiting(p, inProgress, jobs.Description{Message: "the schema is migrated; the two databases are compared again" + move})
+		return next, nil
 	case result.Phase == jobs.Succeeded && !freezeNames(p):
 		setWaiting(p, inProgress, jobs.Description{Message: "the schema is migrated; the services start when the names of all CinderBackends are immutable"})
 		return next, nil

@@ -37,6 +37,8 @@ type Facts struct {
 	HoldsConfig bool
 	// Down says that the services have no pods, because the Cinder was stopped.
 	Down bool
+	// ComparesAgain says that the checks compare two databases once more when they have seen the end of the migration.
+	ComparesAgain bool
 	// HasAccount says that the database of the spec is ready for Jobs.
 	HasAccount bool
 	// NextDatabasePort is the port of the database that the migration uses.
