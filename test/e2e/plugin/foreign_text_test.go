@@ -79,7 +79,8 @@ func TestEveryCommand_FiltersForeignText(t *testing.T) {
 	kubeconfig := adminThrough(t, lab.Hub, proxy, ns)
 	markStatuses(t, ns)
 	changed := harness.Cinder(ns, "cinder", "")
-	changed.Spec.PodAnnotations = map[string]string{"note": marked}
+	withoutCredentials, _, _ := strings.Cut(marked, " password=") // a plan hides all of a value that has one
+	changed.Spec.PodAnnotations = map[string]string{"note": marked, "other": withoutCredentials}
 	changed.Spec.ExtraConfig = map[string]map[string]string{"database": {"slave_connection": "mysql://u:made-up-5@db/cinder"}}
 	manifest := manifestOf(t, changed)
 
