@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
@@ -296,7 +297,9 @@ func (f *recipeFleet) expectNoImage(t *testing.T, tag string) {
 		images["Deployment "+d.Name] = d.Spec.Template.Spec.Containers[0].Image
 	}
 	for _, job := range jobs.Items {
-		images["Job "+job.Name] = job.Spec.Template.Spec.Containers[0].Image
+		if job.Labels[workload.LabelImageCheck] == "" { // the check of an image waits for no wave
+			images["Job "+job.Name] = job.Spec.Template.Spec.Containers[0].Image
+		}
 	}
 	for name, image := range images {
 		if strings.HasSuffix(image, ":"+tag) {
