@@ -48,13 +48,13 @@ func (c *check) qemuLimits(path *field.Path, qos *v1alpha1.QoSSpec, stored bool)
 		direction, unit, _ := strings.Cut(key, "_")
 		// For libvirt, 0 is no limit.
 		total, _ := strconv.ParseUint(qos.Limits["total_"+unit], 10, 63)
-		limitsOneDirection := value > 0 && (direction == "read" || direction == "write")
+		oneDirection := direction == "read" || direction == "write"
 		switch known := qemuLimit.MatchString(key); {
 		case !known && qos.Consumer != "both":
 			c.warn("%s: Nova ignores this limit; correct its name, or set consumer to back-end for a limit of the driver", path.Key(key))
 		case known && err != nil:
 			c.harmful(path.Key(key), stored, "attachments fail with this value; write a whole number without a unit")
-		case known && total > 0 && limitsOneDirection:
+		case known && total > 0 && value > 0 && oneDirection:
 			c.harmful(path.Key(key), stored, "libvirt refuses this limit beside total_"+unit+"; remove one of them")
 		}
 	}

@@ -42,7 +42,11 @@ func (f *fixture) refusesAPlantedToken(t *testing.T) {
 	for token, refused := range map[string]bool{"plain": true, "guessed": true, "signed": false} {
 		caller := &gophercloud.ServiceClient{ProviderClient: &gophercloud.ProviderClient{TokenID: token}, Endpoint: f.api.Endpoint}
 		_, err := volumes.List(caller, nil).AllPages(t.Context())
-		if refused && !gophercloud.ResponseCodeIs(err, http.StatusUnauthorized) || !refused && err != nil {
+		asExpected := err == nil
+		if refused {
+			asExpected = gophercloud.ResponseCodeIs(err, http.StatusUnauthorized)
+		}
+		if !asExpected {
 			t.Errorf("the token %s gets the error %v", token, err)
 		}
 	}

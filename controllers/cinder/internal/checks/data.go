@@ -174,7 +174,9 @@ func (r *Run) age(ctx context.Context, j dataJob, t *task) time.Duration {
 	migration, err := jobs.Get(ctx, r.p, render.DBSyncName(r.p.Cinder.Name))
 	again := j.comparesDatabases() && !r.p.Facts.Down
 	if r.failed(err) || !jobstatus.Succeeded(migration) {
-		r.p.Facts.ComparesAgain = r.p.Facts.ComparesAgain || again && t.Phase == jobs.Succeeded
+		if again && t.Phase == jobs.Succeeded {
+			r.p.Facts.ComparesAgain = true
+		}
 		return 0
 	}
 	age := jobstatus.EndTime(migration).Sub(end)
