@@ -136,14 +136,22 @@ def of_rows(query: Query, former: Query, report_interval: float) -> Verdict:
     before = heartbeats(former)
     if any(lacks := verdict(lacking(confirm(compare)))):
         return lacks
+    new = query if filled else None
+    return Verdict(writers=count_writers(former, new, before, 2 * report_interval))
+
+
+def count_writers(
+    former: Query, new: Query | None, before: set[tuple[object, ...]], seconds: float
+) -> int:
+    """Count the services whose heartbeats reach only the former database. new is None if it has no schema."""
     written: set[tuple[object, ...]] = set()
-    end = time.monotonic() + 2 * report_interval
+    end = time.monotonic() + seconds
     while True:
         written |= heartbeats(former) - before
-        if filled and written & heartbeats(query):
-            return Verdict()  # another address of the same data, or a replica
+        if new and written & heartbeats(new):
+            return 0  # another address of the same data, or a replica
         if time.monotonic() >= end:
-            return Verdict(writers=len({beat[0] for beat in written}))
+            return len({beat[0] for beat in written})
         time.sleep(LOOK_EVERY)
 
 

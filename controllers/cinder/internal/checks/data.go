@@ -181,7 +181,7 @@ func (r *Run) age(ctx context.Context, j dataJob, t *task) time.Duration {
 	}
 	age := jobstatus.EndTime(migration).Sub(end)
 	if age > 0 && again {
-		age += maxAge
+		age += maxAge // too old, however short the migration was
 	}
 	return age
 }

@@ -20,8 +20,10 @@ type move struct {
 	// subject is what moves, and objects is what the Job looks for.
 	subject, objects string
 	from, to         string
-	// repair says how the data gets there, and writers who could make a copy outdated.
-	repair, writers string
+	// repair says how the data gets there.
+	repair string
+	// writers begins the message about writes to the former place.
+	writers string
 	// condition shows the check. id is the same in each pass, and on a rebuilt hub.
 	condition, id string
 }
