@@ -172,10 +172,11 @@ class TestAPI(unittest.TestCase):
         service_row("host@nfs", "cinder-volume", availability_zone="nova")
         backups = [backup_row(row(), status="available") for _ in range(3)]
         self.start()
-        created = "SELECT id FROM volumes WHERE status = 'creating'"
+        # A query from this process locks SQLite, and a write of the API then fails at once.
+        created = "Create volume request issued successfully"
         for count, backup in enumerate(backups, 1):
             self.send("POST", f"/v3/backups/{backup.id}/restore", {"restore": {}})
-            until(lambda count=count: len(_database.sql(created)) == count, pause=0.5)
+            until(lambda count=count: self.log.read_text().count(created) == count)
         self.assertEqual(self.send("GET", "/v3/types").result(60).status_code, 200)
 
     def post(self, header, *parts, token="known"):
