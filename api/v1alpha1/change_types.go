@@ -5,6 +5,7 @@ package v1alpha1
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -262,4 +263,26 @@ type ChangeRollout struct {
 // Waits reports whether there is a change that has not begun.
 func (c *ChangeStatus) Waits() bool {
 	return c != nil && c.State != ChangeInProgress && c.State != ChangeApplied
+}
+
+// DueChecks returns the checks that have not passed, once the change waits only for its checks. Example: an image check
+// is not due while the change still waits for its window.
+func (c *ChangeStatus) DueChecks() (due []ChangeWait) {
+	if !c.Waits() {
+		return nil
+	}
+	for _, w := range c.WaitsFor {
+		if w.Check != nil && w.Check.Condition != "" {
+			due = append(due, w)
+		}
+	}
+	return due
+}
+
+// ShowsCheck reports whether the condition is about a check of the waiting change, and not about the running services.
+// Example: the reason ImageCheckFailed is about the new image, and the old pods still work.
+func (s *CinderStatus) ShowsCheck(c metav1.Condition) bool {
+	return slices.ContainsFunc(s.Change.DueChecks(), func(w ChangeWait) bool {
+		return w.Check.Condition == c.Type && w.Reason == c.Reason
+	})
 }

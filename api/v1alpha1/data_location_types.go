@@ -29,13 +29,16 @@ type DataLocation struct {
 	Monitors []string `json:"monitors,omitempty"`
 }
 
-// Includes reports whether all data of a former location is also at this one. One common monitor means the same Ceph cluster.
-func (l DataLocation) Includes(former DataLocation) bool {
-	losesAddress := slices.ContainsFunc(former.Addresses, func(address string) bool { return !slices.Contains(l.Addresses, address) })
-	if l.Storage != former.Storage || losesAddress {
+// Leaves reports whether data of a former location may be missing at this one. It is false if the former one is unknown. One common
+// monitor means the same Ceph cluster.
+func (l DataLocation) Leaves(former DataLocation) bool {
+	if former.Storage == "" {
 		return false
 	}
-	return len(former.Monitors) == 0 || slices.ContainsFunc(former.Monitors, func(monitor string) bool { return slices.Contains(l.Monitors, monitor) })
+	losesAddress := slices.ContainsFunc(former.Addresses, func(address string) bool { return !slices.Contains(l.Addresses, address) })
+	sharesMonitor := slices.ContainsFunc(former.Monitors, func(monitor string) bool { return slices.Contains(l.Monitors, monitor) })
+	otherCluster := len(former.Monitors) > 0 && !sharesMonitor
+	return l.Storage != former.Storage || losesAddress || otherCluster
 }
 
 // String returns the location for a message.

@@ -6,8 +6,6 @@ package rollout
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -19,36 +17,14 @@ var checkFailures = map[string]why{
 	v1alpha1.ReasonDBBackupFailed:       whyDBBackup,
 }
 
-// dueChecks returns the checks that have not passed, once the change waits only for its checks. Example: an image check
-// is not due while the change still waits for its window. The rollout ignores such a check.
-func dueChecks(change *v1alpha1.ChangeStatus) (due []v1alpha1.ChangeWait) {
-	if !change.Waits() {
-		return nil
-	}
-	for _, w := range change.WaitsFor {
-		if w.Check != nil && w.Check.Condition != "" {
-			due = append(due, w)
-		}
-	}
-	return due
-}
-
 // checkFailure says which due check has failed, if any.
 func checkFailure(change *v1alpha1.ChangeStatus) why {
-	for _, w := range dueChecks(change) {
+	for _, w := range change.DueChecks() {
 		if w.Check.Failed {
 			return checkFailures[w.Reason]
 		}
 	}
 	return whyNone
-}
-
-// showsCheck reports whether the condition is about a check of the waiting change, and not about the running services.
-// Example: the reason ImageCheckFailed is about the new image, and the old pods still work.
-func (m *member) showsCheck(c metav1.Condition) bool {
-	return slices.ContainsFunc(dueChecks(m.cinder.Status.Change), func(w v1alpha1.ChangeWait) bool {
-		return w.Check.Condition == c.Type && w.Reason == c.Reason
-	})
 }
 
 // releaseHeld reports whether the requested OpenStack release cannot be installed, for example because it is a
@@ -77,7 +53,7 @@ func (d *decision) watchChecks(m *member) bool {
 		}
 		m.mark(repair, true)
 		return false
-	case m.has(unhealthy), len(dueChecks(m.change)) == 0:
+	case m.has(unhealthy), len(m.change.DueChecks()) == 0:
 		return false
 	case failure != whyNone && !failedBefore:
 		d.failCheck(m, failure)

@@ -178,11 +178,11 @@ func (m *member) ready() metav1.Condition {
 	if ready.ObservedGeneration != m.cinder.Generation || ready.Reason == v1alpha1.ReasonPending {
 		return metav1.Condition{Status: metav1.ConditionUnknown}
 	}
-	if !slices.ContainsFunc(m.cinder.Status.Conditions, m.showsCheck) {
+	if !slices.ContainsFunc(m.cinder.Status.Conditions, m.cinder.Status.ShowsCheck) {
 		return ready
 	}
 	for _, typ := range v1alpha1.CinderSubConditions() {
-		if c := m.condition(typ); c.Status != metav1.ConditionTrue && !m.showsCheck(c) {
+		if c := m.condition(typ); c.Status != metav1.ConditionTrue && !m.cinder.Status.ShowsCheck(c) {
 			return c
 		}
 	}
@@ -282,7 +282,7 @@ func (m *member) symptom() string {
 func (m *member) jobFailure() why {
 	for _, typ := range []string{v1alpha1.ConditionDatabaseReady, v1alpha1.ConditionBackendsReady, v1alpha1.ConditionBackupBackendReady} {
 		c := m.condition(typ)
-		if c.ObservedGeneration != m.cinder.Generation || m.cinder.Status.CauseOf(typ) == v1alpha1.CauseDatabaseUnreachable || m.showsCheck(c) {
+		if c.ObservedGeneration != m.cinder.Generation || m.cinder.Status.CauseOf(typ) == v1alpha1.CauseDatabaseUnreachable || m.cinder.Status.ShowsCheck(c) {
 			continue
 		}
 		switch c.Reason {

@@ -40,7 +40,7 @@ func (d *decision) advance(m *member) {
 		m.noteNext()
 		return
 	}
-	isRemainder := len(dueChecks(m.next)) > 0 && !m.is(failed) && !m.neededFix()
+	isRemainder := len(m.next.DueChecks()) > 0 && !m.is(failed) && !m.neededFix()
 	m.follow(m.next)
 	m.next = nil
 	d.advanceChange(m)

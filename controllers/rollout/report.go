@@ -261,7 +261,7 @@ func (d *decision) failures() string {
 		case !m.recovered(), m.isRepair() && m.State != failed, m.in(v1alpha1.ChangeInProgress):
 		case !m.has(failedCheck):
 			reason += ", but it has recovered"
-		case m.away == whyNone && len(dueChecks(m.change)) == 0:
+		case m.away == whyNone && len(m.change.DueChecks()) == 0:
 			reason += ", but the check has passed since"
 		}
 		found = append(found, failureOf(m, reason))

@@ -109,13 +109,6 @@ func (s Specs) WithObject(object string, from Specs) Specs {
 	return s
 }
 
-// showsCheck reports whether a condition of the last pass describes a waiting change, and not the services.
-func (in *Input) showsCheck(c metav1.Condition) bool {
-	return slices.ContainsFunc(valueOf(in.Cinder.Status.Change).WaitsFor, func(w v1alpha1.ChangeWait) bool {
-		return w.Check != nil && w.Check.Condition == c.Type && w.Reason == c.Reason
-	})
-}
-
 func (in *Input) condition(typ string) metav1.Condition {
 	return valueOf(meta.FindStatusCondition(in.Cinder.Status.Conditions, typ))
 }

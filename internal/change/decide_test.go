@@ -70,6 +70,34 @@ func TestDecide_AMoveAfterAStop(t *testing.T) {
 	})
 }
 
+func TestDecide_AMoveOfTheBackupsAfterAStop(t *testing.T) {
+	type spec = v1alpha1.CinderBackupBackendSpec
+	s3 := func(endpoint v1alpha1.ServerURL, bucket string) spec {
+		return spec{Type: v1alpha1.CinderBackupBackendTypeS3, S3: &v1alpha1.S3BackupBackendSpec{Endpoint: endpoint, Bucket: bucket}}
+	}
+	swift := func(project string) spec {
+		return spec{Type: v1alpha1.CinderBackupBackendTypeSwift, Swift: &v1alpha1.SwiftBackupBackendSpec{AuthURL: "https://keystone.example.org", ProjectName: project}}
+	}
+	for name, c := range map[string]struct {
+		from, to spec
+		want     v1alpha1.ChangeState
+	}{
+		"another endpoint": {s3("https://a.example.org", "a"), s3("https://b.example.org", "a"), runs},
+		"another project":  {swift("a"), swift("b"), runs},
+		"another type":     {s3("https://a.example.org", "a"), swift("a"), runs},
+		"another bucket":   {s3("https://a.example.org", "a"), s3("https://a.example.org", "b"), forWindow},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t)
+			s.backups = []v1alpha1.CinderBackupBackend{{Name: "backups", Spec: c.from}}
+			s.pass(done)
+			s.closeWindow()
+			s.Cinder.Status.Stop, s.backups[0].Spec = &v1alpha1.StopStatus{StoppedAt: &metav1.Time{Time: s.Now}}, c.to
+			s.want(c.want, "2026.1/")
+		})
+	}
+}
+
 func TestDecide_WithoutARollout(t *testing.T) {
 	tell(t, map[string]func(*site){
 		"a change waits for its window, and a revert ends it": func(s *site) {

@@ -48,7 +48,7 @@ func (in *Input) keepFormer(plan *Plan, applied Specs, known bool) {
 
 func (in *Input) lacksSecrets() bool {
 	c := in.condition(v1alpha1.ConditionSecretsReady)
-	return c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.ReasonTargetClusterUnavailable && !in.showsCheck(c)
+	return c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.ReasonTargetClusterUnavailable && !in.Cinder.Status.ShowsCheck(c)
 }
 
 func (in *Input) sameMigration(a, b Specs) bool {

@@ -113,10 +113,10 @@ func predictChecks(before, after admission.Specs) (checks []PredictedCheck, err 
 		}
 	}
 	c := after.Cinder
-	running := UsesOf(before.Cinder, was)
-	for _, u := range NewUses(running, UsesOf(c, is)) {
+	required := Required(CinderObject, Setup{before.Cinder, was}, Setup{c, is})
+	for _, u := range slices.Concat(required.Images, required.Releases) {
 		// The status lists what the running services use, but a manifest has no status.
-		for _, old := range running {
+		for _, old := range UsesOf(before.Cinder, was) {
 			if old.Job == u.Job {
 				u.Features = u.without(old.Features)
 			}
@@ -129,21 +129,18 @@ func predictChecks(before, after admission.Specs) (checks []PredictedCheck, err 
 			add(CheckImage, "%s has the commands and modules that the services need", subject)
 		}
 	}
-	if from, to := upgrade.DatabaseChange(c); from != to {
+	if required.Database {
 		add(CheckData, "the new database has all volumes, snapshots and backups")
 	}
-	former, next := locationsOf(was), locationsOf(is)
-	for _, object := range slices.Sorted(maps.Keys(next)) {
-		if former[object].Storage != "" && !next[object].Includes(former[object]) {
-			add(CheckData, "the data of %s is in its new place", object)
-		}
+	for _, object := range movedObjects(was, is) {
+		add(CheckData, "the data of %s is in its new place", object)
 	}
 	for _, ref := range newReferences(SpecsOf(before), SpecsOf(after)) {
 		if ref.Checked() {
 			add(CheckInput, "the %s %s exists on the target cluster, and has its keys", ref.Kind, ref.Name)
 		}
 	}
-	if c.Spec.DBBackup != nil && c.Status.UpgradePhase == "" && c.Spec.OpenStackRelease > c.Status.InstalledRelease {
+	if required.DBBackup {
 		add(CheckDBBackup, "the CronJob %s exists on the target cluster, and has its label", c.Spec.DBBackup.CronJobName)
 	}
 	return checks, nil
@@ -156,17 +153,6 @@ func factsOf(s admission.Specs) (render.Facts, error) {
 		f.LockScheme = urls.SchemeValkey
 	}
 	return f, err
-}
-
-func locationsOf(f render.Facts) map[string]v1alpha1.DataLocation {
-	all := map[string]v1alpha1.DataLocation{}
-	for _, b := range f.Backends {
-		all[BackendObject(b.Name)] = b.Location
-	}
-	if f.Backup != nil {
-		all[BackupObject] = f.Backup.Location
-	}
-	return all
 }
 
 func newReferences(from, to Specs) []references.Reference {

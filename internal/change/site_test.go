@@ -22,7 +22,8 @@ import (
 type site struct {
 	*testing.T
 	Input
-	plan Plan
+	plan    Plan
+	backups []v1alpha1.CinderBackupBackend
 	// goAhead is the ID for which the rollout has given its go-ahead.
 	goAhead, rolloutReason string
 	// open are the checks that hold their object if it is edited.
@@ -54,7 +55,7 @@ func newSite(t *testing.T) *site {
 
 func (s *site) pass(o Outcome) {
 	s.Now = s.Now.Add(time.Second)
-	s.Wanted, s.Upgrade = SpecsOf(admission.Specs{Cinder: s.Cinder.DeepCopy(), Backends: s.Backends}), upgrade.Of(s.Cinder, s.Backends)
+	s.Wanted, s.Upgrade = SpecsOf(admission.Specs{Cinder: s.Cinder.DeepCopy(), Backends: s.Backends, BackupBackends: s.backups}), upgrade.Of(s.Cinder, s.Backends)
 	s.plan = Decide(&s.Input)
 	s.Record, s.HasRecord = s.plan.After(&s.Input, o), true
 	status := &s.Cinder.Status

@@ -9,6 +9,8 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/restarts"
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
@@ -90,7 +92,7 @@ func (in *Input) urgentWithoutUpgrade(c *Change, applied Specs) bool {
 // that the services wait for. If such a change waited, the services would write to the former one.
 func (in *Input) movesWhileDown(applied Specs) bool {
 	if stop := in.Cinder.Status.Stop; stop != nil && stop.StoppedAt != nil {
-		if !address.SameDatabase(in.Cinder, &applied.Cinder) || leavesStorage(applied, in.Wanted) {
+		if !address.SameDatabase(in.Cinder, &applied.Cinder) || len(movedObjects(in.storageOf(applied), in.storageOf(in.Wanted))) > 0 {
 			return true
 		}
 	}
@@ -102,39 +104,18 @@ func (in *Input) movesWhileDown(applied Specs) bool {
 	return from != to
 }
 
-// leavesStorage reports whether a backend or the backup target leaves its pool, its Ceph cluster or an export.
-func leavesStorage(from, to Specs) bool {
-	next := locations(to)
-	for name, former := range locations(from) {
-		if location, stays := next[name]; stays && !location.Includes(former) {
-			return true
+// storageOf takes the exports of a vendor's driver for its location. No check looks there, but the service would write to them.
+func (in *Input) storageOf(s Specs) render.Facts {
+	f := restarts.Storage(s.Objects(in.Cinder))
+	for i := range f.Backends {
+		if b := &f.Backends[i]; b.Location.Storage == "" {
+			b.Location.Storage = string(v1alpha1.CinderBackendTypeDriver)
+			for _, export := range b.Pod.Exports {
+				b.Location.Addresses = append(b.Location.Addresses, export.Export())
+			}
 		}
 	}
-	return false
-}
-
-// locations has the backup target under the empty name.
-func locations(s Specs) map[string]v1alpha1.DataLocation {
-	all := map[string]v1alpha1.DataLocation{}
-	add := func(name string, pool v1alpha1.RBDPoolSpec, exports ...v1alpha1.NFSExportSpec) {
-		location := v1alpha1.DataLocation{Storage: pool.Pool}
-		for _, monitor := range pool.Monitors {
-			location.Monitors = append(location.Monitors, string(monitor))
-		}
-		for _, export := range exports {
-			location.Addresses = append(location.Addresses, export.Export())
-		}
-		all[name] = location
-	}
-	for name, spec := range s.Backends {
-		add(name, valueOf(spec.RBD).RBDPoolSpec, spec.Exports()...)
-	}
-	for _, spec := range s.BackupBackends {
-		if len(s.BackupBackends) == 1 {
-			add("", valueOf(spec.RBD).RBDPoolSpec, valueOf(spec.NFS).NFSExportSpec)
-		}
-	}
-	return all
+	return f
 }
 
 // aborts reports whether the change takes an upgrade or a migration back. A user who does that in two steps leaves specs in the

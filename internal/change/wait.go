@@ -116,7 +116,7 @@ func (in *Input) advance(c *Change, s situation) {
 func (in *Input) begin(c, running *Change) {
 	availableBeforeRunning := running.InProgress() && running.WasAvailable
 	available := Available(func(typ string) bool {
-		return in.condition(typ).Status == metav1.ConditionTrue || in.showsCheck(in.condition(typ))
+		return in.condition(typ).Status == metav1.ConditionTrue || in.Cinder.Status.ShowsCheck(in.condition(typ))
 	})
 	c.State, c.WasAvailable = v1alpha1.ChangeInProgress, availableBeforeRunning || available
 	c.IdleSince, c.TurnSince = metav1.Time{}, metav1.Time{}

@@ -68,9 +68,18 @@ func complete[T storageType](t *testing.T, resource string, blocks v1alpha1.Stor
 				t.Errorf("%s of type %s: the row in StorageBlocks lacks the option %s", resource, typ, option.Name)
 			}
 		}
-		for _, name := range plan.Probe.Options {
+		place := plan.Place
+		if place.Kind == "" || len(place.NameOptions)+len(place.AddressOption+place.AddressFile) == 0 {
+			t.Errorf("%s of type %s: the plan does not say where the data is", resource, typ)
+		}
+		for _, key := range []string{place.AddressFile, place.CephFile} {
+			if key != "" && !slices.ContainsFunc(plan.Pod.Files, func(f File) bool { return f.Key == key }) {
+				t.Errorf("%s of type %s: the place reads the file %s, which the plan does not have", resource, typ, key)
+			}
+		}
+		for _, name := range slices.Concat(plan.Probe.Options, place.NameOptions, strings.Fields(place.AddressOption)) {
 			if !slices.Contains(options, name) {
-				t.Errorf("%s of type %s: the probe reads the option %s, which the plan does not set", resource, typ, name)
+				t.Errorf("%s of type %s: the probe or the place reads the option %s, which the plan does not set", resource, typ, name)
 			}
 		}
 	}

@@ -22,6 +22,7 @@ import (
 const NFSClass = "cinder.volume.drivers.nfs.NfsDriver"
 
 const (
+	keyShares    = "shares"
 	volumeMounts = StateDir + "/mnt"
 	backupMounts = StateDir + "/backup_mount"
 )
@@ -79,7 +80,7 @@ func (n nfs) ignored(field string) []string {
 // addShares mounts the exports of a volume backend, and lists them in a shares file. It returns the path
 // of that file.
 func (p *Plan) addShares(backend string, exports []v1alpha1.NFSExportSpec) string {
-	shares := File{Key: "shares", Path: BackendsDir + "/" + backend + ".shares"}
+	shares := File{Key: keyShares, Path: BackendsDir + "/" + backend + ".shares"}
 	for _, export := range exports {
 		shares.Content += export.Export() + "\n"
 		p.Pod.Exports = append(p.Pod.Exports, nfs{export}.mount("export-", volumeMounts))
@@ -132,6 +133,7 @@ func (n nfsVolumes) Plan(Values) Plan {
 		{Name: "nfs_snapshot_support", Value: strconv.FormatBool(snapshots)},
 		{Name: "nfs_sparsed_volumes", Value: "true"},
 	}
+	plan.Place = Place{Kind: "NFS", AddressFile: keyShares}
 	plan.Probe = Probe{ProbeSharesFile, []string{"nfs_shares_config", "nfs_mount_point_base"}}
 	return plan
 }
@@ -153,6 +155,7 @@ func (n nfsBackups) Plan(Values) Plan {
 		{Name: "backup_mount_point_base", Value: backupMounts},
 		{Name: "backup_share", Value: n.export.Export()},
 	}
+	plan.Place = Place{Kind: "NFS", AddressOption: "backup_share"}
 	plan.Probe = Probe{ProbeExport, []string{"backup_share", "backup_mount_point_base"}}
 	return plan
 }

@@ -45,6 +45,7 @@ type Plan struct {
 	FastPath Needs
 	Egress   Egress
 	Probe    Probe
+	Place    Place
 	// ConflictHint tells the user what to do if another backend has a different file at the same path.
 	ConflictHint string
 	// Ignored has a message for each part of the spec that the plan leaves out.
@@ -113,6 +114,18 @@ type Egress struct {
 
 // PortRange is a range of ports. Last is zero for a single port.
 type PortRange struct{ First, Last int32 }
+
+// Place says which options and files tell where the data is. It must depend on the Class alone: the operator also reads
+// them from the Secret of a running service. If they change, the data check runs.
+type Place struct {
+	// Kind and the values of NameOptions name the storage, such as "Ceph pool volumes".
+	Kind        string
+	NameOptions []string
+	// AddressOption has one address. AddressFile is the key of a file with one in each line.
+	AddressOption, AddressFile string
+	// CephFile is the key of the file with the monitors.
+	CephFile string
+}
 
 // Probe says how cinder_health tests the storage. It must depend on the Class alone: the script
 // reads the values from the configuration of its pod, which may be older than the spec.

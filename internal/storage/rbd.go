@@ -25,7 +25,7 @@ const RBDClass = "cinder.volume.drivers.rbd.RBDDriver"
 // daemons use ports from cephFirst to cephLast (ms_bind_port_min and ms_bind_port_max).
 const cephMessenger2, cephMessenger1, cephFirst, cephLast = 3300, 6789, 6800, 7568
 
-const cephDir = "/etc/ceph/"
+const cephDir, keyCephConf = "/etc/ceph/", "ceph.conf"
 
 type rbd struct{ pool v1alpha1.RBDPoolSpec }
 
@@ -113,7 +113,7 @@ func (r rbd) plan(class string, values Values) Plan {
 		Key: "keyring", Path: cephDir + r.pool.EffectiveClusterName() + ".client." + r.pool.User + ".keyring",
 		Content: "[client." + r.pool.User + "]\n\tkey = " + values[r.key()] + "\n", Secret: true,
 	}
-	conf := File{Key: "ceph.conf", Path: r.confPath(), Content: "[global]\n" +
+	conf := File{Key: keyCephConf, Path: r.confPath(), Content: "[global]\n" +
 		"mon_host = " + strings.Join(texts(r.pool.Monitors), ",") + "\n" +
 		"keyring = " + keyring.Path + "\n" +
 		"log_file = /dev/null\n" +
@@ -161,6 +161,7 @@ func (r rbdVolumes) Plan(values Values) Plan {
 	if r.secretUUID != "" {
 		plan.Options = append(plan.Options, Option{Name: "rbd_secret_uuid", Value: r.secretUUID})
 	}
+	plan.Place = Place{Kind: "Ceph pool", NameOptions: []string{"rbd_pool"}, CephFile: keyCephConf}
 	plan.Probe = Probe{ProbeCephPool, []string{"rbd_ceph_conf", "rbd_user", "rbd_pool"}}
 	return plan
 }
@@ -175,6 +176,7 @@ func (r rbdBackups) Plan(values Values) Plan {
 		{Name: "backup_ceph_pool", Value: r.pool.Pool},
 		{Name: "backup_ceph_user", Value: r.pool.User},
 	}
+	plan.Place = Place{Kind: "Ceph pool", NameOptions: []string{"backup_ceph_pool"}, CephFile: keyCephConf}
 	plan.Probe = Probe{ProbeCephPool, []string{"backup_ceph_conf", "backup_ceph_user", "backup_ceph_pool"}}
 	return plan
 }

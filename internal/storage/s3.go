@@ -52,6 +52,8 @@ func (s s3Backups) Plan(values Values) Plan {
 		{Name: "AWS_RESPONSE_CHECKSUM_VALIDATION", Value: "when_required"},
 	}
 	plan.Egress = Egress{Protocol: "S3", BackupOnly: true, Ports: []PortRange{{First: cmp.Or(s.s3.Endpoint.Port(), 443)}}}
+	// The row of a backup names its bucket, so that does not count.
+	plan.Place = Place{Kind: "S3", AddressOption: "backup_s3_endpoint_url"}
 	plan.Probe = Probe{ProbeS3, []string{"backup_s3_store_bucket"}}
 	return plan
 }

@@ -52,6 +52,8 @@ func (s swiftBackups) Plan(values Values) Plan {
 	if port := s.swift.AuthURL.Port(); port != 0 {
 		plan.Egress.CustomPorts = []int32{port}
 	}
+	// The row of a backup names its container, so that does not count.
+	plan.Place = Place{Kind: "Swift project", NameOptions: []string{"backup_swift_project_domain", "backup_swift_project"}, AddressOption: "backup_swift_auth_url"}
 	plan.Probe = Probe{ProbeSwift, []string{"backup_swift_container"}}
 	return plan
 }

@@ -5,38 +5,35 @@ package conf
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/storage"
 )
 
 // Location returns where a service keeps its data, from the Secret of its backend or backup target. It returns the zero value for the
-// driver of a vendor. The row of a backup names its bucket or container, so these do not count.
+// driver of a vendor.
 func Location(secret map[string][]byte) v1alpha1.DataLocation {
 	text := string(secret[render.KeyBackendConf]) + string(secret[render.KeyBackupConf])
-	option := func(name string) string { return firstOption(text, name) }
-	switch cmp.Or(option("backup_driver"), option("volume_driver")) {
-	case "cinder.volume.drivers.rbd.RBDDriver":
-		return cephLocation(option("rbd_pool"), secret)
-	case "cinder.backup.drivers.ceph.CephBackupDriver":
-		return cephLocation(option("backup_ceph_pool"), secret)
-	case "cinder.volume.drivers.nfs.NfsDriver":
-		return v1alpha1.DataLocation{Storage: "NFS", Addresses: strings.Fields(string(secret["shares"]))}
-	case "cinder.backup.drivers.nfs.NFSBackupDriver":
-		return v1alpha1.DataLocation{Storage: "NFS", Addresses: []string{option("backup_share")}}
-	case "cinder.backup.drivers.s3.S3BackupDriver":
-		return v1alpha1.DataLocation{Storage: "S3", Addresses: []string{option("backup_s3_endpoint_url")}}
-	case "cinder.backup.drivers.swift.SwiftBackupDriver":
-		project := option("backup_swift_project_domain") + "/" + option("backup_swift_project")
-		return v1alpha1.DataLocation{Storage: "Swift project " + project, Addresses: []string{option("backup_swift_auth_url")}}
+	class := cmp.Or(firstOption(text, "backup_driver"), firstOption(text, "volume_driver"))
+	i := slices.IndexFunc(storage.Plans(), func(p storage.Plan) bool { return p.Class == class })
+	if i < 0 {
+		return v1alpha1.DataLocation{}
 	}
-	return v1alpha1.DataLocation{}
-}
-
-func cephLocation(pool string, secret map[string][]byte) v1alpha1.DataLocation {
-	location := v1alpha1.DataLocation{Storage: "Ceph pool " + pool}
-	if monitors := firstOption(string(secret["ceph.conf"]), "mon_host"); monitors != "" {
+	place := storage.Plans()[i].Place
+	location, separator := v1alpha1.DataLocation{Storage: place.Kind}, " "
+	for _, option := range place.NameOptions {
+		location.Storage, separator = location.Storage+separator+firstOption(text, option), "/"
+	}
+	if place.AddressFile != "" {
+		location.Addresses = strings.Fields(string(secret[place.AddressFile]))
+	}
+	if place.AddressOption != "" {
+		location.Addresses = append(location.Addresses, firstOption(text, place.AddressOption))
+	}
+	if monitors := firstOption(string(secret[place.CephFile]), "mon_host"); monitors != "" {
 		location.Monitors = strings.Split(monitors, ",")
 	}
 	return location

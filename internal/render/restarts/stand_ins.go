@@ -132,6 +132,21 @@ func standInFacts(c *v1alpha1.Cinder) (render.Facts, error) {
 	return f, nil
 }
 
+// Storage renders the backends, and the backup target if there is only one. It leaves out those with an invalid spec.
+func Storage(s admission.Specs) (f render.Facts) {
+	for i := range s.Backends {
+		if b, err := renderStorage(assembly.VolumeStorage(s.Cinder, &s.Backends[i]), newMemory()); err == nil {
+			f.Backends = append(f.Backends, b)
+		}
+	}
+	if len(s.BackupBackends) == 1 {
+		if b, err := renderStorage(assembly.BackupStorage(s.Cinder, &s.BackupBackends[0]), newMemory()); err == nil {
+			f.Backup = &b
+		}
+	}
+	return f
+}
+
 func renderStorage(s assembly.Storage, children *memory) (render.Backend, error) {
 	values := storage.Values{}
 	for _, ref := range s.Driver.Secrets() {

@@ -122,20 +122,21 @@ func (r *Run) object(ctx context.Context, object string, s step, missing []chang
 	if object != change.CinderObject && s.next.storage(backend) != nil {
 		missing = nil // only another backup target, which is not used, can still lack its Secret
 	}
-	images := r.images(ctx, object, s.next.Specs, change.NewUses(s.current.uses(), s.next.uses()))
+	required := change.Required(object, s.current.withDestinations(), s.next.withDestinations())
+	images := r.images(ctx, object, s.next.Specs, required.Images)
 	if len(images) == 0 { // an image that cannot be pulled gets one message
-		images = r.images(ctx, object, s.next.Specs, change.NewUses(s.current.releaseUses(), s.next.releaseUses()))
+		images = r.images(ctx, object, s.next.Specs, required.Releases)
 	}
 	checks := slices.Concat(missing, images)
 	var data []change.Check
 	switch {
-	case object != change.CinderObject:
+	case required.Storage:
 		data = r.storage(ctx, backend, s, false)
-	case !s.next.Cinder.Database.Managed(): // a managed database gets its account only when the change begins
+	case required.Database && !s.next.Cinder.Database.Managed(): // a managed database gets its account only when the change begins
 		data = r.database(ctx, s, false)
 	}
-	if object == change.CinderObject && s.current.Cinder.OpenStackRelease != s.next.Cinder.OpenStackRelease {
-		checks = append(checks, r.upgrade(ctx, s)...)
+	if required.Upgrade {
+		checks = append(checks, r.upgrade(ctx, s, required.DBBackup)...)
 	}
 	checks = append(checks, data...)
 	// An outdated Job need not run again while another check holds the object.

@@ -54,7 +54,7 @@ func (r *Run) storage(ctx context.Context, backend string, s step, begun bool) [
 		return nil
 	}
 	former := r.formerLocation(ctx, backend, next.Location)
-	if former.Storage == "" || next.Location.Includes(former) {
+	if !next.Location.Leaves(former) {
 		return nil
 	}
 	m := move{
@@ -128,7 +128,7 @@ func (r *Run) askTheStorage(ctx context.Context, job dataJob, m move, s step) (c
 		if _, runs := s.running.Backends[b.Name]; !runs && next.Image != nil {
 			continue // its own image must get no credentials yet
 		}
-		if former := r.formerLocation(ctx, b.Name, next.Location); former.Storage != "" && !next.Location.Includes(former) {
+		if next.Location.Leaves(r.formerLocation(ctx, b.Name, next.Location)) {
 			job.moves = workload.MoveBoth
 		}
 		checks = append(checks, r.verdict(ctx, m, r.needData(ctx, job, m, s))...)

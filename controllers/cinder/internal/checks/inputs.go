@@ -115,11 +115,8 @@ func (r *Run) missing(ctx context.Context, ref references.Reference) (problem st
 }
 
 // upgrade checks what an upgrade needs after its start.
-func (r *Run) upgrade(ctx context.Context, s step) (checks []change.Check) {
-	if r.p.Cinder.Status.UpgradePhase != "" || s.next.Cinder.OpenStackRelease <= r.p.Cinder.Status.InstalledRelease {
-		return nil
-	}
-	if s.next.Cinder.DBBackup != nil {
+func (r *Run) upgrade(ctx context.Context, s step, needsDBBackup bool) (checks []change.Check) {
+	if needsDBBackup {
 		_, problem, err := inputs.BackupCronJob(ctx, r.p)
 		if message := r.problemOf(problem, err); message != "" {
 			checks = append(checks, change.Check{

@@ -111,7 +111,10 @@ func (s *setup) storage(backend string) *render.Backend {
 }
 
 // uses returns what the specs need of their images.
-func (s *setup) uses() []change.Use {
+func (s *setup) uses() []change.Use { return change.UsesOf(s.cinder, s.withDestinations().Facts) }
+
+// withDestinations gives each backend those to which its volumes can move.
+func (s *setup) withDestinations() change.Setup {
 	f := s.facts
 	f.Backends = slices.Clone(f.Backends)
 	for _, b := range s.backends {
@@ -119,7 +122,7 @@ func (s *setup) uses() []change.Use {
 			f.Backends[i].Destinations = assembly.Destinations(f.Backends[i], b.Spec.MigrateTo, s.facts.Backends)
 		}
 	}
-	return change.UsesOf(s.cinder, f)
+	return change.Setup{Cinder: s.cinder, Facts: f}
 }
 
 func (s *setup) releaseUses() []change.Use { return change.ReleaseUses(s.cinder, s.facts) }
