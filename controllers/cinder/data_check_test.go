@@ -386,7 +386,7 @@ func TestDataCheck_WithoutTheFormerDatabaseNeedsEachBackend(t *testing.T) {
 }
 
 // The services would write to the former storage, and the copy would lack that.
-func TestDataCheck_AStoppedCinderStartsOnlyOnItsNewStorage(t *testing.T) {
+func TestDataCheck_AStoppedBackendStartsOnlyOnItsNewStorage(t *testing.T) {
 	f := withClosedWindow(t)
 	withData.Store(f.ns, true)
 	f.stop()
@@ -398,7 +398,10 @@ func TestDataCheck_AStoppedCinderStartsOnlyOnItsNewStorage(t *testing.T) {
 	if err := contains(message, "a copy of the files does not help"); err != nil {
 		t.Error(err)
 	}
-	f.expectRunning("")
+	f.awaitSays(v1alpha1.ConditionVolumeServicesReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "scaled to zero")
+	f.rollUntil(func(cr *v1alpha1.Cinder) error { return contains(conditionsText(cr.Status.Conditions), "DeploymentReady=True") })
+	f.passes()
+	f.expectRunning("cinder cinder-scheduler cinder-backup cinder-reporter")
 	f.acceptLoss(message)
 	f.awaitLocations("/copy")
 	f.awaitReady()

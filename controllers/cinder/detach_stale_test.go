@@ -22,6 +22,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/rendertest"
 	"c5c3.io/cinder-operator/internal/render/workload"
@@ -226,7 +227,8 @@ func (d *detaching) run(p *pass.Pass, action pass.Action) error {
 	if err != nil {
 		return err
 	}
-	p.Facts.VolumeBackends = []pass.Backend{{CinderBackend: d.old.DeepCopy(), Action: action}}
+	p.Facts.VolumeBackends = []pass.Backend{{CinderBackend: d.old.DeepCopy()}}
+	p.Facts.Actions[change.BackendObject(d.old.Name)] = action
 	_, err = r.RunVolumeServices(d.Context(), p)
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -33,14 +34,23 @@ func (f *fixture) losePods(name string) {
 	})
 }
 
+// loseDatabaseLogin ends each pass in its first steps: the password is lost together with its copy.
+func (f *fixture) loseDatabaseLogin() {
+	f.Helper()
+	const typ, reason = v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForDBCredentials
+	f.setSecret("db", "password", "")
+	f.awaitSays(typ, metav1.ConditionFalse, reason, "keep their copy")
+	f.deleteChild(&corev1.Secret{}, "cinder-db-connection")
+	testenv.Until(f, "a pass without the copy", func() bool { return !strings.Contains(f.awaitCondition(typ, metav1.ConditionFalse, reason), "copy") })
+}
+
 func TestConditions_FollowTheWorkloadsWhileThePassEndsEarly(t *testing.T) {
 	t.Parallel()
 	f := onTarget(t)
 	f.register("edge")
 	f.install()
 	applied := f.get().Generation
-	f.deleteChild(&corev1.Secret{}, "db")
-	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)
+	f.loseDatabaseLogin()
 	f.update(labelled("a"))
 	for _, w := range rollOrder {
 		f.losePods(w.name)
@@ -76,8 +86,7 @@ func TestConditions_NameMissingChildrenWhileThePassEndsEarly(t *testing.T) {
 		cr.Spec.Scheduler = &v1alpha1.SchedulerSpec{Deployment: vertical(v1alpha1.VerticalAutoscalingOff)}
 	})
 	f.awaitReady()
-	f.setSecret("db", "password", "")
-	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)
+	f.loseDatabaseLogin()
 
 	suite.health.set(f.ns, unhealthy(http.StatusInternalServerError))
 	f.awaitCondition(v1alpha1.ConditionCinderAPIReady, metav1.ConditionFalse, v1alpha1.ReasonAPIUnhealthy)

@@ -24,13 +24,12 @@ func (r *Reconciler) checkCredentials(ctx context.Context, p *pass.Pass, s *step
 	if p.HadReason(typ, v1alpha1.ReasonConfigError, v1alpha1.ReasonReconcileError) {
 		return ctrl.Result{}, nil // only the step Config can end these
 	}
+	defer credentials.ListMissing(ctx, p)
 	for _, step := range r.table(s).Sequential[:credentialSteps] {
 		switch res, err := step.Run(ctx, p); {
 		case err != nil:
-			credentials.ListMissing(ctx, p)
 			return r.endPass(ctx, p, err)
 		case !res.IsZero():
-			credentials.ListMissing(ctx, p)
 			return ctrl.Result{}, nil
 		}
 	}

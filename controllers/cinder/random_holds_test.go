@@ -17,6 +17,7 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -102,11 +103,36 @@ func TestRandomDays_HoldsStopNoRepairAndLetNothingSlip(t *testing.T) {
 	}
 }
 
+// The new pod of one service never becomes ready. The others get the new image only in their turn.
+func TestRandomDays_AStuckUpgradeStopsNoRepair(t *testing.T) {
+	t.Parallel()
+	h := &holds{fixture: onHub(t), random: rand.New(rand.NewPCG(soak.Seed(t), 0))}
+	h.install()
+	h.bump()
+	h.toPhase(v1alpha1.UpgradePhaseRollingUpdate)
+	for _, stuck := range rollOrder[:len(rollOrder)-1] {
+		t.Log(stuck.name, "is stuck")
+		h.awaitImage(stuck.name, newImage)
+		h.upgraded++
+		if h.inRandomOrder(h.repairs()); t.Failed() {
+			return
+		}
+		for _, w := range rollOrder[:h.upgraded] {
+			h.setRollout(w.name, 0)
+		}
+	}
+	h.rollUntil(func(cr *v1alpha1.Cinder) error {
+		return contains(string(cr.Status.UpgradePhase), string(v1alpha1.UpgradePhaseContracting))
+	})
+}
+
 type holds struct {
 	*fixture
 	heldEdit
 	random *rand.Rand
 	edits  int
+	// upgraded is the number of services that have had their turn in an upgrade.
+	upgraded int
 }
 
 func (h *holds) day(fate string) {
@@ -136,24 +162,45 @@ func (h *holds) day(fate string) {
 	}
 	h.expectGenerations(before)
 
-	events := map[string]func(){
-		"a new password":       func() { h.rotatePassword("cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup", "cinder") },
-		"a deleted Deployment": h.deleteDeployment,
-		"an API without pods":  h.scaleToZero,
-		"another edit":         h.editAgain,
+	events := h.repairs()
+	events["another edit"] = h.editAgain
+	if h.holdsCinder() {
+		events["a stop and a start"] = h.stopAndStart
 	}
-	names := slices.Sorted(maps.Keys(events))
-	for _, i := range h.random.Perm(len(names)) {
-		h.Log(names[i])
-		events[names[i]]()
-		h.expectHeld()
-	}
+	h.inRandomOrder(events)
 
 	// The way back needs no window, and nobody ends a Job for it.
 	h.update(closedWindow)
 	h.set(h.fixture, false)
 	h.awaitReady()
 	h.awaitUpToDate()
+	h.expectHeld()
+}
+
+func (h *holds) holdsCinder() bool { return h.isCheck && !strings.Contains(h.job, "data") }
+
+func (h *holds) repairs() map[string]func() {
+	return map[string]func(){
+		"a deleted Deployment": h.deleteDeployment,
+		"an edited Deployment": h.editDeployment,
+		"an API without pods":  h.scaleToZero,
+		"a missing Secret":     h.loseSecret,
+	}
+}
+
+func (h *holds) inRandomOrder(events map[string]func()) {
+	names := slices.Sorted(maps.Keys(events))
+	for _, i := range h.random.Perm(len(names)) {
+		h.Log(names[i])
+		events[names[i]]()
+		h.expectRule()
+	}
+}
+
+// expectRule checks that each service gets a new password, and has the spec that it may run.
+func (h *holds) expectRule() {
+	h.Helper()
+	h.rotatePassword("cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup", "cinder")
 	h.expectHeld()
 }
 
@@ -165,19 +212,64 @@ func (h *holds) expectGenerations(want map[string]int64) {
 	}
 }
 
-// expectHeld checks that no service has got the edit.
+// expectHeld checks that no service has got the edit before its turn.
 func (h *holds) expectHeld() {
 	h.Helper()
-	for _, w := range rollOrder {
-		h.expectAppliedImage(w.name, oldImage)
+	for i, w := range rollOrder {
+		if i < h.upgraded {
+			h.expectAppliedImage(w.name, newImage)
+		} else {
+			h.expectAppliedImage(w.name, oldImage)
+		}
 	}
 	if volumes := fmt.Sprint(h.deployment("cinder-volume-nfs-a").Spec.Template.Spec.Volumes); strings.Contains(volumes, "/other") {
 		h.Errorf("the backend mounts %s", volumes)
 	}
 }
 
+// waiting returns the Deployment of a service that has not got the edit.
+func (h *holds) waiting() *appsv1.Deployment {
+	return h.deployment(rollOrder[h.upgraded+h.random.IntN(len(rollOrder)-h.upgraded)].name)
+}
+
+func (h *holds) editDeployment() {
+	d := h.waiting()
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":99}}}}`))
+	if err := h.children.Patch(h.Context(), d, patch); err != nil {
+		h.Fatal(err)
+	}
+	testenv.Until(h, "the repair of "+d.Name, func() bool { return *h.deployment(d.Name).Spec.Template.Spec.TerminationGracePeriodSeconds != 99 })
+}
+
+func (h *holds) loseSecret() {
+	secret := &corev1.Secret{}
+	h.awaitChild(secret, "bus")
+	if err := h.children.Delete(h.Context(), secret); err != nil {
+		h.Fatal(err)
+	}
+	h.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForMessagingCredentials)
+	h.deleteDeployment()
+	h.expectRule()
+	h.create(h.children, &corev1.Secret{Namespace: h.ns, Name: secret.Name, Data: secret.Data})
+	h.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionTrue, v1alpha1.ReasonSecretsAvailable)
+}
+
+func (h *holds) stopAndStart() {
+	h.update(stoppedAtOnce)
+	h.rollUntil(func(cr *v1alpha1.Cinder) error {
+		// The stop deletes the Job, and no garbage collector runs here.
+		err := h.children.Patch(h.Context(), &batchv1.Job{Namespace: h.ns, Name: h.job}, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
+		return errors.Join(client.IgnoreNotFound(err), contains(cr.Status.Reason, v1alpha1.ReasonStopped))
+	})
+	h.setStopped(false)
+	h.endNextJob(checkJob)
+	for _, w := range rollOrder {
+		testenv.Until(h, "pods for "+w.name, func() bool { return *h.deployment(w.name).Spec.Replicas > 0 })
+	}
+}
+
 func (h *holds) deleteDeployment() {
-	d := h.deployment(rollOrder[h.random.IntN(len(rollOrder))].name)
+	d := h.waiting()
 	if err := h.children.Delete(h.Context(), d); err != nil {
 		h.Fatal(err)
 	}
@@ -199,7 +291,7 @@ func (h *holds) editAgain() {
 	h.update(closedWindow)
 	h.onePass()
 	before := h.generations()
-	if holdsCinder := h.isCheck && !strings.Contains(h.job, "data"); holdsCinder {
+	if h.holdsCinder() {
 		h.editBackend(func(s *v1alpha1.CinderBackendSpec) { s.ExtraOptions = map[string]string{"reserved_percentage": value} })
 	} else {
 		h.update(labelled(value))

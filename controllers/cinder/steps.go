@@ -53,7 +53,9 @@ const credentialSteps = 3
 func (r *Reconciler) table(s *steps) *pipeline.Engine[*pass.Pass] {
 	type step = pipeline.Step[*pass.Pass]
 	lacksBackends := func(p *pass.Pass) bool { return p.Facts.BackendsUnknown }
-	lacksConfig := func(p *pass.Pass) bool { return p.InRollingUpdate() || p.Facts.ConfigMapName == "" }
+	lacksConfig := func(p *pass.Pass) bool { return p.Facts.ConfigMapName == "" }
+	apiWaits := func(p *pass.Pass) bool { return p.InRollingUpdate() || p.Facts.Waits }
+	never := func(*pass.Pass) bool { return false }
 	needsSchema := func(*pass.Pass) bool { return !s.database.ServicesGoOn }
 	return &pipeline.Engine[*pass.Pass]{
 		Sequential: []step{
@@ -62,14 +64,14 @@ func (r *Reconciler) table(s *steps) *pipeline.Engine[*pass.Pass] {
 			{Name: "TransportURLSecret", Condition: v1alpha1.ConditionSecretsReady, Run: s.credentials.TransportURL},
 			{Name: "Backends", Condition: v1alpha1.ConditionBackendsReady, StopsOnError: lacksBackends, Run: r.backends.ConfigureBackends},
 			{Name: "BackupBackend", Condition: v1alpha1.ConditionBackupBackendReady, StopsOnError: lacksBackends, Run: r.backends.ConfigureBackupBackend},
-			{Name: "Config", Condition: v1alpha1.ConditionSecretsReady, StopsOnError: lacksConfig, Run: s.configuration.Run},
+			{Name: "Config", Condition: v1alpha1.ConditionSecretsReady, StopsOnError: lacksConfig, Run: inOrder(s.configuration.Run)},
 			{Name: "Database", Condition: v1alpha1.ConditionDatabaseReady, StopsOnError: needsSchema, Run: s.migrate},
 			{Name: "Setup", Condition: v1alpha1.ConditionVolumeTypesReady, Run: r.setup.Run},
-			{Name: "Scheduler", Condition: v1alpha1.ConditionSchedulerReady, StopsOnError: (*pass.Pass).InRollingUpdate, Run: workloads.Scheduler},
-			{Name: "VolumeServices", Condition: v1alpha1.ConditionVolumeServicesReady, StopsOnError: (*pass.Pass).InRollingUpdate, Run: r.backends.RunVolumeServices},
-			{Name: "BackupService", Condition: v1alpha1.ConditionBackupServiceReady, StopsOnError: (*pass.Pass).InRollingUpdate, Run: r.backends.RunBackupService},
-			{Name: "Deployment", Condition: v1alpha1.ConditionDeploymentReady, StopsOnError: (*pass.Pass).InRollingUpdate, Run: s.runAPI},
-			{Name: "DBPurge", Condition: v1alpha1.ConditionDBPurgeReady, StopsOnError: (*pass.Pass).InRollingUpdate, Run: s.database.Purge},
+			{Name: "Scheduler", Condition: v1alpha1.ConditionSchedulerReady, StopsOnError: never, Run: inOrder(workloads.Scheduler)},
+			{Name: "VolumeServices", Condition: v1alpha1.ConditionVolumeServicesReady, StopsOnError: never, Run: inOrder(r.backends.RunVolumeServices)},
+			{Name: "BackupService", Condition: v1alpha1.ConditionBackupServiceReady, StopsOnError: never, Run: inOrder(r.backends.RunBackupService)},
+			{Name: "Deployment", Condition: v1alpha1.ConditionDeploymentReady, StopsOnError: apiWaits, Run: s.runAPI},
+			{Name: "DBPurge", Condition: v1alpha1.ConditionDBPurgeReady, StopsOnError: never, Run: s.database.Purge},
 			{Name: "UsageAudit", Condition: v1alpha1.ConditionNotificationsReady, Run: s.state.RunUsageAudit},
 			{Name: "Reporter", Condition: v1alpha1.ConditionServicesUp, Run: s.state.RunReporter},
 		},
@@ -82,6 +84,19 @@ func (r *Reconciler) table(s *steps) *pipeline.Engine[*pass.Pass] {
 		},
 		OnError: r.handleStepError,
 		Metrics: r.Pipeline,
+	}
+}
+
+type stepFunc = func(context.Context, *pass.Pass) (ctrl.Result, error)
+
+// inOrder keeps an upgrade from the later services if a step fails.
+func inOrder(run stepFunc) stepFunc {
+	return func(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+		res, err := run(ctx, p)
+		if err != nil && p.InRollingUpdate() {
+			p.Facts.Waits = true
+		}
+		return res, err
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/address"
 )
 
 // The objects that a check can hold, beside those of BackendObject. All CinderBackupBackends count as one, because
@@ -21,12 +22,13 @@ const (
 	BackupObject = v1alpha1.KindCinderBackupBackend
 )
 
-// BackendObject returns the object of a CinderBackend. For the empty name, that is BackupObject.
-func BackendObject(name string) string {
-	if name == "" {
-		return BackupObject
-	}
-	return v1alpha1.KindCinderBackend + "/" + name
+// BackendObject returns the object of a CinderBackend.
+func BackendObject(name string) string { return v1alpha1.KindCinderBackend + "/" + name }
+
+// BackendOf is the reverse of BackendObject. For another object, it returns no name and false.
+func BackendOf(object string) (name string, isBackend bool) {
+	_, name, isBackend = strings.Cut(object, "/")
+	return name, isBackend
 }
 
 // Check is a check that has not passed.
@@ -61,8 +63,11 @@ func atTurn(checks []Check) []Check {
 
 // check runs the checks, unless there is no service to protect. The steps then wait for the same checks.
 func (in *Input) check(next *Record, applied, wanted Specs) (passed Specs, open []Check) {
-	if in.Check == nil || next.Installing || in.Down() {
+	if in.Check == nil || next.Installing {
 		return wanted, nil
+	}
+	if in.Down() {
+		applied = in.withMoves(applied, wanted)
 	}
 	passed, open = in.Check(applied, wanted)
 	if len(open) == 0 || !changesRelease(applied, wanted) || canUpgrade(passed, wanted) {
@@ -70,6 +75,19 @@ func (in *Input) check(next *Record, applied, wanted Specs) (passed Specs, open 
 	}
 	passed, more := in.Check(applied, passed.WithImagesOf(applied))
 	return passed, append(open, more...)
+}
+
+// withMoves returns applied with the objects of wanted whose data may have been copied or restored during a stop. Their services
+// must not start with the applied spec, so no check keeps it.
+func (in *Input) withMoves(applied, wanted Specs) Specs {
+	moved := movedObjects(in.storageOf(applied), in.storageOf(wanted))
+	if !address.SameDatabase(in.cinderWith(wanted), &applied.Cinder) || wanted.Cinder.OpenStackRelease < applied.Cinder.OpenStackRelease {
+		moved = append(moved, CinderObject)
+	}
+	for _, object := range moved {
+		applied = applied.WithObject(object, wanted)
+	}
+	return applied
 }
 
 func changesRelease(from, to Specs) bool {

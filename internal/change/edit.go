@@ -151,7 +151,8 @@ func (e *edit) holdFor(c *Change, checks []Check) {
 		if turnSince.IsZero() || len(checks) < len(valueOf(e.Record.Change).Due) {
 			c.TurnSince = metav1.NewTime(e.Now.Truncate(time.Second))
 		}
-		if end := c.TurnSince.Add(e.CheckWait); end.After(e.Now) && slices.ContainsFunc(checks, func(c Check) bool { return c.Runs }) {
+		// After a stop, the part that has passed must begin before the services start.
+		if end := c.TurnSince.Add(e.CheckWait); end.After(e.Now) && !e.Down() && slices.ContainsFunc(checks, func(c Check) bool { return c.Runs }) {
 			c.Until = new(metav1.NewTime(end))
 		}
 	}

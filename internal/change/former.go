@@ -4,6 +4,8 @@
 package change
 
 import (
+	"cmp"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -31,8 +33,8 @@ func (in *Input) keepFormer(plan *Plan, applied Specs, known bool) {
 	running, before := next.Running(), in.Record.Running()
 	hasBegun := running != nil && running.ID != valueOf(before).ID
 	switch {
-	case in.lacksSecrets():
-		next.Former = nil // the steps would end before the migration
+	case in.lacksSecrets() && cmp.Or(next.Former, &applied).WithImagesOf(specs).Revision() != specs.Revision():
+		next.Former = nil // the rest of the change may replace the missing Secret, for which the migration waits
 	case !in.sameMigration(applied, specs):
 		if known && !in.migratesFirst(applied) {
 			next.Former = &applied

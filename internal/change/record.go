@@ -50,6 +50,8 @@ type Template struct {
 	Kept string `json:"kept,omitempty"`
 	// Intent is a digest of the template that it would apply. If this changes, an input has changed.
 	Intent string `json:"intent,omitempty"`
+	// Waiting is a digest of the template, while its service waits for a change that has begun. If they differ, somebody has edited it.
+	Waiting string `json:"waiting,omitempty"`
 }
 
 // Change is a change of the specs, or an update of the operator.

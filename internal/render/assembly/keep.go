@@ -4,6 +4,7 @@
 package assembly
 
 import (
+	"cmp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -62,6 +63,25 @@ func (s Service) Over(children Children) (Service, error) {
 	return s, err
 }
 
+// BeforeItsTurn is Over for a service that an upgrade has not reached. It keeps its image, or gets the installed one.
+func (s Service) BeforeItsTurn(children Children) (Service, error) {
+	live, err := children.Deployment(s.Name)
+	if err != nil {
+		return s, err
+	}
+	image, known := render.InstalledImage(s.Cinder)
+	if live != nil {
+		image, known = imageOf(live), true
+	}
+	if s.Backend.Image != nil && live != nil {
+		s.Backend.Image = &image
+	} else if known {
+		s.Cinder = new(*s.Cinder)
+		s.Cinder.Spec.Image, s.Cinder.Spec.OpenStackRelease = image, cmp.Or(image.Release(), s.Cinder.Status.InstalledRelease)
+	}
+	return s.Over(children)
+}
+
 func (s *Service) keepConfig(children Children, live *appsv1.Deployment, config map[string]string) error {
 	name, keys := workload.MountedConfig(live.Spec.Template)
 	secret := workload.MountedSecretConfig(live.Spec.Template)
@@ -98,9 +118,13 @@ func (s *Service) keepImage(live *appsv1.Deployment) {
 	if s.Backend.Image == nil || s.Backend.Image.Release() == s.Cinder.Spec.OpenStackRelease {
 		return
 	}
+	s.Backend.Image = new(imageOf(live))
+}
+
+func imageOf(live *appsv1.Deployment) v1alpha1.ImageSpec {
 	image := render.ParseImage(workload.AppliedImage(live))
 	image.PullPolicy = workload.OwnContainer(&live.Spec.Template.Spec).ImagePullPolicy
-	s.Backend.Image = &image
+	return image
 }
 
 // keepDataPaths keeps the Secrets of other backends that the pods mount, as long as the files of their data

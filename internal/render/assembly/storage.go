@@ -14,19 +14,18 @@ import (
 
 // Storage is a backend or a backup target before its Secret is rendered.
 type Storage struct {
-	// Base is the name of its Secret without the revision.
-	Base string
+	// Name is the name of the resource, and Base that of its Secret without the revision.
+	Name, Base string
 	// Driver names the credentials that Render needs.
 	Driver storage.Driver
 
-	name  string
 	files func(storage.Values) (map[string]string, error)
 }
 
 // VolumeStorage returns the storage of a CinderBackend.
 func VolumeStorage(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend) Storage {
 	return Storage{
-		Base: render.BackendBase(c.Name, b.Name), Driver: storage.ForBackend(b), name: b.Name,
+		Base: render.BackendBase(c.Name, b.Name), Driver: storage.ForBackend(b), Name: b.Name,
 		files: func(values storage.Values) (map[string]string, error) { return conf.Backend(c, b, values) },
 	}
 }
@@ -34,7 +33,7 @@ func VolumeStorage(c *v1alpha1.Cinder, b *v1alpha1.CinderBackend) Storage {
 // BackupStorage returns the storage of a CinderBackupBackend.
 func BackupStorage(c *v1alpha1.Cinder, b *v1alpha1.CinderBackupBackend) Storage {
 	return Storage{
-		Base: render.BackupBase(c.Name, b.Name), Driver: storage.ForBackup(b), name: b.Name,
+		Base: render.BackupBase(c.Name, b.Name), Driver: storage.ForBackup(b), Name: b.Name,
 		files: func(values storage.Values) (map[string]string, error) { return conf.Backup(c, b, values) },
 	}
 }
@@ -50,7 +49,7 @@ func (s Storage) Render(values storage.Values) (render.Backend, map[string][]byt
 	for key, text := range files {
 		data[key] = []byte(text)
 	}
-	return render.Backend{Name: s.name, Plan: s.Driver.Plan(values), Location: conf.Location(data)}, data, nil
+	return render.Backend{Name: s.Name, Plan: s.Driver.Plan(values), Location: conf.Location(data)}, data, nil
 }
 
 // WithOverrides returns a backend with the settings in which its volume service differs from the Cinder's.

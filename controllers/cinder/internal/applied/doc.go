@@ -9,7 +9,7 @@
 //  3. Store stores a record with new specs.
 //  4. UseSpecs gives the specs of the plan to the steps (specs.go). Stored specs do not help against a new operator, which
 //     renders them in another way. So each Deployment keeps its pod template until the update has its go-ahead, or
-//     until its pods must restart anyway (templates.go).
+//     until its pods must restart anyway (templates.go). It also keeps it while its service waits for a change that has begun.
 //  5. RunChecks starts the Jobs of the checks.
 //  6. Report stores what the steps have completed, and writes the status (status.go).
 package applied

@@ -72,7 +72,8 @@ func (r *Run) Decide(ctx context.Context) error {
 		return r.checked.Wanted(ctx, applied, wanted)
 	}
 	r.plan = change.Decide(&r.in)
-	r.templates = maps.Clone(r.plan.Record.Templates)
+	r.templates = map[string]change.Template{}
+	maps.Copy(r.templates, r.plan.Record.Templates)
 	if specs := r.plan.Record.Specs; specs != nil {
 		r.digest = specs.Digest()
 	}
@@ -152,7 +153,7 @@ func (r *Run) outcome() change.Outcome {
 			detaching = append(detaching, b.Name)
 		}
 	}
-	partWaits := p.Facts.SettingUp != "" || len(p.Facts.Held) > 0 || p.Next != nil
+	partWaits := p.Facts.SettingUp != "" || len(p.Facts.Held) > 0 || p.Next != nil || p.Facts.LacksCredentials
 	return change.Outcome{
 		Detaching: detaching,
 		Written:   p.Reported(v1alpha1.ConditionDeploymentReady) && meta.IsStatusConditionTrue(*p.Conditions(), v1alpha1.ConditionDatabaseReady) && !partWaits,

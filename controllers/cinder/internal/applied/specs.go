@@ -34,14 +34,9 @@ func (r *Run) UseSpecs(ctx context.Context) (bool, error) {
 	p.UseSpec(served.Cinder)
 	useBackends(p, served)
 	useBackupBackends(p, served)
-	switch {
-	case p.Next != nil && r.plan.Record.Former == nil:
-		p.Keep = r.keepUntilMigrated
-	case r.Version != "":
-		p.Keep = r.keepTemplate
-	}
 	running := r.plan.Record.Running()
 	isWritten := running == nil || running.Written
+	p.Keep, p.Facts.Unwritten = r.keep, !isWritten && p.Next == nil
 	r.checked.Begun(ctx, served, isWritten && !upgrade.MigratesFirst(p.Cinder))
 	return r.checked.Err() == nil, r.checked.Err()
 }

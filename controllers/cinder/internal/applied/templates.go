@@ -4,6 +4,7 @@
 package applied
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -21,52 +22,45 @@ import (
 	"c5c3.io/cinder-operator/projection"
 )
 
-// keepTemplate implements Pass.Keep.
-func (r *Run) keepTemplate(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
+// keep implements Pass.Keep.
+func (r *Run) keep(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
 	t, live := r.templates[intent.Name], &appsv1.Deployment{}
-	if t.Operator == r.Version && t.Kept == "" {
-		return nil, nil
+	if err := r.p.Scope.GetShared(ctx, intent.Name, live); client.IgnoreNotFound(err) != nil {
+		return nil, err
 	}
-	keep, err := r.mustKeep(ctx, &t, intent, live)
+	// Without the former specs, the intent has the rest of a change that waits for its migration.
+	lacksFormer := r.p.Next != nil && r.plan.Record.Former == nil
+	var keep bool
+	var err error
+	switch {
+	case live.Name == "", !live.DeletionTimestamp.IsZero():
+	case r.p.Facts.Waits, lacksFormer:
+		if t.Waiting = cmp.Or(t.Waiting, digestOf(live)); t.Waiting == digestOf(live) {
+			keep, err = stillWorks(ctx, r.p, live.Spec.Template, intent.Spec.Template)
+		}
+	case t.Operator != r.Version, t.Kept != "":
+		t.Waiting = ""
+		keep, err = r.awaitsUpdate(ctx, &t, intent, live)
+	}
 	if err != nil {
 		return nil, err
 	}
 	if !keep {
-		t, live = change.Template{Operator: r.Version}, nil
-	}
-	if r.templates == nil {
-		r.templates = map[string]change.Template{}
+		r.templates[intent.Name] = change.Template{Operator: r.Version}
+		return nil, nil
 	}
 	r.templates[intent.Name] = t
-	return live, nil
+	return live.DeepCopy(), nil
 }
 
-// keepUntilMigrated implements Pass.Keep while a migration runs and the former specs are unknown. The intent then has the rest
-// of the change, so a service takes it early only for new credentials.
-func (r *Run) keepUntilMigrated(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error) {
-	live := &appsv1.Deployment{}
-	if err := r.p.Scope.Get(ctx, intent.Name, live); err != nil || !live.DeletionTimestamp.IsZero() {
-		return nil, client.IgnoreNotFound(err)
-	}
-	if works, err := stillWorks(ctx, r.p, live.Spec.Template, intent.Spec.Template); err != nil || !works {
-		return nil, err
-	}
-	return live, nil
-}
-
-// mustKeep reports whether the update of the operator is the only reason to restart the pods, and has no go-ahead.
-// It reads the Deployment into live, and updates t.
-func (r *Run) mustKeep(ctx context.Context, t *change.Template, intent, live *appsv1.Deployment) (bool, error) {
+// awaitsUpdate reports whether the update of the operator is the only reason to restart the pods, and has no go-ahead.
+// It updates t.
+func (r *Run) awaitsUpdate(ctx context.Context, t *change.Template, intent, live *appsv1.Deployment) (bool, error) {
 	p, record := r.p, &r.plan.Record
 	goAhead := record.Update.InProgress() && record.Update.Revision == r.Version
-	running := record.Running()
-	unwritten := running != nil && !running.Written && p.Next == nil
-	restarts := unwritten && slices.Contains(running.Restarts, intent.Labels[render.LabelComponent])
-	if goAhead || restarts || record.Installing {
+	restarts := p.Facts.Unwritten && slices.Contains(record.Running().Restarts, intent.Labels[render.LabelComponent])
+	if r.Version == "" || goAhead || restarts || record.Installing {
 		return false, nil
-	}
-	if err := p.Scope.Get(ctx, intent.Name, live); err != nil || !live.DeletionTimestamp.IsZero() {
-		return false, client.IgnoreNotFound(err)
 	}
 	if t.Operator != r.Version {
 		switch preview, err := projection.Preview(ctx, p.Scope, intent, live); {
@@ -80,7 +74,7 @@ func (r *Run) mustKeep(ctx context.Context, t *change.Template, intent, live *ap
 	// While a step keeps an earlier configuration, the intent differs although no input has changed. The edit that closes
 	// the API changes the intent too, and belongs to the update.
 	awaitsEdit := r.in.UpdateHold != "" && intent.Name == p.Cinder.Name
-	if !awaitsEdit && !p.Facts.KeepsOldConfig && !p.Facts.AnyBackend(pass.KeepConfig, pass.Freeze) {
+	if !awaitsEdit && !p.Facts.KeepsOldConfig && !p.Facts.AnyStorage(pass.KeepConfig, pass.Freeze) {
 		if t.Intent != "" && t.Intent != digestOf(intent) {
 			return false, nil
 		}

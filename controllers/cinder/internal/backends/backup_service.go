@@ -16,6 +16,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -38,10 +39,14 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 			return ctrl.Result{}, err
 		}
 		warnOfMountConflicts(p, nil)
+		if p.Facts.Hold(change.BackupObject) != nil {
+			p.SetFalse(backupServiceReady.Type, backupServiceReady.Waiting, "the backup service starts when its check has passed; UpToDate says more")
+			return ctrl.Result{}, nil
+		}
 		p.SetTrue(backupServiceReady.Type, v1alpha1.ReasonBackupNotConfigured, "no CinderBackupBackend is in use, so no backup service runs")
 		return ctrl.Result{}, nil
 	}
-	replicas := replicaRun{p: p, service: assembly.Backup(p.Cinder, p.Facts.Facts), frozen: p.Facts.FrozenBackup}
+	replicas := replicaRun{p: p, service: assembly.Backup(p.Cinder, p.Facts.Facts), frozen: p.Facts.Actions[change.BackupObject] == pass.Freeze}
 	missing, err := replicas.run(ctx)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -50,7 +55,12 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 	if missing.Message != "" && slices.ContainsFunc(p.Facts.AllStorage(), mountsExport) {
 		messages = WithNFSDriverHint(ctx, p, messages, missing)
 	}
-	return backupServiceReady.Report(p, strings.Join(messages, "; "), warnOfMountConflicts(p, replicas.conflicts)), nil
+	note := ""
+	if !replicas.frozen { // otherwise the conflicts are unknown
+		note = warnOfMountConflicts(p, replicas.conflicts)
+	}
+	backupServiceReady.Report(p, strings.Join(messages, "; "), note)
+	return ctrl.Result{}, nil
 }
 
 func stopBackupService(ctx context.Context, p *pass.Pass) error {
@@ -66,10 +76,6 @@ func stopBackupService(ctx context.Context, p *pass.Pass) error {
 // because another backend has different ones for the same path. It returns the text for the message
 // of the condition.
 func warnOfMountConflicts(p *pass.Pass, conflicts []workload.Conflict) string {
-	if p.Facts.FrozenBackup {
-		// The pod was not rendered in this pass, so its conflicts are not known.
-		return ""
-	}
 	var texts []string
 	lasts := map[[2]string]bool{}
 	for _, c := range conflicts {

@@ -5,8 +5,9 @@ package backends
 
 import "c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 
-// backendState is everything that decide needs to know about one CinderBackend.
-type backendState struct {
+// serviceState is everything that decide needs to know about a volume service or a backup service.
+type serviceState struct {
+	backup bool
 	// deleted says that the backend is being deleted. The next three fields count only then.
 	deleted bool
 	// detachWithVolumes says that the user asked by annotation to detach it in any case.
@@ -14,8 +15,12 @@ type backendState struct {
 	// count is the Job that counts its volumes. removal is the Job that removes its service.
 	count, removal jobState
 
-	config  configState
+	config configState
+	// allowed is the verdict of the checks on a configuration that they hold.
+	allowed pass.Action
 	mounted mountedState
+	// stopped says that its Deployment wants no pod.
+	stopped bool
 }
 
 type jobState int
@@ -34,8 +39,10 @@ type configState int
 const (
 	// configUnknown: the spec or the credentials could not be read, or the Secret could not be written.
 	configUnknown configState = iota
-	// configInvalid: the credentials are missing, the spec cannot be rendered, or its storage may lack the volumes.
+	// configInvalid: the credentials are missing, or the spec cannot be rendered.
 	configInvalid
+	// configHeld: it is rendered, but has not passed its checks.
+	configHeld
 	configRendered
 )
 
@@ -46,17 +53,16 @@ const (
 	// mountedNone: there is no Deployment, or it mounts no Secret of the backend.
 	mountedNone mountedState = iota
 	mountedUsable
-	// mountedSecretMissing: running pods do not need the Secret, but new pods cannot start without it.
-	mountedSecretMissing
+	// mountedIncomplete: no pod can be rendered from it, because its Secret is gone, or the spec has another driver.
+	mountedIncomplete
 	// mountedRefused: the configuration breaks a rule that protects others.
 	mountedRefused
 )
 
-// decide returns what happens to the volume service of a backend. It depends on Jobs and not on
-// memory, so the result survives a restart of the operator. A backend may have volumes, so a problem
-// of its current configuration never stops a service that has a usable one.
-func decide(s backendState) pass.Action {
-	unknownOrDeleted := s.config == configUnknown || s.deleted
+// decide returns what happens to a service. It depends on Jobs and not on memory, so the result survives a restart
+// of the operator. A backend may have volumes, so a problem of its current configuration never stops a volume service
+// that has a usable one.
+func decide(s serviceState) pass.Action {
 	switch {
 	case s.deleted && s.detachWithVolumes,
 		s.deleted && s.removal != noJob && s.removal != jobFoundVolumes,
@@ -64,13 +70,15 @@ func decide(s backendState) pass.Action {
 		return pass.Detach
 	case s.config == configRendered:
 		return pass.Serve
-	case s.mounted == mountedRefused:
+	case s.mounted == mountedRefused,
+		s.config == configInvalid && s.backup,
+		s.config == configInvalid && s.mounted == mountedNone && !s.deleted:
 		return pass.Stop
-	case s.mounted == mountedNone && unknownOrDeleted:
-		return pass.Wait
 	case s.mounted == mountedNone:
-		return pass.Stop
-	case s.mounted == mountedSecretMissing || s.config == configUnknown:
+		return pass.Wait
+	case s.mounted == mountedIncomplete, s.config == configUnknown,
+		s.config == configHeld && s.allowed != pass.KeepConfig,
+		s.config == configHeld && s.stopped: // its data may have been copied, so it must not write to the former place
 		return pass.Freeze
 	}
 	return pass.KeepConfig

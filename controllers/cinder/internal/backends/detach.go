@@ -55,7 +55,7 @@ const (
 // continueDeletion does the next step for a deleted backend, and returns its progress; empty when it is
 // detached. One backend is detached in each pass. One that has failed does not hold up the others.
 func (r *Reconciler) continueDeletion(ctx context.Context, p *pass.Pass, b pass.Backend, report *volumeReport) (jobs.Description, error) {
-	if b.Action != pass.Detach {
+	if p.Facts.ActionOf(b) != pass.Detach {
 		progress, err := countVolumes(ctx, p, b.CinderBackend)
 		if err != nil {
 			return lastProgress(p, b.CinderBackend), fmt.Errorf("count the volumes of CinderBackend %s/%s: %w", b.Namespace, b.Name, err)

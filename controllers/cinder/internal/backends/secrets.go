@@ -15,10 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
-	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/assembly"
 )
 
 // credentialState is what the condition CredentialsReady of a backend means for its Cinder.
@@ -83,20 +80,4 @@ func sweepSecretRevisions(ctx context.Context, p *pass.Pass, prefix string, keep
 		}
 	}
 	return errors.Join(errs...)
-}
-
-// applySecret applies the files of a backend as a revision, unless it has a problem.
-func applySecret(ctx context.Context, p *pass.Pass, s assembly.Storage) (render.Backend, string, error) {
-	b, data, problem, err := inputs.Storage(ctx, p, s)
-	if problem != "" || err != nil {
-		return b, problem, err
-	}
-	b.SecretName, err = p.ApplyRevision(ctx, s.Base, pass.DerivedSecret(p.Cinder, s.Base, data))
-	return b, "", err
-}
-
-// warnSkipped warns about a backend that cannot be rendered, and returns the text for the condition.
-func warnSkipped(p *pass.Pass, event, kind, name, problem string) string {
-	p.Warn(pass.Warning{Reason: event, Subject: name, Related: p.BackendRef(kind, name), Note: fmt.Sprintf("%s %s is skipped: %s", kind, name, problem)})
-	return "skipped: " + problem
 }

@@ -20,6 +20,7 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
+	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/podstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
@@ -75,6 +76,8 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 					nfsCauses = append(nfsCauses, missing)
 				}
 			}
+		} else if p.Facts.Hold(change.BackendObject(b.Name)) != nil {
+			report.unavailable = append(report.unavailable, fmt.Sprintf("the volume service of CinderBackend %s starts when its check has passed; UpToDate says more", b.Name))
 		}
 		if !b.DeletionTimestamp.IsZero() && !slices.ContainsFunc(errs, pass.EndsPass) {
 			progress, err := r.continueDeletion(ctx, p, b, &report)
@@ -99,7 +102,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 	report.unavailable = WithNFSDriverHint(ctx, p, report.unavailable, nfsCauses...)
 	report.setCondition(p)
 	if report.detaching != "" || len(report.unavailable) > 0 {
-		return readiness.WaitForPods(p), nil
+		readiness.WaitForPods(p)
 	}
 	return ctrl.Result{}, nil
 }
@@ -143,7 +146,7 @@ func runVolumeService(ctx context.Context, p *pass.Pass, b pass.Backend, config 
 		}
 		report.keptImages = append(report.keptImages, mismatch+", so its volume service keeps the image "+workload.AppliedImage(live))
 	}
-	replicas := replicaRun{p: p, service: assembly.Volume(p.Cinder, p.Facts.Facts, config), frozen: b.Action == pass.Freeze, noNew: mismatch != ""}
+	replicas := replicaRun{p: p, service: assembly.Volume(p.Cinder, p.Facts.Facts, config), frozen: p.Facts.ActionOf(b) == pass.Freeze, noNew: mismatch != ""}
 	return replicas.run(ctx)
 }
 
@@ -153,7 +156,7 @@ func deleteStoppedServices(ctx context.Context, p *pass.Pass) error {
 	keep := map[string]bool{}
 	for _, b := range p.Facts.VolumeBackends {
 		for _, replica := range render.AllReplicas(p.Cinder.Name, b.Name) {
-			keep[replica.Name()] = b.Action != pass.Stop
+			keep[replica.Name()] = p.Facts.ActionOf(b) != pass.Stop
 		}
 	}
 	live, err := deployments.ListVolumeServices(ctx, p)

@@ -115,11 +115,11 @@ type step struct {
 
 // object adds the other checks of an object to those of its missing inputs.
 func (r *Run) object(ctx context.Context, object string, s step, missing []change.Check) []change.Check {
-	_, backend, _ := strings.Cut(object, "/")
-	if _, stays := s.next.Backends[backend]; backend != "" && !stays {
+	backend, isBackend := change.BackendOf(object)
+	if _, stays := s.next.Backends[backend]; isBackend && !stays {
 		return nil // the backend is deleted, and its detach must not wait for an edit
 	}
-	if object != change.CinderObject && s.next.storage(backend) != nil {
+	if object != change.CinderObject && s.next.storage[object] != nil {
 		missing = nil // only another backup target, which is not used, can still lack its Secret
 	}
 	required := change.Required(object, s.current.withDestinations(), s.next.withDestinations())
@@ -131,7 +131,7 @@ func (r *Run) object(ctx context.Context, object string, s step, missing []chang
 	var data []change.Check
 	switch {
 	case required.Storage:
-		data = r.storage(ctx, backend, s, false)
+		data = r.storage(ctx, object, s, false)
 	case required.Database && !s.next.Cinder.Database.Managed(): // a managed database gets its account only when the change begins
 		data = r.database(ctx, s, false)
 	}
@@ -161,28 +161,35 @@ func (r *Run) Begun(ctx context.Context, served change.Specs, hasRun bool) {
 	uses = slices.DeleteFunc(uses, func(u change.Use) bool {
 		return slices.ContainsFunc(image, func(c change.Check) bool { return c.ID == u.Job })
 	})
-	// If the services have the specs already, only their next configuration needs more of the image.
-	facts.HoldsConfig = len(image) > 0 && hasRun
-
-	migration := s
+	// If the services have these specs, the check is for new content of a Secret, so only their configuration waits.
+	facts.Allowed = map[string]pass.Action{}
+	migration, runs := s, hasRun || r.p.Next != nil
+	if len(image) > 0 && runs {
+		facts.Allowed[change.CinderObject] = pass.KeepConfig
+	}
 	if next := r.p.Next; next != nil {
-		migration, facts.HoldsConfig = r.render(ctx, *next), len(image) > 0
+		migration = r.render(ctx, *next)
 		image = r.images(ctx, change.CinderObject, *next, ofObject(migration.uses(), change.CinderObject))
 		if len(image) == 0 && r.p.Cinder.Status.UpgradePhase == "" {
 			image = r.images(ctx, change.CinderObject, *next, ofObject(migration.releaseUses(), change.CinderObject))
 		}
-	}
-	held := slices.Concat(image, r.database(ctx, unchanged(migration), true))
-	for _, backend := range s.names() {
-		object := change.BackendObject(backend)
-		held = slices.Concat(held, r.images(ctx, object, served, ofObject(uses, object)), r.storage(ctx, backend, unchanged(s), true))
-	}
-	if r.p.Next != nil {
-		for _, backend := range migration.names() {
-			r.keepJob(storageJob(r.p.Cinder.Name, backend)) // its result counts when the migration has ended
+		for _, object := range migration.objects() {
+			r.keepJob(storageJob(r.p.Cinder.Name, object)) // its result counts when the migration has ended
 		}
 	}
-	facts.Held, facts.Unchecked = held, s.unrendered
+	facts.Held = slices.Concat(image, r.database(ctx, unchanged(migration), true))
+	for _, object := range s.objects() {
+		images, data := r.images(ctx, object, served, ofObject(uses, object)), r.storage(ctx, object, unchanged(s), true)
+		switch facts.Held = slices.Concat(facts.Held, images, data); {
+		case s.storage[object] == nil:
+		case len(images) > 0:
+			facts.Allowed[object] = pass.Freeze
+		case len(data) > 0:
+			facts.Allowed[object] = pass.KeepConfig
+		default:
+			facts.Allowed[object] = pass.Serve
+		}
+	}
 }
 
 // unchanged is the step that compares specs only with what the pods mount.
@@ -212,13 +219,9 @@ func Show(p *pass.Pass, due []change.Check) {
 	}
 }
 
-// HoldStart ends the pass while no service runs and a check has no result, so that no pod restarts for it. A stopped Cinder does
-// not start on its former storage at all.
+// HoldStart ends the pass while no service runs and a check will have its result soon, so that no pod restarts for it.
 func HoldStart(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	holds := slices.ContainsFunc(p.Facts.Held, func(c change.Check) bool {
-		return c.Reason != v1alpha1.ReasonImageCheckFailed && c.Reason != v1alpha1.ReasonImageReleaseMismatch
-	})
-	if !holds {
+	if !slices.ContainsFunc(p.Facts.Held, func(c change.Check) bool { return c.Runs || c.Outdated }) {
 		return ctrl.Result{}, nil
 	}
 	services, err := deployments.ListServices(ctx, p)

@@ -34,7 +34,8 @@ import (
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-func storageJob(cinder, backend string) string {
+func storageJob(cinder, object string) string {
+	backend, _ := change.BackendOf(object)
 	return render.DataCheckName(cinder, render.Replica{Backend: backend}.Component())
 }
 
@@ -42,13 +43,12 @@ func databaseJob(cinder, backend string) string {
 	return render.DataCheckName(cinder, strings.TrimSuffix("db-"+backend, "-"))
 }
 
-// storage checks that a service would find its data after the step. backend is empty for the backup service. begun says
-// that the change has begun.
-func (r *Run) storage(ctx context.Context, backend string, s step, begun bool) []change.Check {
-	p, object, name := r.p, change.BackendObject(backend), storageJob(r.p.Cinder.Name, backend)
-	next := s.next.storage(backend)
+// storage checks that the service of an object would find its data after the step. begun says that the change has begun.
+func (r *Run) storage(ctx context.Context, object string, s step, begun bool) []change.Check {
+	p, name, next := r.p, storageJob(r.p.Cinder.Name, object), s.next.storage[object]
+	backend, isBackend := change.BackendOf(object)
 	if next == nil {
-		if backend != "" || len(s.next.BackupBackends) > 0 {
+		if isBackend || len(s.next.BackupBackends) > 0 {
 			r.keepJob(name)
 		}
 		return nil
@@ -61,7 +61,7 @@ func (r *Run) storage(ctx context.Context, backend string, s step, begun bool) [
 		subject: "the backup target", objects: "backups", from: former.String(), to: cmp.Or(next.Location.String(), next.Class),
 		repair: repairByCopy, condition: v1alpha1.ConditionBackupBackendReady,
 	}
-	if backend != "" {
+	if isBackend {
 		m.subject, m.objects, m.condition = "CinderBackend "+backend, "volumes and snapshots", v1alpha1.ConditionBackendsReady
 		m.repair, m.writers = "detach the volumes, "+repairByCopy, "servers write to the former pool"
 		if hasExports := len(former.Addresses) > 0; hasExports {
@@ -115,7 +115,7 @@ func (r *Run) askTheStorage(ctx context.Context, job dataJob, m move, s step) (c
 	s.next = r.render(ctx, change.Specs{Cinder: s.next.Cinder, Backends: s.wanted.Backends})
 	for _, b := range s.next.backends {
 		job.name, job.storage, job.moves = databaseJob(r.p.Cinder.Name, b.Name), change.BackendObject(b.Name), workload.MoveDatabase
-		next := s.next.storage(b.Name)
+		next := s.next.storage[job.storage]
 		if next == nil {
 			r.keepJob(job.name)
 			checks = append(checks, change.Check{
@@ -207,18 +207,18 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 	f := &next.Facts.Facts
 	f.Backends, f.Backup, f.ScriptKeys = nil, nil, scripts.Keys()
 	request := workload.AuditRequest{Part: workload.AuditDatabase, Backends: workload.BackendsByService(staged.backends), Moves: j.moves, Early: early}
-	_, request.Backend, _ = strings.Cut(j.storage, "/")
 	if !j.comparesDatabases() {
-		b := staged.storage(request.Backend)
+		b := staged.storage[j.storage]
 		if b == nil {
 			return nil, nil // its Secret has just changed
 		}
 		var err error
-		if b.SecretName, err = r.stageSecret(ctx, staged.files[j.storage]); err != nil {
+		if b.SecretName, err = r.stageSecret(ctx, b.files); err != nil {
 			return nil, err
 		}
-		if request.Part, f.Backup = workload.AuditBackups, b; request.Backend != "" {
-			request.Part, f.Backends, f.Backup = workload.AuditVolumes, []render.Backend{*b}, nil
+		request.Part, f.Backup = workload.AuditBackups, &b.Backend
+		if backend, isBackend := change.BackendOf(j.storage); isBackend {
+			request.Part, request.Backend, f.Backends, f.Backup = workload.AuditVolumes, backend, []render.Backend{b.Backend}, nil
 		}
 	}
 	if j.nextDatabase {

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,10 +31,10 @@ var secretReasons = map[references.Use]string{
 // inputs checks the Secrets and ConfigMaps that next names for the first time. Such a check does not count as failed,
 // because a secret store often creates the object a moment later.
 func (r *Run) inputs(ctx context.Context, object string, current, next change.Specs) []change.Check {
-	switch _, backend, _ := strings.Cut(object, "/"); {
+	switch backend, isBackend := change.BackendOf(object); {
 	case object == change.CinderObject:
 		return r.cinderInputs(ctx, current, next)
-	case backend != "":
+	case isBackend:
 		was, is := current.Backends[backend], next.Backends[backend]
 		if len(references.New(references.OfBackend(&was), references.OfBackend(&is))) == 0 {
 			return nil
@@ -126,7 +125,7 @@ func (r *Run) upgrade(ctx context.Context, s step, needsDBBackup bool) (checks [
 		}
 	}
 	// If the applied backup target has not passed its data check, the backup service may be frozen, and the upgrade could not end.
-	for _, held := range r.storage(ctx, "", unchanged(s.running), true) {
+	for _, held := range r.storage(ctx, change.BackupObject, unchanged(s.running), true) {
 		held.Object, held.Message = change.CinderObject, "the upgrade waits, because "+held.Message
 		checks = append(checks, held)
 	}

@@ -27,14 +27,19 @@ type setup struct {
 	// backends also has those that wait for their detach.
 	backends []v1alpha1.CinderBackend
 	facts    render.Facts
-	// files has the data of the Secret of each storage by its object. unrendered are the other objects.
-	files      map[string]map[string][]byte
-	unrendered []string
+	// storage has the backends and the backup target that can be rendered, by their objects.
+	storage map[string]*rendered
+}
+
+// rendered is a storage with the data of its Secret.
+type rendered struct {
+	render.Backend
+	files map[string][]byte
 }
 
 func (r *Run) render(ctx context.Context, specs change.Specs) *setup {
 	objects := specs.Objects(r.p.Cinder)
-	s := &setup{Specs: specs, cinder: objects.Cinder, backends: objects.Backends, files: map[string]map[string][]byte{}}
+	s := &setup{Specs: specs, cinder: objects.Cinder, backends: objects.Backends, storage: map[string]*rendered{}}
 	for _, b := range r.deleted {
 		if _, served := specs.Backends[b.Name]; !served {
 			s.backends = append(s.backends, b)
@@ -42,38 +47,35 @@ func (r *Run) render(ctx context.Context, specs change.Specs) *setup {
 	}
 	for i := range s.backends {
 		b := &s.backends[i]
-		rendered, data := r.files(ctx, assembly.VolumeStorage(s.cinder, b))
 		refused := b.Spec.HostAccess() != nil && r.p.Facts.HostAccessRefusal != ""
-		if data == nil || refused {
-			s.unrendered = append(s.unrendered, change.BackendObject(b.Name))
-			continue
+		if found := r.files(ctx, assembly.VolumeStorage(s.cinder, b)); found != nil && !refused {
+			found.Backend = assembly.WithOverrides(found.Backend, s.cinder, b)
+			s.facts.Backends, s.storage[change.BackendObject(b.Name)] = append(s.facts.Backends, found.Backend), found
 		}
-		s.facts.Backends, s.files[change.BackendObject(b.Name)] = append(s.facts.Backends, assembly.WithOverrides(rendered, s.cinder, b)), data
 	}
-	usable := 0
+	var usable []*rendered
 	for i := range objects.BackupBackends {
-		if rendered, data := r.files(ctx, assembly.BackupStorage(s.cinder, &objects.BackupBackends[i])); data != nil {
-			s.facts.Backup, s.files[change.BackupObject] = &rendered, data
-			usable++
+		if found := r.files(ctx, assembly.BackupStorage(s.cinder, &objects.BackupBackends[i])); found != nil {
+			usable = append(usable, found)
 		}
 	}
-	switch {
-	case usable > 1:
-		s.facts.Backup = nil // the steps use none of them
-	case usable == 0:
-		s.unrendered = append(s.unrendered, change.BackupObject)
+	if len(usable) == 1 { // the steps use none of several
+		s.facts.Backup, s.storage[change.BackupObject] = &usable[0].Backend, usable[0]
 	}
 	s.facts.LockScheme = r.lockScheme(ctx, &specs.Cinder)
 	return s
 }
 
-// files returns no data if the storage cannot be rendered. Its step says why.
-func (r *Run) files(ctx context.Context, s assembly.Storage) (render.Backend, map[string][]byte) {
+// files returns nil if the storage cannot be rendered. Its step says why.
+func (r *Run) files(ctx context.Context, s assembly.Storage) *rendered {
 	b, data, _, err := inputs.Storage(ctx, r.p, s)
 	if pass.EndsPass(err) {
 		r.failed(err)
 	}
-	return b, data
+	if data == nil {
+		return nil
+	}
+	return &rendered{b, data}
 }
 
 // lockScheme is empty if the URL cannot be read. The steps do not use it then either.
@@ -90,24 +92,13 @@ func (r *Run) lockScheme(ctx context.Context, spec *v1alpha1.CinderSpec) string 
 	return ""
 }
 
-// names returns those of the backends, and the empty one of the backup target.
-func (s *setup) names() []string {
-	names := []string{""}
+// objects returns those of the backup target and the backends.
+func (s *setup) objects() []string {
+	objects := []string{change.BackupObject}
 	for i := range s.backends {
-		names = append(names, s.backends[i].Name)
+		objects = append(objects, change.BackendObject(s.backends[i].Name))
 	}
-	return names
-}
-
-// storage returns a rendered backend, or the backup target for the empty name. It returns nil if there is none.
-func (s *setup) storage(backend string) *render.Backend {
-	if backend == "" {
-		return s.facts.Backup
-	}
-	if i := slices.IndexFunc(s.facts.Backends, func(b render.Backend) bool { return b.Name == backend }); i >= 0 {
-		return &s.facts.Backends[i]
-	}
-	return nil
+	return objects
 }
 
 // uses returns what the specs need of their images.

@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/controllers/cinder/internal/credentials"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
@@ -39,7 +40,7 @@ func (s *Steps) Run(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		return ctrl.Result{}, err
 	}
 	err := s.renderConfig(ctx, p)
-	if err != nil && p.Facts.ConfigMapName == "" && !pass.EndsPass(err) && !p.InRollingUpdate() {
+	if err != nil && p.Facts.ConfigMapName == "" && !pass.EndsPass(err) {
 		err = errors.Join(err, keepMountedConfig(ctx, p))
 	}
 	return ctrl.Result{}, err
@@ -58,7 +59,7 @@ func (s *Steps) renderConfig(ctx context.Context, p *pass.Pass) error {
 		return err
 	}
 	s.reportExtraConfig(p, config.Extra)
-	if p.Facts.HoldsConfig {
+	if p.Facts.HoldsConfig() {
 		s.Credentials.Report(p, "the credentials are in place, and the configuration waits for the check of the image")
 		return keepMountedConfig(ctx, p)
 	}
@@ -114,16 +115,17 @@ func (s *Steps) sharedConfig(ctx context.Context, p *pass.Pass) (_ assembly.Conf
 	})
 }
 
-// keepMountedConfig uses the configuration that the live API pods mount. There is none before the
+// keepMountedConfig uses the configuration that the API mounts, or else the scheduler. There is none before the
 // first install.
 func keepMountedConfig(ctx context.Context, p *pass.Pass) error {
 	p.Facts.KeepsOldConfig = true
 	var live appsv1.Deployment
-	if err := p.Scope.GetShared(ctx, p.Cinder.Name, &live); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil
-		}
-		return err
+	err := p.Scope.GetShared(ctx, p.Cinder.Name, &live)
+	if apierrors.IsNotFound(err) {
+		err = p.Scope.GetShared(ctx, render.SchedulerName(p.Cinder.Name), &live)
+	}
+	if err != nil {
+		return client.IgnoreNotFound(err)
 	}
 	p.Facts.ConfigMapName, p.Facts.ConfigKeys = workload.MountedConfig(live.Spec.Template)
 	p.Facts.SecretConfigName = workload.MountedSecretConfig(live.Spec.Template)

@@ -26,7 +26,7 @@ var secretReasons = []string{
 	v1alpha1.ReasonWaitingForCertificate, v1alpha1.ReasonConfigError,
 }
 
-// ListMissing adds all missing Secrets to the message of SecretsReady, if there are several. The steps stop at
+// ListMissing adds all missing Secrets to the message of SecretsReady, if there are several. The steps name
 // the first one. It runs once, after them.
 func ListMissing(ctx context.Context, p *pass.Pass) {
 	const typ = v1alpha1.ConditionSecretsReady

@@ -26,12 +26,25 @@ const serviceUser = "the service user"
 // Secrets waits for the secret store and the credentials, and renders the Secret of the
 // service user.
 func (s *Steps) Secrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	if reason, message, err := s.checkSecretStore(ctx, p); err != nil || reason != "" {
-		if err != nil {
-			return ctrl.Result{}, err
+	for _, part := range []func(context.Context, *pass.Pass) (ctrl.Result, error){
+		s.awaitSecretStore, s.awaitDatabaseSecret, s.Exposure.Certificate, awaitLockServerSecrets, applyAPIKeys, s.applyServiceUser,
+	} {
+		if res, err := part(ctx, p); err != nil || !res.IsZero() {
+			return res, err
 		}
-		return inputs.Wait(p, reason, message)
 	}
+	return ctrl.Result{}, nil
+}
+
+func (s *Steps) awaitSecretStore(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	reason, message, err := s.checkSecretStore(ctx, p)
+	if err != nil || reason == "" {
+		return ctrl.Result{}, err
+	}
+	return inputs.WaitIfNew(p, reason, message)
+}
+
+func (s *Steps) awaitDatabaseSecret(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	spec := &p.Cinder.Spec.Database
 	keys := render.DatabaseKeys(spec)
 	secret, message, err := inputs.Secret(ctx, p, spec.SecretRef.Name, keys...)
@@ -39,7 +52,7 @@ func (s *Steps) Secrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 		return ctrl.Result{}, err
 	}
 	if message != "" {
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, message)
+		return inputs.WaitIfNew(p, v1alpha1.ReasonWaitingForDBCredentials, message) // the next step looks for the copy
 	}
 	if !render.CreatesDatabaseUser(spec) {
 		s.NoteStrayCharacters(p, secret.Name, render.KeyUsername, strings.TrimSpace(string(secret.Data[render.KeyUsername])))
@@ -49,35 +62,27 @@ func (s *Steps) Secrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	}
 	key := keys[len(keys)-1]
 	s.warnOfLineBreak(p, userPassword{Of: "the database", Secret: secret.Name, Key: key, Value: string(secret.Data[key])})
-	if res, err := s.Exposure.Certificate(ctx, p); err != nil || !res.IsZero() {
-		return res, err
-	}
-	if res, err := awaitLockServerSecrets(ctx, p); err != nil || !res.IsZero() {
-		return res, err
-	}
-	if err := applyAPIKeys(ctx, p); err != nil {
-		return ctrl.Result{}, err
-	}
-	return s.applyServiceUser(ctx, p)
+	return ctrl.Result{}, nil
 }
 
 // applyAPIKeys renders the Secret with the keys of the API. They follow from the key of the digests, so they change only
 // together with the digests that restart the pods.
-func applyAPIKeys(ctx context.Context, p *pass.Pass) error {
+func applyAPIKeys(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	data := map[string][]byte{}
 	for _, name := range []string{render.KeyAPIAccess, render.KeyTokenCache} {
 		// Annotations show the digests of credentials. No credential equals this text: an environment variable has no null byte.
 		key, err := p.Digest(ctx, "\x00"+name)
 		if err != nil {
-			return err
+			return ctrl.Result{}, err
 		}
 		data[name] = []byte(key)
 	}
 	_, err := pass.Apply(ctx, p, pass.DerivedSecret(p.Cinder, render.APIKeysName(p.Cinder.Name), data))
-	return err
+	return ctrl.Result{}, err
 }
 
-// awaitLockServerSecrets keeps the services from a restart into pods that cannot mount their certificates, or lack the URL.
+// awaitLockServerSecrets keeps the services from a restart into pods that cannot mount their certificates, of which there
+// is no copy. Their configuration has one of the URL.
 func awaitLockServerSecrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	for _, ref := range references.OfCinder(&p.Cinder.Spec) {
 		if ref.Use != references.LockServer && ref.Use != references.LockServerTLS {
@@ -87,9 +92,13 @@ func awaitLockServerSecrets(ctx context.Context, p *pass.Pass) (ctrl.Result, err
 		if err != nil {
 			return ctrl.Result{}, err
 		}
-		if message != "" {
+		if message == "" {
+			continue
+		}
+		if ref.Use == references.LockServerTLS || p.Cinder.Status.InstalledRelease == "" {
 			return inputs.Wait(p, v1alpha1.ReasonConfigError, ref.Field()+": "+message)
 		}
+		inputs.UseCopy(p, v1alpha1.ReasonConfigError, ref.Field()+": "+message)
 	}
 	return ctrl.Result{}, nil
 }
@@ -151,11 +160,19 @@ func (s *Steps) applyServiceUser(ctx context.Context, p *pass.Pass) (ctrl.Result
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if message != "" {
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForServiceUserCredentials, message)
+	var password string
+	if message == "" {
+		password = string(secret.Data[user.SecretRef.Key])
+		s.warnOfLineBreak(p, userPassword{Of: serviceUser, Secret: secret.Name, Key: user.SecretRef.Key, Value: password})
+	} else {
+		if password, err = inputs.Copy(ctx, p, render.ServiceUserSecret(p.Cinder), render.KeyPassword); err != nil {
+			return ctrl.Result{}, err
+		}
+		if password == "" {
+			return inputs.Wait(p, v1alpha1.ReasonWaitingForServiceUserCredentials, message)
+		}
+		inputs.UseCopy(p, v1alpha1.ReasonWaitingForServiceUserCredentials, message)
 	}
-	password := string(secret.Data[user.SecretRef.Key])
-	s.warnOfLineBreak(p, userPassword{Of: serviceUser, Secret: secret.Name, Key: user.SecretRef.Key, Value: password})
 	derived := pass.DerivedSecret(p.Cinder, render.ServiceUserSecret(p.Cinder), map[string][]byte{render.KeyPassword: []byte(urls.EscapeEnv(password))})
 	if p.Facts.AuthtokenHash, err = p.Digest(ctx, password); err != nil {
 		return ctrl.Result{}, err

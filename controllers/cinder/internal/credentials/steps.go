@@ -39,6 +39,7 @@ func (s *Steps) Report(p *pass.Pass, message string) {
 	message = pass.WithNote(message, strings.Join(s.notes, "; "))
 	message = pass.WithNote(message, s.sharedVhost)
 	switch {
+	case p.Facts.LacksCredentials:
 	case s.brokerPortProblem != "":
 		p.SetFalse(typ, v1alpha1.ReasonWaitingForMessagingCredentials, "%s", message)
 	case s.Exposure.CertificateProblem() != "":
@@ -57,5 +58,8 @@ func (s *Steps) ReportPaused(p *pass.Pass) {
 
 // ReportInvalidConfig sets SecretsReady when the configuration cannot be rendered.
 func (s *Steps) ReportInvalidConfig(p *pass.Pass, why error) {
+	if p.Facts.LacksCredentials {
+		return
+	}
 	p.SetFalse(v1alpha1.ConditionSecretsReady, v1alpha1.ReasonConfigError, "%s", pass.WithNote("the configuration is invalid: "+why.Error(), s.sharedVhost))
 }

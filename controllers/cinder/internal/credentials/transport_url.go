@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -28,26 +27,28 @@ import (
 const messageBus = "the message bus"
 
 // TransportURL renders the transport URL into a Secret, and finds the ports that the
-// NetworkPolicy must allow. It writes nothing while a part is missing.
+// NetworkPolicy must allow. While a part is missing, the services keep the URL that they have.
 func (s *Steps) TransportURL(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
+	const reason = v1alpha1.ReasonWaitingForMessagingCredentials
+	last, err := inputs.Copy(ctx, p, render.TransportURLName(p.Cinder.Name), render.KeyTransportURL)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
 	raw, message, err := s.transportURL(ctx, p)
-	if err != nil {
+	if err == nil && message == "" {
+		message, err = holdNewVhost(ctx, p, last, raw)
+	}
+	switch {
+	case err != nil:
 		return ctrl.Result{}, err
+	case message != "" && last == "":
+		return inputs.Wait(p, reason, message)
+	case message != "":
+		inputs.UseCopy(p, reason, message)
+		raw = last
 	}
-	if message != "" {
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, message)
-	}
-	transport, err := urls.ParseTransport(raw)
-	if err != nil {
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, "the URL of the message bus: "+err.Error())
-	}
+	transport, _ := urls.ParseTransport(raw) // holdNewVhost has parsed it
 	digests := vhostDigests(p, transport)
-	if message, err = holdNewVhost(ctx, p, digests); err != nil {
-		return ctrl.Result{}, err
-	}
-	if message != "" {
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForMessagingCredentials, message)
-	}
 	derived := pass.DerivedSecret(p.Cinder, render.TransportURLName(p.Cinder.Name), map[string][]byte{render.KeyTransportURL: []byte(urls.EscapeEnv(raw))})
 	if _, err := pass.Apply(ctx, p, derived); err != nil {
 		return ctrl.Result{}, err
@@ -63,18 +64,17 @@ func (s *Steps) TransportURL(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 	return ctrl.Result{}, nil
 }
 
-// holdNewVhost keeps a Cinder from the virtual host of another one, unless its services have run with it. Their Secret
+// holdNewVhost keeps a Cinder from the virtual host of another one, unless its services have run with it. Their last URL
 // says so, because a rebuilt hub has no status. If that is lost too, nothing may keep them from starting again.
-func holdNewVhost(ctx context.Context, p *pass.Pass, digests []string) (string, error) {
-	if p.Cinder.Status.InstalledRelease == "" {
-		return sharing.Vhost.Hold(ctx, p, digests...)
+func holdNewVhost(ctx context.Context, p *pass.Pass, last, next string) (string, error) {
+	transport, err := urls.ParseTransport(next)
+	if err != nil {
+		return "the URL of the message bus: " + err.Error(), nil //nolint:nilerr // a problem of the Secret
 	}
-	var live corev1.Secret
-	if err := p.Scope.GetShared(ctx, render.TransportURLName(p.Cinder.Name), &live); err != nil {
-		return "", client.IgnoreNotFound(err)
-	}
-	used, _ := urls.ParseTransport(urls.UnescapeEnv(string(live.Data[render.KeyTransportURL])))
-	if slices.ContainsFunc(vhostDigests(p, used), func(d string) bool { return slices.Contains(digests, d) }) {
+	used, _ := urls.ParseTransport(last)
+	digests := vhostDigests(p, transport)
+	isLost := last == "" && p.Cinder.Status.InstalledRelease != ""
+	if isLost || slices.ContainsFunc(vhostDigests(p, used), func(d string) bool { return slices.Contains(digests, d) }) {
 		return "", nil
 	}
 	return sharing.Vhost.Hold(ctx, p, digests...)

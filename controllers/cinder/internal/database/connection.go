@@ -40,7 +40,7 @@ func (s *Steps) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 		return ctrl.Result{}, err
 	}
 	if problem != "" {
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, problem)
+		return s.keepConnection(ctx, p, &live, problem)
 	}
 	derived := pass.DerivedSecret(p.Cinder, name, map[string][]byte{render.KeyMigration: []byte(login.wanted)})
 	login.addPasswordHash(derived)
@@ -65,6 +65,22 @@ func (s *Steps) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	}
 	p.Facts.MigrationHash, err = p.Digest(ctx, login.wanted)
 	return ctrl.Result{}, err
+}
+
+// keepConnection leaves the Secret of an installed Cinder as it is.
+func (s *Steps) keepConnection(ctx context.Context, p *pass.Pass, live *corev1.Secret, problem string) (_ ctrl.Result, err error) {
+	last := string(live.Data[render.KeyConnection])
+	if last == "" || p.Cinder.Status.InstalledRelease == "" || databaseChanged(p.Cinder) {
+		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, problem)
+	}
+	inputs.UseCopy(p, v1alpha1.ReasonWaitingForDBCredentials, problem)
+	used, _ := urls.ParseDatabase(last)
+	p.Facts.DatabasePort, p.Facts.NextDatabasePort = used.Port, used.Port
+	if p.Facts.DBConnectionHash, err = p.Digest(ctx, last); err != nil {
+		return ctrl.Result{}, err
+	}
+	p.Facts.MigrationHash, err = p.Digest(ctx, string(live.Data[render.KeyMigration]))
+	return ctrl.Result{}, cmp.Or(err, s.claimDatabase(ctx, p, p))
 }
 
 // claimDatabase notes which other Cinders use the database of the next spec. If it is new to this one, Migrate waits for them.

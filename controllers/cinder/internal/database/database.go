@@ -113,7 +113,7 @@ func (s *Steps) migrateAhead(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 // They keep the installed release that they have, because another one would restart them before the last Job.
 func hasSpecsAlready(ctx context.Context, p *pass.Pass) bool {
 	waitsForAccount := !p.Facts.HasAccount || databaseChanged(p.Cinder)
-	waitsForCheck := p.Facts.Hold(change.CinderObject) != nil && !p.Facts.HoldsConfig
+	waitsForCheck := p.Facts.Hold(change.CinderObject) != nil && !p.Facts.HoldsConfig()
 	if p.Facts.Down || waitsForAccount || waitsForCheck {
 		return false
 	}
@@ -136,6 +136,10 @@ func hasSpecsAlready(ctx context.Context, p *pass.Pass) bool {
 
 func (s *Steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ, wait := v1alpha1.ConditionDatabaseReady, ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
+	if p.Facts.LacksCredentials && p.Cinder.Status.UpgradePhase == "" && upgrade.MigratesFirst(p.Cinder) {
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "no migration begins while a credential is missing; SecretsReady says which")
+		return wait, nil
+	}
 	ready, res, err := s.provisionDatabase(ctx, p)
 	if err != nil || !res.IsZero() {
 		return res, err
@@ -154,7 +158,8 @@ func (s *Steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 		return ctrl.Result{}, nil
 	}
 	move := warnOfDatabaseChange(p)
-	if hold := p.Facts.Hold(change.CinderObject); hold != nil && verdict.Action != upgrade.Hold && verdict.Action != upgrade.Abort {
+	startsAnyway := p.Facts.HoldsConfig() && hasNothingToMigrate(p.Cinder)
+	if hold := p.Facts.Hold(change.CinderObject); hold != nil && !startsAnyway && verdict.Action != upgrade.Hold && verdict.Action != upgrade.Abort {
 		p.SetFalse(typ, hold.Reason, "%s", hold.Message)
 		return wait, nil
 	}

@@ -17,6 +17,9 @@ import (
 
 // Assemble returns a service as it is applied over its live Deployment; see assembly.Service.Over.
 func Assemble(ctx context.Context, p *pass.Pass, s assembly.Service) (assembly.Service, error) {
+	if p.Facts.Waits && p.InRollingUpdate() {
+		return s.BeforeItsTurn(cachedChildren{ctx, p})
+	}
 	return s.Over(cachedChildren{ctx, p})
 }
 

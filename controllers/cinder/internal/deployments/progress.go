@@ -33,16 +33,16 @@ func Track(ctx context.Context, p *pass.Pass, live *appsv1.Deployment) podstatus
 	if p.Facts.Updated == nil {
 		p.Facts.Updated = map[string]bool{}
 	}
-	p.Facts.Updated[live.Name] = live.DeletionTimestamp.IsZero() && podstatus.ProgressOf(live, p.Now()).Complete
+	p.Facts.Updated[live.Name] = !p.Facts.Waits && live.DeletionTimestamp.IsZero() && podstatus.ProgressOf(live, p.Now()).Complete
 	cause := WaitsFor(ctx, p, live)
 	p.Facts.Fault = p.Facts.Fault || cause.Kind.IsFault()
 	return cause
 }
 
 // WaitsFor says what a workload waits for before its step can report it ready; the message is empty if
-// it waits for nothing. During an upgrade, no pod of an earlier release may remain.
+// it waits for nothing. During an upgrade, no pod of an earlier release may remain once it has its turn.
 func WaitsFor(ctx context.Context, p *pass.Pass, live *appsv1.Deployment) podstatus.Cause {
-	if !p.InRollingUpdate() {
+	if !p.InRollingUpdate() || p.Facts.Waits {
 		return Availability(ctx, p, live)
 	}
 	image := p.Cinder.Spec.Image.Reference()

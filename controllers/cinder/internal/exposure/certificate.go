@@ -92,7 +92,7 @@ func (s *Steps) keepAPICertificate(ctx context.Context, p *pass.Pass, problem st
 		if _, err := ApplyService(ctx, p); err != nil {
 			return ctrl.Result{}, err
 		}
-		return inputs.Wait(p, v1alpha1.ReasonWaitingForCertificate, problem)
+		return inputs.WaitIfNew(p, v1alpha1.ReasonWaitingForCertificate, problem)
 	}
 	p.Facts.APICertificateName = mounted.Name
 	s.certificateProblem = problem + "; the API keeps its last certificate"

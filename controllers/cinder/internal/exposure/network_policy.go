@@ -105,7 +105,7 @@ func (s *Steps) applyNetworkPolicy(ctx context.Context, p *pass.Pass, keep bool)
 		return false, withSpecFields(err, p.Cinder, policy)
 	}
 	// The last configuration of a backend may name another address than its spec.
-	keptOwn, err := applyServicePolicies(ctx, p, keep || p.Facts.AnyBackend(pass.KeepConfig))
+	keptOwn, err := applyServicePolicies(ctx, p, keep || p.Facts.AnyStorage(pass.KeepConfig))
 	if err != nil {
 		return false, err
 	}
@@ -182,7 +182,7 @@ func withSpecFields(err error, cr *v1alpha1.Cinder, policy *networkingv1.Network
 // pod of a Deployment that has not rolled out, was not rendered or is being deleted, or of a
 // running Job.
 func mayHaveOldPods(ctx context.Context, p *pass.Pass) (bool, error) {
-	keepsOldStorage := p.Facts.AnyBackend(pass.Freeze, pass.Wait) || p.Facts.FrozenBackup || len(p.Facts.Held) > 0
+	keepsOldStorage := p.Facts.AnyStorage(pass.Freeze, pass.Wait) || len(p.Facts.Held) > 0
 	if keepsOldStorage || p.Facts.KeepsOldConfig {
 		return true, nil
 	}

@@ -17,9 +17,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
+	"c5c3.io/cinder-operator/internal/render/urls"
 )
 
 // The kinds of other operators that a Cinder can name.
@@ -92,6 +94,34 @@ func ReadyCondition(obj *unstructured.Unstructured) (ready bool, text string) {
 func Wait(p *pass.Pass, reason, message string) (ctrl.Result, error) {
 	p.SetFalse(v1alpha1.ConditionSecretsReady, reason, "%s", message)
 	return ctrl.Result{RequeueAfter: p.Intervals.SecretPolling}, nil
+}
+
+// UseCopy is Wait for a Cinder whose services have a copy of the credential. They keep it, and get all other credentials.
+// The first problem stays in SecretsReady. No change goes on meanwhile, because it may not fit the copy.
+func UseCopy(p *pass.Pass, reason, message string) {
+	if !p.Facts.LacksCredentials {
+		p.SetFalse(v1alpha1.ConditionSecretsReady, reason, "%s; until then, the services keep their copy and get no change", message)
+	}
+	p.Facts.LacksCredentials, p.Facts.Waits = true, p.Facts.Unwritten
+	p.PollAfter(p.Intervals.SecretPolling)
+}
+
+// WaitIfNew is for a problem that needs no copy. Only a Cinder that is not installed waits.
+func WaitIfNew(p *pass.Pass, reason, message string) (ctrl.Result, error) {
+	if p.Cinder.Status.InstalledRelease == "" {
+		return Wait(p, reason, message)
+	}
+	UseCopy(p, reason, message)
+	return ctrl.Result{}, nil
+}
+
+// Copy returns the value that the services of an installed Cinder have under a key of a derived Secret; empty if there is none.
+func Copy(ctx context.Context, p *pass.Pass, name, key string) (string, error) {
+	var live corev1.Secret
+	if err := p.Scope.GetShared(ctx, name, &live); err != nil || p.Cinder.Status.InstalledRelease == "" {
+		return "", client.IgnoreNotFound(err)
+	}
+	return urls.UnescapeEnv(string(live.Data[key])), nil
 }
 
 // Secret reads a user's Secret on the cluster of the children. The message says what is

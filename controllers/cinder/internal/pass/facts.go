@@ -4,6 +4,7 @@
 package pass
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -27,14 +28,18 @@ type Facts struct {
 	// EarlierBackends and EarlierBackupBackends name the backends that are served with an earlier spec. Their
 	// status describes the spec on the hub, and their services must not stop.
 	EarlierBackends, EarlierBackupBackends []string
-	// FrozenBackup says that a read, a write or a check failed, so the backup Deployment stays as it is.
-	FrozenBackup bool
 	// Held are the checks that the specs of the steps have not passed. That is rare: see package checks.
 	Held []change.Check
-	// Unchecked are the objects whose storage the checks could not render. Their services stay as they are.
-	Unchecked []string
-	// HoldsConfig says that the image may lack what the next configuration needs.
-	HoldsConfig bool
+	// Allowed is the most that the checks allow for each object: Serve, KeepConfig or Freeze. It lacks a storage that they could not render.
+	Allowed map[string]Action
+	// Actions has the decision for the service of each storage, by its object.
+	Actions map[string]Action
+	// LacksCredentials says that the services keep the copy of a credential, because its source is missing or unusable.
+	LacksCredentials bool
+	// Unwritten says that the steps have the specs of a change which not all Deployments have got.
+	Unwritten bool
+	// Waits says that the services of the remaining steps must not get these specs yet. They are still repaired.
+	Waits bool
 	// Down says that the services have no pods, because the Cinder was stopped.
 	Down bool
 	// ComparesAgain says that the checks compare two databases once more when they have seen the end of the migration.
@@ -76,17 +81,16 @@ type MemoryKill struct {
 	Time      time.Time
 }
 
-// Backend is a CinderBackend, and the decision about its volume service.
+// Backend is a CinderBackend that is not detached yet.
 type Backend struct {
 	*v1alpha1.CinderBackend
-	Action Action
 	// InUse says that a deleted backend still has volumes.
 	InUse bool
 	// MigrationWarning says which entries of spec.migrateTo cannot be used.
 	MigrationWarning string
 }
 
-// Action is what happens to the volume service of a backend. Package backends decides it.
+// Action is what happens to a volume service or a backup service. Package backends decides it.
 type Action string
 
 // The actions.
@@ -105,10 +109,16 @@ const (
 	Detach Action = "Detach"
 )
 
-// AnyBackend reports whether a volume backend has one of the actions.
-func (f *Facts) AnyBackend(actions ...Action) bool {
-	return slices.ContainsFunc(f.VolumeBackends, func(b Backend) bool { return slices.Contains(actions, b.Action) })
+// ActionOf returns the decision for the volume service of a backend.
+func (f *Facts) ActionOf(b Backend) Action { return f.Actions[change.BackendObject(b.Name)] }
+
+// AnyStorage reports whether a volume service or the backup service has one of the actions.
+func (f *Facts) AnyStorage(actions ...Action) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(f.Actions)), func(a Action) bool { return slices.Contains(actions, a) })
 }
+
+// HoldsConfig reports whether the image may lack what the next shared configuration needs.
+func (f *Facts) HoldsConfig() bool { return f.Allowed[change.CinderObject] == KeepConfig }
 
 // DeletedBackends returns the volume backends that are being deleted.
 func (f *Facts) DeletedBackends() []Backend {

@@ -83,6 +83,7 @@ type Pass struct {
 func (e *Env) NewPass(cr *v1alpha1.Cinder, target clusters.Target) *Pass {
 	return &Pass{
 		Env: e, Cinder: cr, Target: target, Stored: slices.Clone(cr.Status.Conditions), Redact: redact.New(nil).Message,
+		Facts:  Facts{Actions: map[string]Action{}},
 		events: &eventBuffer{}, reported: &sync.Map{}, causes: &sync.Map{}, keyedDigests: &sync.Map{}, forbiddenCleanups: &sync.Map{},
 		Keep: func(context.Context, *appsv1.Deployment) (*appsv1.Deployment, error) { return nil, nil },
 	}

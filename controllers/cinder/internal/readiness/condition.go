@@ -7,7 +7,6 @@ import (
 	"context"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -29,24 +28,17 @@ func (c Condition) set(p *pass.Pass, missing, note string) {
 	p.SetFalse(c.Type, c.Waiting, "%s", pass.WithNote(missing, note))
 }
 
-// Report sets the condition, and returns the result of its step. missing says what the children wait for. note is appended
-// to the message.
-func (c Condition) Report(p *pass.Pass, missing, note string) ctrl.Result {
-	c.set(p, missing, note)
-	if missing == "" {
-		return ctrl.Result{}
+// Report sets the condition in its step. missing says what the children wait for. note is appended to the message.
+func (c Condition) Report(p *pass.Pass, missing, note string) {
+	if c.set(p, missing, note); missing != "" {
+		WaitForPods(p)
 	}
-	return WaitForPods(p)
 }
 
-// WaitForPods returns the result of a step whose pods are not ready. It requests another pass. During an upgrade it also
-// ends this pass, so that the next Deployment keeps its pods.
-func WaitForPods(p *pass.Pass) ctrl.Result {
+// WaitForPods asks for another pass, because pods are not ready. During an upgrade, the services of the later steps wait for them.
+func WaitForPods(p *pass.Pass) {
 	p.PollAfter(p.Intervals.DeploymentPolling)
-	if p.InRollingUpdate() {
-		return ctrl.Result{RequeueAfter: p.Intervals.DeploymentPolling}
-	}
-	return ctrl.Result{}
+	p.Facts.Waits = p.Facts.Waits || p.InRollingUpdate()
 }
 
 // Observer returns the observer of the condition. find says what is missing. A condition that stays True keeps the message of

@@ -77,7 +77,7 @@ func readerOf(ctx context.Context, p *pass.Pass, option string) (*appsv1.Deploym
 	if option != render.OptionDefaultVolumeType {
 		names = nil
 		for _, b := range p.Facts.VolumeBackends {
-			if b.Action == pass.Serve || b.Action == pass.KeepConfig {
+			if action := p.Facts.ActionOf(b); action == pass.Serve || action == pass.KeepConfig {
 				names = append(names, render.VolumeName(p.Cinder.Name, b.Name))
 			}
 		}

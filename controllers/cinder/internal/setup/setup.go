@@ -35,7 +35,7 @@ func New(lastReport func(*v1alpha1.Cinder) *report.Report, cinders int) *Reconci
 
 // Run runs the Jobs, and sets their conditions. It returns only errors that concern the whole pass.
 func (r *Reconciler) Run(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	if p.Facts.KeepsOldConfig {
+	if p.Facts.KeepsOldConfig || p.Facts.LacksCredentials {
 		return ctrl.Result{}, nil // the Jobs would read another service user than that of the spec
 	}
 	// A Job with a new input waits for those before it, which may create the service user.

@@ -11,6 +11,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -37,13 +38,20 @@ var APIObserver = apiReady.Observer(func(ctx context.Context, children *readines
 
 // API applies the API Deployment, its Service and all PodDisruptionBudgets. During
 // an upgrade the API rolls out last. So when it is ready, this step checks all Deployments and ends
-// the phase RollingUpdate.
+// the phase RollingUpdate. While the API waits for a change, the pass ends here: what the later steps apply must fit its pods.
 func API(ctx context.Context, p *pass.Pass, exposed *exposure.Steps) (ctrl.Result, error) {
+	wait := ctrl.Result{RequeueAfter: p.Intervals.DeploymentPolling}
+	if p.Cinder.Spec.APITLS() != nil && p.Facts.APICertificateName == "" {
+		return wait, nil // no pod can be rendered; SecretsReady says why
+	}
 	if err := exposure.UnpublishBeforeAuthIsOff(ctx, p); err != nil {
 		return ctrl.Result{}, err
 	}
 	// A refused Deployment does not keep the Service and the budgets from being applied.
 	missing, err := runAPIDeployment(ctx, p)
+	if p.Facts.Waits {
+		return wait, errors.Join(err, repairService(ctx, p), applyBudgets(ctx, p))
+	}
 	note, serviceErr := exposure.ApplyService(ctx, p)
 	if err := errors.Join(err, serviceErr, applyBudgets(ctx, p)); err != nil {
 		return ctrl.Result{}, err
@@ -63,10 +71,22 @@ func API(ctx context.Context, p *pass.Pass, exposed *exposure.Steps) (ctrl.Resul
 	if _, unused := p.Cinder.Spec.EffectivePodDisruptionBudget(); unused != "" && missing == "" {
 		note = pass.WithNote("spec.podDisruptionBudget is not used: "+unused, note)
 	}
-	if res := apiReady.Report(p, missing, note); missing != "" || !p.InRollingUpdate() {
-		return res, nil
+	switch apiReady.Report(p, missing, note); {
+	case !p.InRollingUpdate():
+		return ctrl.Result{}, nil
+	case missing != "":
+		return wait, nil
 	}
 	return database.FinishRollingUpdate(p), nil
+}
+
+// repairService creates a missing Service.
+func repairService(ctx context.Context, p *pass.Pass) error {
+	err := p.Scope.GetShared(ctx, p.Cinder.Name, &corev1.Service{})
+	if apierrors.IsNotFound(err) {
+		_, err = exposure.ApplyService(ctx, p)
+	}
+	return err
 }
 
 // applyBudgets applies the PodDisruptionBudgets, and deletes those of services that have only one pod.

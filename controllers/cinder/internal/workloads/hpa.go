@@ -29,7 +29,8 @@ func HPA(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 		p.SetTrue(hpaReady.Type, v1alpha1.ReasonHPANotRequired, "spec.autoscaling is not set")
 		return ctrl.Result{}, nil
 	}
-	return hpaReady.Report(p, "", ""), nil
+	hpaReady.Report(p, "", "")
+	return ctrl.Result{}, nil
 }
 
 // applyHPA creates, updates or deletes the HorizontalPodAutoscaler.

@@ -27,19 +27,20 @@ var SchedulerObserver = schedulerReady.Observer(func(ctx context.Context, childr
 	return children.Missing(ctx, render.SchedulerName(children.Cinder.Name), &appsv1.Deployment{})
 })
 
-// Scheduler applies the scheduler Deployment. Except during an upgrade, the pass goes on
-// while the scheduler is not available.
+// Scheduler applies the scheduler Deployment.
 func Scheduler(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	scheduler, err := deployments.Assemble(ctx, p, assembly.Scheduler(p.Cinder, p.Facts.Facts))
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	live, err := deployments.Apply(ctx, p, scheduler.Render())
-	if cause, terminating := deployments.AsTerminating(err); terminating {
-		return schedulerReady.Report(p, cause.Message, ""), nil
+	cause, terminating := deployments.AsTerminating(err)
+	if !terminating {
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		cause = deployments.Track(ctx, p, live)
 	}
-	if err != nil {
-		return ctrl.Result{}, err
-	}
-	return schedulerReady.Report(p, deployments.Track(ctx, p, live).Message, ""), nil
+	schedulerReady.Report(p, cause.Message, "")
+	return ctrl.Result{}, nil
 }
