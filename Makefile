@@ -97,7 +97,7 @@ verify-levels: ## Every test belongs to a level.
 verify-checks: ## Test verify-scripts, verify-headers and verify-words with invalid files, and the scripts that run the suites.
 	@for name in shellcheck ruff mypy; do hack/conda-tool.sh "$${name}" >/dev/null || [[ $$? == 77 ]]; done
 	@$(GOTEST) -count=1 ./hack/verify
-verify-compatibility: ## What the releases of hack/releases.txt offered is still there.
+verify-compatibility: ## What the newest release of hack/releases.txt offered is still there.
 	@hack/verify/compatibility.sh
 verify-generate: ## Generated files are up to date (made anew in a copy and compared).
 	@hack/verify/generate.sh

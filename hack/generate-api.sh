@@ -37,7 +37,6 @@ without_inner_descriptions() {
 # The schemas that controller-gen writes admit values that the Go types cannot hold, or only at a high cost: the
 # quantities 1e1.5 and 1e-999999999, a time with a lower-case z, and more than 32 bits in an int32 or an
 # int-or-string. No marker reaches into the types of Kubernetes, so this function adds the limits.
-# hack/compat/decodable.go has the same ones.
 only_decodable_values() {
   awk '
     function add(key, value) { if (!(key in has)) print indent key ": " value }

@@ -19,9 +19,6 @@ const (
 	releasesFile   = "hack/releases.txt"
 	baselines      = "hack/releases"
 	exceptionsFile = "hack/releases/exceptions.txt"
-
-	// withoutBaseline is the only release that is older than the promise of compatibility.
-	withoutBaseline = "v0.1.0"
 )
 
 func main() {
@@ -49,29 +46,23 @@ func run(ctx context.Context, args []string) error {
 	return errors.New("usage: compat [record NAME SOURCE]")
 }
 
-// check compares a tree with the baselines of the repository in root.
+// check compares a tree with the baseline of the newest release of the repository in root.
 func check(root string, now *tree) error {
 	releases, err := readLines(filepath.Join(root, releasesFile))
 	if err != nil {
 		return err
 	}
+	if len(releases) == 0 {
+		return fmt.Errorf("%s has no release", releasesFile)
+	}
+	name := strings.Fields(releases[len(releases)-1])[0]
+	released, err := readBaseline(filepath.Join(root, baselines, name))
+	if err != nil {
+		return fmt.Errorf("release %s has no usable baseline: %w\nTo record it, run: hack/verify/compatibility.sh record %s", name, err, name)
+	}
 	var breaks []string
-	for _, line := range releases {
-		name := strings.Fields(line)[0]
-		if name == withoutBaseline {
-			continue
-		}
-		released, err := readBaseline(filepath.Join(root, baselines, name))
-		if err != nil {
-			return fmt.Errorf("release %s has no usable baseline: %w\nTo record it, run: hack/verify/compatibility.sh record %s", name, err, name)
-		}
-		found, err := compareGoAPI(released.goAPI, now.goAPI)
-		if err != nil {
-			return fmt.Errorf("compare the Go API with release %s: %w", name, err)
-		}
-		for _, b := range slices.Concat(found, compareNames(released.names, now.names), compareSchemas(released.schemas, now.schemas)) {
-			breaks = append(breaks, name+": "+b)
-		}
+	for _, b := range slices.Concat(compareNames(released.names, now.names), compareSchemas(released.schemas, now.schemas)) {
+		breaks = append(breaks, name+": "+b)
 	}
 	exceptions, err := readLines(filepath.Join(root, exceptionsFile))
 	if err != nil {

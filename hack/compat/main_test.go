@@ -80,7 +80,7 @@ func sampleTree(t *testing.T, from, to string) *tree {
 	if from != "" && found != 1 {
 		t.Fatalf("the sample contains %q %d times", from, found)
 	}
-	root, tr := writeFiles(t, files), &tree{goAPI: &goAPI{}, names: names{}, schemas: map[string]schema{}}
+	root, tr := writeFiles(t, files), &tree{names: names{}, schemas: map[string]schema{}}
 	tr.names.addLines(strings.Split(files["flags"], "\n"))
 	if err := errors.Join(tr.readMetrics(root), tr.readCRDs(root), tr.readCharts(root)); err != nil {
 		t.Fatal(err)

@@ -86,9 +86,6 @@ type comparison struct {
 
 func (c comparison) compare(path string, old, now schema) (breaks []string) {
 	old, now = resolve(c.oldRoot, old), resolve(c.newRoot, now)
-	if c.prunes {
-		old, now = decodable(old), decodable(now)
-	}
 	report := func(format string, args ...any) {
 		breaks = append(breaks, "."+strings.TrimPrefix(path, ".")+": "+fmt.Sprintf(format, args...))
 	}

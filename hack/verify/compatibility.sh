@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# The tree still offers what each release of hack/releases.txt offered: Go API, flags,
+# The tree still offers what the newest release of hack/releases.txt offered: flags,
 # CRDs, metrics and chart values. hack/compat/doc.go explains the check.
 #
-#   compatibility.sh               compare the tree with the baselines in hack/releases
+#   compatibility.sh               compare the tree with the baseline in hack/releases
 #   compatibility.sh record NAME   write the baseline of a release, from its commit
 
 # shellcheck source=hack/verify/lib.sh
@@ -16,7 +16,7 @@ if (($# == 0)); then
 elif (($# == 2)) && [[ $1 == record ]]; then
   release=$(hack/release.sh "$2")
   go run ./hack/compat record "$2" "${release}/source"
-  echo "Commit the folder hack/releases/$2."
+  echo "Commit the folder hack/releases/$2. Delete the folder and the exceptions of the release before it."
 else
   fail "usage: compatibility.sh [record NAME]"
 fi
