@@ -68,8 +68,4 @@ type Options struct {
 	Stored func(ctx context.Context, cluster string) *v1alpha1.TargetCluster
 	// Metrics registers the metrics of target clusters. Default: the metrics are not exported.
 	Metrics prometheus.Registerer
-	// Forgotten applies if OnDeregistered is nil.
-	//
-	// Deprecated: Use OnDeregistered.
-	Forgotten func(cluster string)
 }

@@ -77,9 +77,6 @@ func New(opts Options) (r *Registry, err error) {
 		return nil, errors.New("clusters: Scheme, ChildSelector, Hub and Recorder of the Options are required")
 	}
 	opts.Timing, opts.Limits = opts.Timing.WithDefaults(), opts.Limits.WithDefaults()
-	if opts.OnDeregistered == nil {
-		opts.OnDeregistered = opts.Forgotten
-	}
 	r = &Registry{
 		opts: opts, events: &broadcaster{changed: workqueue.NewTyped[string]()}, turns: make(chan struct{}, connectingAtOnce),
 		accessors: map[string]*remote.Accessor{}, ended: map[string]chan struct{}{}, unread: sets.New[string](), waitingForHub: sets.New[string](),

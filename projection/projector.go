@@ -44,10 +44,6 @@ type Options struct {
 	ReadTimeout time.Duration
 	// Metrics is the registry for the counter of writes. Default: the counter is not registered.
 	Metrics prometheus.Registerer
-	// MaxKeys applies if MaxRemembered is not set.
-	//
-	// Deprecated: Use MaxRemembered.
-	MaxKeys int
 }
 
 // Projector creates Scopes. It is safe for concurrent use.
@@ -75,9 +71,6 @@ func New(o Options) *Projector {
 		o.Kinds = Kinds()
 	}
 	if o.MaxRemembered <= 0 {
-		o.MaxRemembered = o.MaxKeys
-	}
-	if o.MaxRemembered <= 0 {
 		o.MaxRemembered = DefaultMaxRemembered
 	}
 	if o.ReadTimeout <= 0 {
@@ -96,8 +89,7 @@ func New(o Options) *Projector {
 		writes:            newWritesCounter(o.Metrics),
 	}
 	for _, k := range o.Kinds {
-		withoutGeneration := k.WithoutGeneration || k.KeepResourceVersionKey //nolint:staticcheck // the deprecated field keeps its effect
-		if gvk, err := apiutil.GVKForObject(k.Object, o.Scheme); err == nil && withoutGeneration {
+		if gvk, err := apiutil.GVKForObject(k.Object, o.Scheme); err == nil && k.WithoutGeneration {
 			p.byResourceVersion[gvk.GroupKind().String()] = true
 		}
 	}

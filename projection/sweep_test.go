@@ -132,11 +132,11 @@ func TestOrphans_AreChildrenOfThisHubWithoutTheirOwner(t *testing.T) {
 	setLabel(theirs, projection.LabelOwnerHub, hubB)
 	f.create(theirs)
 
-	orphans, err := f.p.Orphans(f.ctx, f.target, []string{f.ns}, func(_ context.Context, kind, ns, name string) (bool, error) {
-		if kind != "ConfigMap" || ns != f.ns {
-			t.Errorf("asked for %s %s/%s", kind, ns, name)
+	orphans, err := f.p.FindOrphans(f.ctx, f.target, []string{f.ns}, func(_ context.Context, o projection.Orphan) (bool, error) {
+		if o.OwnerKind != "ConfigMap" || o.OwnerNamespace != f.ns {
+			t.Errorf("asked for %s %s/%s", o.OwnerKind, o.OwnerNamespace, o.OwnerName)
 		}
-		return name != f.owner.Name, nil
+		return o.OwnerName != f.owner.Name, nil
 	})
 	if err != nil {
 		t.Fatal(err)

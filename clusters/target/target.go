@@ -108,10 +108,6 @@ type ChildKind struct {
 	// WithoutGeneration says that the API server does not update the generation of this kind. So
 	// projection detects changes by the resourceVersion. The registry ignores this field.
 	WithoutGeneration bool
-	// KeepResourceVersionKey has the same effect as WithoutGeneration.
-	//
-	// Deprecated: Use WithoutGeneration.
-	KeepResourceVersionKey bool
 }
 
 // Event describes a change of an object on a cluster.

@@ -9,8 +9,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"go/parser"
-	"go/token"
 	"io"
 	"os/exec"
 	"path/filepath"
@@ -37,34 +35,10 @@ func TestImports_FollowTheTableOfFolders(t *testing.T) {
 		t.Fatalf("go list found %d packages; the test looks at the wrong folder", len(packages))
 	}
 	for _, p := range packages {
-		for _, complaint := range checkImports(withoutForwards(t, p)) {
+		for _, complaint := range checkImports(p) {
 			t.Error(complaint)
 		}
 	}
-}
-
-// withoutForwards drops the imports that only deprecated.go has. That file forwards released
-// identifiers to their new package, which may be anywhere in the table.
-func withoutForwards(t *testing.T, p listed) listed {
-	t.Helper()
-	if !slices.Contains(p.GoFiles, "deprecated.go") {
-		return p
-	}
-	used := map[string]bool{}
-	for _, name := range p.GoFiles {
-		if name == "deprecated.go" {
-			continue
-		}
-		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, parser.ImportsOnly)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, spec := range file.Imports {
-			used[strings.Trim(spec.Path.Value, `"`)] = true
-		}
-	}
-	p.Imports = slices.DeleteFunc(slices.Clone(p.Imports), func(path string) bool { return !used[path] })
-	return p
 }
 
 // checkImports returns an error text for each forbidden import of the package.

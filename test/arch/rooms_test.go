@@ -107,7 +107,6 @@ var rooms = []room{
 		"controllers/orphans", "controllers/rollout", steps + "stop", steps + "applied", steps + "backends", steps + "configuration", steps + "credentials", steps + "database",
 		steps + "exposure", steps + "metrics", steps + "probes", steps + "selftest", steps + "setup", steps + "state", steps + "succession", steps + "workloads",
 	})},
-	{folder: steps + "deprecated", may: []string{"api/v1alpha1"}},
 
 	// The tools of the steps.
 	{folder: steps + "pass", may: belowSteps},

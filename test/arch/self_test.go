@@ -4,8 +4,6 @@
 package arch
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -88,21 +86,6 @@ func TestImports_ReportAPackageOutsideTheTable(t *testing.T) {
 func TestImports_FindIndirectBannedPackages(t *testing.T) {
 	got := checkImports(listed{ImportPath: qualify("clusters"), Deps: []string{"k8s.io/kubernetes/pkg/apis/core"}})
 	if len(got) != 1 || !strings.Contains(got[0], "reaches k8s.io/kubernetes/pkg/apis/core") {
-		t.Fatalf("got %q", got)
-	}
-}
-
-func TestImports_ExemptOnlyTheForwards(t *testing.T) {
-	p := listed{ImportPath: qualify("api/v1alpha1"), Dir: t.TempDir()}
-	for name, folder := range map[string]string{"deprecated.go": "clusters", "types.go": "projection"} {
-		source := `package v1alpha1; import _ "` + qualify(folder) + `"`
-		if err := os.WriteFile(filepath.Join(p.Dir, name), []byte(source), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		p.GoFiles, p.Imports = append(p.GoFiles, name), append(p.Imports, qualify(folder))
-	}
-	got := checkImports(withoutForwards(t, p))
-	if len(got) != 1 || !strings.Contains(got[0], "may not import projection") {
 		t.Fatalf("got %q", got)
 	}
 }

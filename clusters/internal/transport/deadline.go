@@ -45,10 +45,6 @@ type Timing struct {
 	RetryMin, RetryMax time.Duration
 	// RenewTokenAfter is the age of a hub token from which the next probe renews it. Default 5m.
 	RenewTokenAfter time.Duration
-	// Patience applies if UnresponsiveAfter is zero.
-	//
-	// Deprecated: Use UnresponsiveAfter.
-	Patience time.Duration
 }
 
 // WithDefaults returns t with the default for each zero value.
@@ -60,7 +56,7 @@ func (t Timing) WithDefaults() Timing {
 		ProbeFailures:     cmp.Or(t.ProbeFailures, 5),
 		DiscoverEvery:     cmp.Or(t.DiscoverEvery, 6),
 		CallTimeout:       cmp.Or(t.CallTimeout, 10*time.Second),
-		UnresponsiveAfter: cmp.Or(t.UnresponsiveAfter, t.Patience, 2*time.Second),
+		UnresponsiveAfter: cmp.Or(t.UnresponsiveAfter, 2*time.Second),
 		WatchTimeout:      cmp.Or(t.WatchTimeout, time.Minute),
 		SyncTimeout:       cmp.Or(t.SyncTimeout, time.Minute),
 		RetryMin:          cmp.Or(t.RetryMin, 500*time.Millisecond),

@@ -24,24 +24,15 @@ type Limits struct {
 	Decoded int64
 	// Objects is the number of objects in the caches. A large object counts as several. Default 65,536.
 	Objects int
-	// Answers applies if Responses is zero.
-	//
-	// Deprecated: Use Responses.
-	Answers int64
-	// Cached is the size in bytes of the caches. It applies if Objects is zero, with 4 KiB for an object.
-	//
-	// Deprecated: Use Objects.
-	Cached int64
 }
 
 // WithDefaults returns l with the default for each zero value.
 func (l Limits) WithDefaults() Limits {
-	const objectSize = 4 << 10
 	return Limits{
-		Responses: cmp.Or(l.Responses, l.Answers, 64<<20),
+		Responses: cmp.Or(l.Responses, 64<<20),
 		Event:     cmp.Or(l.Event, 16<<20),
 		Decoded:   cmp.Or(l.Decoded, 128<<20),
-		Objects:   cmp.Or(l.Objects, int((l.Cached+objectSize-1)/objectSize), 1<<16),
+		Objects:   cmp.Or(l.Objects, 1<<16),
 	}
 }
 
