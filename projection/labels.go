@@ -29,8 +29,8 @@ const (
 	// LabelRevisionBase is common to all revisions of one immutable object. Its value is the base
 	// name, or a digest of it if the base name is not a valid label value.
 	LabelRevisionBase = "openstack.c5c3.io/revision-base"
-	// AnnotationRevisionBase is the complete base name.
-	AnnotationRevisionBase = "openstack.c5c3.io/revision-base"
+	// annotationRevisionBase is the complete base name.
+	annotationRevisionBase = "openstack.c5c3.io/revision-base"
 )
 
 // LabelMetadataOnly keeps a large ConfigMap out of the child caches, whatever its value is. Scope.Keys reads it.

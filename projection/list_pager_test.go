@@ -85,9 +85,6 @@ var liveReads = map[string]func(*fixture, *projection.Projector, *testTarget) er
 		_, err := f.scopeOf(p, t, f.owner).Sweep(f.ctx)
 		return err
 	},
-	"a sweep of revisions": func(f *fixture, p *projection.Projector, t *testTarget) error {
-		return f.scopeOf(p, t, f.owner).SweepRevisions(f.ctx, &corev1.Secret{}, "base")
-	},
 	"a count of orphans": func(f *fixture, p *projection.Projector, t *testTarget) error {
 		_, err := p.FindOrphans(f.ctx, t, nil, func(context.Context, projection.Orphan) (bool, error) { return true, nil })
 		return err

@@ -24,8 +24,8 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 )
 
-// DefaultMaxRemembered is the default for Options.MaxRemembered: about 2,000 owners with 30 children each.
-const DefaultMaxRemembered = 1 << 16
+// defaultMaxRemembered is the default for Options.MaxRemembered: about 2,000 owners with 30 children each.
+const defaultMaxRemembered = 1 << 16
 
 // Options configure a Projector.
 type Options struct {
@@ -36,8 +36,7 @@ type Options struct {
 	// Kinds are the kinds that a sweep deletes. Default: Kinds().
 	Kinds []clusters.ChildKind
 	// MaxRemembered limits the number of objects whose last apply is remembered. For an evicted
-	// object, the next apply compares all fields of the object with the intent. Default:
-	// DefaultMaxRemembered.
+	// object, the next apply compares all fields of the object with the intent. Default: 65,536.
 	MaxRemembered int
 	// ReadTimeout limits the total time of one live read over all its pages and kinds: a sweep, a
 	// search for orphans, or the search for revisions in use. Default: one minute.
@@ -71,7 +70,7 @@ func New(o Options) *Projector {
 		o.Kinds = Kinds()
 	}
 	if o.MaxRemembered <= 0 {
-		o.MaxRemembered = DefaultMaxRemembered
+		o.MaxRemembered = defaultMaxRemembered
 	}
 	if o.ReadTimeout <= 0 {
 		o.ReadTimeout = readTimeout

@@ -34,8 +34,7 @@ const revisionDigest = 10
 // ApplyRevision applies an immutable Secret or ConfigMap and returns its name, which is base
 // followed by a digest of the content. New content creates a new object. The digest for a Secret
 // comes from Digest, so it does not help to guess the content. The name of intent is ignored. Other
-// revisions of the base stay until PruneRevisions, DeleteUnusedRevisions or SweepRevisions deletes
-// them.
+// revisions of the base stay until PruneRevisions or DeleteUnusedRevisions deletes them.
 func (s *Scope) ApplyRevision(ctx context.Context, base string, intent client.Object) (string, error) {
 	if base == "" {
 		return "", errors.New("a revision without a base name")
@@ -107,7 +106,7 @@ func (s *Scope) asRevision(ctx context.Context, base string, intent client.Objec
 	}
 	out.SetName(name)
 	out.SetLabels(merged(out.GetLabels(), map[string]string{LabelRevisionBase: baseLabel(base)}))
-	out.SetAnnotations(merged(out.GetAnnotations(), map[string]string{AnnotationRevisionBase: base}))
+	out.SetAnnotations(merged(out.GetAnnotations(), map[string]string{annotationRevisionBase: base}))
 	return out, nil
 }
 
@@ -123,7 +122,7 @@ func baseLabel(base string) string {
 
 // baseOf returns the base name of a revision.
 func baseOf(o metav1.Object) string {
-	if base := o.GetAnnotations()[AnnotationRevisionBase]; base != "" && baseLabel(base) == o.GetLabels()[LabelRevisionBase] {
+	if base := o.GetAnnotations()[annotationRevisionBase]; base != "" && baseLabel(base) == o.GetLabels()[LabelRevisionBase] {
 		return base
 	}
 	return o.GetLabels()[LabelRevisionBase]
@@ -154,40 +153,6 @@ func (s *Scope) RevisionBases(ctx context.Context, kind client.Object) ([]string
 	}
 	slices.Sort(bases)
 	return slices.Compact(bases), nil
-}
-
-// SweepRevisions deletes all revisions of a base, also those that workloads still use. It reads
-// live.
-func (s *Scope) SweepRevisions(ctx context.Context, kind client.Object, base string) error {
-	ref, err := s.refOf(kind, base)
-	if err != nil {
-		return err
-	}
-	ctx, r, cancel := s.p.newExclusiveListPager(ctx, s.target)
-	defer cancel()
-	var errs []error
-	err = eachMetadata(ctx, r, s.target, ref.GroupVersionKind, func(item *metav1.PartialObjectMetadata) error {
-		if item.GetDeletionTimestamp() != nil {
-			return nil
-		}
-		err := s.deleteRevision(ctx, refTo(ref.GroupVersionKind, item), item)
-		if err != nil && stopsSweep(ctx, err) {
-			return &stopError{err}
-		}
-		if err != nil {
-			errs = append(errs, err)
-		}
-		return nil
-	}, client.InNamespace(s.namespace),
-		client.MatchingLabels(merged(s.labels, map[string]string{LabelRevisionBase: baseLabel(base)})))
-	var stopped *stopError
-	switch {
-	case errors.As(err, &stopped):
-		errs = append(errs, stopped.error)
-	case err != nil:
-		errs = append(errs, s.wrap("list revisions of", ref, err))
-	}
-	return errors.Join(errs...)
 }
 
 // DeleteUnusedRevisions deletes the revisions of a base that no pod template in the namespace and

@@ -127,7 +127,7 @@ func TestRevisionBases_ReturnsABaseThatIsTooLongForALabel(t *testing.T) {
 		t.Errorf("bases %v, %v", bases, err)
 	}
 	f.edit(secret(names[0]), func(o client.Object) { o.SetAnnotations(nil) })
-	if err := f.scope.SweepRevisions(f.ctx, &corev1.Secret{}, base); err != nil {
+	if err := f.scope.DeleteUnusedRevisions(f.ctx, &corev1.Secret{}, base); err != nil {
 		t.Fatal(err)
 	}
 	f.wantRemaining(names, names[1])
@@ -279,23 +279,11 @@ func TestRevisions_AreFoundByTheirExactBase(t *testing.T) {
 	if err != nil || !slices.Equal(bases, []string{"x-backend-a", "x-backend-a-b"}) {
 		t.Errorf("bases %v, %v", bases, err)
 	}
-	if err := f.scope.SweepRevisions(f.ctx, &corev1.Secret{}, "x-backend-a"); err != nil {
+	if err := f.scope.DeleteUnusedRevisions(f.ctx, &corev1.Secret{}, "x-backend-a"); err != nil {
 		t.Fatal(err)
 	}
 	f.wantRemaining(short)
 	f.wantRemaining(long, long...)
-}
-
-func TestSweepRevisions_DeletesAlsoRevisionsInUse(t *testing.T) {
-	f := onTarget(t)
-	names := f.applyRevisions("base", 5)
-	d := deployment("d")
-	mounting(&d.Spec.Template.Spec, names[4])
-	f.apply(d)
-	if err := f.scope.SweepRevisions(f.ctx, &corev1.Secret{}, "base"); err != nil {
-		t.Fatal(err)
-	}
-	f.wantRemaining(names)
 }
 
 func TestDeleteUnusedRevisions_WaitsUntilNoPodTemplateUsesTheRevision(t *testing.T) {
@@ -337,7 +325,7 @@ func TestRevisions_OfAnotherOwnerAreIgnored(t *testing.T) {
 	theirs := f.applyRevisions("theirs", 6)
 	f.scope = first
 	f.prune("theirs", "")
-	if err := f.scope.SweepRevisions(f.ctx, &corev1.Secret{}, "theirs"); err != nil {
+	if err := f.scope.DeleteUnusedRevisions(f.ctx, &corev1.Secret{}, "theirs"); err != nil {
 		t.Fatal(err)
 	}
 	f.wantRemaining(theirs, theirs...)

@@ -110,10 +110,10 @@ func TestUnavailable_WrapsTheConnectionError(t *testing.T) {
 	_, revisionErr := scope.ApplyRevision(f.ctx, "base", secret(""))
 	for verb, err := range map[string]error{
 		"apply": applyErr, "delete": deleteErr, "sweep": sweepErr, "apply a revision": revisionErr,
-		"get":             scope.Get(f.ctx, "child", &corev1.Secret{}),
-		"list":            scope.List(f.ctx, &corev1.SecretList{}, nil),
-		"prune":           scope.PruneRevisions(f.ctx, &corev1.Secret{}, "base", ""),
-		"sweep revisions": scope.SweepRevisions(f.ctx, &corev1.Secret{}, "base"),
+		"get":           scope.Get(f.ctx, "child", &corev1.Secret{}),
+		"list":          scope.List(f.ctx, &corev1.SecretList{}, nil),
+		"prune":         scope.PruneRevisions(f.ctx, &corev1.Secret{}, "base", ""),
+		"delete unused": scope.DeleteUnusedRevisions(f.ctx, &corev1.Secret{}, "base"),
 	} {
 		if _, ok := errors.AsType[*url.Error](err); !ok {
 			t.Errorf("%s: got %v, want the connection error in the chain", verb, err)

@@ -16,7 +16,6 @@ const (
 	DefaultDatabasePort      int32 = 3306
 	MemcachedPort                  = "11211"
 	DefaultCacheBackend            = "dogpile.cache.pymemcache"
-	DefaultTransportURLKey         = "transport_url"
 	DefaultPasswordKey             = "password"
 	DefaultCABundleKey             = "ca.crt"
 	DefaultSecretStoreName         = "openbao-cluster-store"
@@ -126,11 +125,6 @@ func (c CacheSpec) EffectiveServers() []string {
 		servers = append(servers, strings.TrimSpace(server))
 	}
 	return servers
-}
-
-// EffectiveBackend returns the dogpile.cache backend: dogpile.cache.pymemcache when unset.
-func (c CacheSpec) EffectiveBackend() string {
-	return or(c.Backend, DefaultCacheBackend)
 }
 
 // KeystoneEnabled says whether the services authenticate against Keystone. When not, auth_strategy is noauth.

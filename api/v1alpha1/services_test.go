@@ -20,10 +20,10 @@ func TestImageReference(t *testing.T) {
 }
 
 func TestEffectiveKey(t *testing.T) {
-	if got := (SecretRefSpec{Name: "bus"}).EffectiveKey(DefaultTransportURLKey); got != "transport_url" {
+	if got := (SecretRefSpec{Name: "bus"}).EffectiveKey("transport_url"); got != "transport_url" {
 		t.Errorf("an unset key is %q, want transport_url", got)
 	}
-	if got := (SecretRefSpec{Name: "bus", Key: "url"}).EffectiveKey(DefaultTransportURLKey); got != "url" {
+	if got := (SecretRefSpec{Name: "bus", Key: "url"}).EffectiveKey("transport_url"); got != "url" {
 		t.Errorf("the key is %q, want the one the reference names", got)
 	}
 }
@@ -68,9 +68,6 @@ func TestEffectiveServers(t *testing.T) {
 	got[0] = "changed"
 	if listed.Servers[0] != "b:1" {
 		t.Error("the answer shares memory with the spec")
-	}
-	if got := listed.EffectiveBackend(); got != "dogpile.cache.pymemcache" {
-		t.Errorf("an unset backend is %q", got)
 	}
 }
 
