@@ -116,12 +116,6 @@ verify-tidy: ## go.mod and go.sum of every module are tidy.
 verify-lint: ## golangci-lint passes, with gofmt, go vet and kube-api-linter.
 	@hack/verify/lint.sh
 
-# Other names of these targets.
-.PHONY: lint verify-gofmt verify-vet verify-file-length verify-no-fake-client verify-imports
-lint verify-gofmt verify-vet verify-file-length verify-no-fake-client: verify-lint
-verify-imports:
-	@$(GOTEST) -count=1 ./test/arch
-
 .PHONY: tools
 tools: ## Build the development tools now rather than at first use.
 	@for name in $(E2E_TOOLS) controller-gen crd-ref-docs dashboards golangci-lint helm-docs helm-unittest krew validate-krew-manifest vulnerabilities; do \
