@@ -17,7 +17,7 @@
 // reference, which takes precedence over the hub label.
 //
 // If the first three labels match and neither the hub label nor a field manager names a hub, the
-// object was written by an older operator that did not set the hub label. Apply adopts such an
+// object comes from CobaltCore's operator, which sets no hub label. Apply adopts such an
 // object and removes the fields of its previous managers.
 //
 // # Handover

@@ -6,8 +6,8 @@
 //  1. Wanted checks the objects that an edit changes, for change.Decide. Each needs its Secrets (inputs.go), an image with
 //     the features that it uses (image.go), and its data at the new place (data.go).
 //  2. Begun does the same for the specs of the plan. These have usually passed already. The exceptions are a first
-//     installation, a move during a stop, a move to a managed database, new content of a Secret, and a change that version
-//     0.4.0 has begun. The steps then wait, or keep what the pods mount.
+//     installation, a move during a stop, a move to a managed database, and new content of a Secret.
+//     The steps then wait, or keep what the pods mount.
 //  3. RunJobs deletes obsolete Jobs, and starts the missing ones (jobs.go). The first two calls only read.
 //
 // Takeover holds the first start on the database of another Cinder. One Job for each backend compares its names and finds its

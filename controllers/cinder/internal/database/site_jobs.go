@@ -46,7 +46,7 @@ func mayRestore(job *batchv1.Job, cinder string) bool {
 	if name, labelled := job.Labels[v1alpha1.LabelDBRestoreFor]; labelled {
 		return name == cinder
 	}
-	// The sample of version 0.3.0 has no label, but needs such a name.
+	// The manual promises that such a name is enough, without the label.
 	if strings.HasPrefix(job.Name, restorePrefix) && !hasPrefixOfItsCinder(job) {
 		return true
 	}
