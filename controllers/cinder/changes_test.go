@@ -505,20 +505,3 @@ func TestOperatorUpdate_WaitsBesideAChangeThatNeverEnds(t *testing.T) {
 		return nil
 	})
 }
-
-// An operator without a record may have applied other specs in between.
-func TestOperatorUpdate_AfterARollbackIgnoresTheRecord(t *testing.T) {
-	f := withClosedWindow(t)
-	f.pause()
-	f.createdByAnEarlierOperator("cinder-backup")
-	scripts := &corev1.ConfigMap{}
-	f.awaitChild(scripts, "cinder-scripts")
-	delete(scripts.Labels, projection.LabelRevisionBase)
-	f.updateAsAnEarlierOperator(scripts)
-	f.update(labelled("a"))
-	f.resume()
-	f.awaitWaitingUpdate("api", "backup", "scheduler", "volume-nfs-a")
-	if c := f.get().Status.Change; c != nil {
-		t.Errorf("the operator has compared the specs with its old record: %+v", c)
-	}
-}

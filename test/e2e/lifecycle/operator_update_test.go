@@ -56,14 +56,16 @@ type operatorUpdate struct {
 }
 
 // The update starts from the newest release. With CINDER_SOAK, it starts from each release.
+// Only the newest release is a way back.
 func TestOperator_UpdatesFromTheRelease(t *testing.T) {
 	names := releases(t)
+	newest := names[len(names)-1]
 	if !harness.Soak() {
-		names = names[len(names)-1:]
+		names = []string{newest}
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
-			t.Run("a fleet is updated and rolled back", func(t *testing.T) { startRelease(t, name).updateAndRollBack() })
+			t.Run("a fleet is updated", func(t *testing.T) { startRelease(t, name).updateFleet(name == newest) })
 			if knowsRollouts(name) {
 				t.Run("a waiting change and a stopped rollout are kept", func(t *testing.T) { startRelease(t, name).updateWithWaitingChanges() })
 			}
@@ -95,9 +97,9 @@ func startRelease(t *testing.T, name string) *operatorUpdate {
 	return u
 }
 
-// updateAndRollBack updates a fleet to this tree, and rolls it back. If the update restarts pods,
+// updateFleet updates a fleet to this tree, and can roll it back. If the update restarts pods,
 // it also rolls back a second update that has only begun.
-func (u *operatorUpdate) updateAndRollBack() {
+func (u *operatorUpdate) updateFleet(rollBack bool) {
 	u.deploy()
 	before := u.state()
 
@@ -123,9 +125,12 @@ func (u *operatorUpdate) updateAndRollBack() {
 	if !restarts {
 		r.expectSamePods(u.cinders...)
 	}
+	if !rollBack {
+		return
+	}
 
 	u.rollBack()
-	if restarts && knowsRollouts(u.name) {
+	if restarts {
 		r.followRollback()
 	}
 	u.waitForReconciliation()

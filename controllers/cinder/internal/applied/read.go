@@ -57,7 +57,7 @@ func (c *Reconciler) Read(ctx context.Context, p *pass.Pass) (*Run, error) {
 			return nil, err
 		}
 	}
-	if err := r.load(ctx, live); err != nil {
+	if err := r.load(ctx); err != nil {
 		return nil, err
 	}
 	if err := r.freeUnattached(ctx); err != nil {

@@ -8,7 +8,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -20,8 +19,6 @@ import (
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/decode"
 	"c5c3.io/cinder-operator/internal/render"
-	"c5c3.io/cinder-operator/internal/render/workload"
-	"c5c3.io/cinder-operator/projection"
 )
 
 // The record is in a Secret, because users put credentials into options.
@@ -33,7 +30,7 @@ const (
 )
 
 // load reads the record into the input, as far as it counts.
-func (r *Run) load(ctx context.Context, deployments []appsv1.Deployment) error {
+func (r *Run) load(ctx context.Context) error {
 	secret, err := r.readSecret(ctx)
 	if err != nil {
 		return err
@@ -41,16 +38,8 @@ func (r *Run) load(ctx context.Context, deployments []appsv1.Deployment) error {
 	if !r.p.IsLeftover(secret) {
 		r.stored = secret.Data[change.RecordKey]
 	}
-	outdated, err := r.servedWithoutRecord(ctx, deployments)
-	if err != nil {
-		return err
-	}
 	in, record := &r.in, change.Record{}
 	switch unreadable := decode.JSON(r.stored, &record); {
-	case outdated:
-		in.Record = change.Record{Rollout: record.Rollout, RolloutUID: record.RolloutUID, RolloutOf: record.RolloutOf}
-		in.HasRecord, in.Proof = true, change.Proof{}
-		return nil
 	case r.stored == nil:
 		if in.Proof.Revision != "" || in.Proof.Label != "" {
 			r.lost = "does not exist"
@@ -101,21 +90,6 @@ func (r *Run) readSecret(ctx context.Context) (*corev1.Secret, error) {
 	}
 	r.written.Add(p.Cinder.UID, versionOf(live))
 	return live, nil
-}
-
-// servedWithoutRecord reports whether an operator that keeps no record has served the Cinder last, as after a
-// rollback. Such an operator mounts the scripts without a digest, and removes our label from their ConfigMap.
-func (r *Run) servedWithoutRecord(ctx context.Context, deployments []appsv1.Deployment) (bool, error) {
-	name := render.OldScriptsName(r.p.Cinder.Name)
-	if r.stored == nil || !slices.ContainsFunc(deployments, func(d appsv1.Deployment) bool { return workload.MountedScripts(d.Spec.Template) == name }) {
-		return false, nil
-	}
-	cached, live := &corev1.ConfigMap{}, &corev1.ConfigMap{}
-	if err := r.p.Scope.Get(ctx, name, cached); err != nil || cached.Labels[projection.LabelRevisionBase] != "" {
-		return false, client.IgnoreNotFound(err)
-	}
-	found, err := r.p.GetLive(ctx, name, live)
-	return found && live.Labels[projection.LabelRevisionBase] == "", err
 }
 
 // store writes the record if it has changed. It sets TooLarge.

@@ -77,7 +77,7 @@ func ApplyScripts(ctx context.Context, p *pass.Pass) error {
 		case use.canDelete(revision):
 			errs = append(errs, p.DeleteChild(ctx, revision))
 		case use.byDeployments.Has(revision.Name):
-			// Its pods must learn which backends are being detached. Package applied detects a rollback by the label.
+			// Its pods must learn which backends are being detached. Without the label, 0.5.0 discards the record after a rollback.
 			next := scripts.Revision(p.Cinder, revision.Name, revision.Data, detaching...)
 			next.Labels[projection.LabelRevisionBase] = render.OldScriptsName(p.Cinder.Name)
 			_, err := pass.Apply(ctx, p, next)

@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
@@ -102,15 +101,6 @@ func (r *Reconciler) reportPurgeRuns(ctx context.Context, p *pass.Pass, cron *ba
 // than the last reported one.
 func (r *Reconciler) reportOnce(ctx context.Context, p *pass.Pass, run *batchv1.Job) (bool, error) {
 	reported, last := p.Cinder.Annotations[jobs.Annotation(suffixDBPurge)], p.Cinder.Annotations[annotationPurgeEnd]
-	if reported == string(run.UID) {
-		// An earlier version of the operator recorded the UID alone.
-		err := p.Annotate(ctx, func(annotations map[string]string) { annotations[annotationPurgeEnd] = runKey(run) })
-		if err != nil && !pass.IsStale(err) {
-			log.FromContext(ctx).Error(err, "remember when a purge ended", "job", run.Name)
-			err = nil
-		}
-		return false, err
-	}
 	if runKey(run)+string(run.UID) < last+reported && last != "" {
 		return false, nil
 	}
