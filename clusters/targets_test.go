@@ -73,8 +73,8 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 	}
 	key := client.ObjectKey{Namespace: ns, Name: "first"}
 	err := target.Client().Get(t.Context(), key, newWidget("", ""))
-	var uncached *cache.ErrResourceNotCached
-	if !errors.As(err, &uncached) || !strings.Contains(err.Error(), `Widget is not cached on edge`) {
+	_, uncached := errors.AsType[*cache.ErrResourceNotCached](err)
+	if !uncached || !strings.Contains(err.Error(), `Widget is not cached on edge`) {
 		t.Errorf("a cached read of a kind that is not served: %v", err)
 	}
 
@@ -105,7 +105,8 @@ func TestDiscovery_WatchesANewKindWithoutReconnecting(t *testing.T) {
 		if ok, err := target.Serves(widget); ok || err != nil {
 			return fmt.Errorf("still served (%w)", errors.Join(err, errNotYet))
 		}
-		if err := target.Client().Get(ctx, key, newWidget("", "")); !errors.As(err, &uncached) {
+		err := target.Client().Get(ctx, key, newWidget("", ""))
+		if _, uncached := errors.AsType[*cache.ErrResourceNotCached](err); !uncached {
 			return fmt.Errorf("still cached: %w", errors.Join(err, errNotYet))
 		}
 		return nil

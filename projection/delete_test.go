@@ -28,8 +28,8 @@ func TestApply_WaitsForAnObjectThatIsBeingDeleted(t *testing.T) {
 	f.deleteWithFinalizer(deployment("child"))
 	f.target.calls.reset()
 	_, err := projection.Apply(f.ctx, f.scope, deployment("child"))
-	var terminating *projection.TerminatingError
-	if !errors.Is(err, projection.ErrTerminating) || !errors.As(err, &terminating) {
+	_, terminating := errors.AsType[*projection.TerminatingError](err)
+	if !errors.Is(err, projection.ErrTerminating) || !terminating {
 		t.Fatalf("got %v, want ErrTerminating", err)
 	}
 	if !strings.Contains(err.Error(), "example.org/held") || !strings.Contains(err.Error(), "Deployment "+f.ns+"/child") {

@@ -89,9 +89,9 @@ func (s *Scope) wrap(verb string, ref Ref, err error) error {
 	if err == nil {
 		return nil
 	}
-	var foreign *ForeignObjectError
-	var terminating *TerminatingError
-	if errors.As(err, &foreign) || errors.As(err, &terminating) {
+	_, foreign := errors.AsType[*ForeignObjectError](err)
+	_, terminating := errors.AsType[*TerminatingError](err)
+	if foreign || terminating {
 		return err
 	}
 	err = fmt.Errorf("%s %s on %s: %w", verb, ref, s.target, err)

@@ -27,8 +27,7 @@ func newWritesCounter(reg prometheus.Registerer) *prometheus.CounterVec {
 	if reg == nil {
 		return c
 	}
-	var known prometheus.AlreadyRegisteredError
-	if err := reg.Register(c); errors.As(err, &known) {
+	if known, ok := errors.AsType[prometheus.AlreadyRegisteredError](reg.Register(c)); ok {
 		if existing, ok := known.ExistingCollector.(*prometheus.CounterVec); ok {
 			return existing
 		}

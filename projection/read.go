@@ -106,8 +106,8 @@ func found(err error) (bool, error) {
 }
 
 func notCached(err error) bool {
-	var missing *cache.ErrResourceNotCached
-	return errors.As(err, &missing)
+	_, ok := errors.AsType[*cache.ErrResourceNotCached](err)
+	return ok
 }
 
 func (s *Scope) refOf(obj client.Object, name string) (Ref, error) {

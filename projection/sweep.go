@@ -86,9 +86,9 @@ func (w *sweep) sweepKind(ctx context.Context, kind clusters.ChildKind) error {
 		errs = append(errs, err)
 		return nil
 	}, client.InNamespace(s.namespace))
-	var stopped *stopError
+	stopped, isStop := errors.AsType[*stopError](err)
 	switch {
-	case errors.As(err, &stopped):
+	case isStop:
 		errs = append(errs, stopped.error)
 	case err != nil && !meta.IsNoMatchError(err):
 		errs = append(errs, fmt.Errorf("list %s in %s on %s: %w", gvk.Kind, s.namespace, s.target, err))

@@ -202,8 +202,8 @@ func (n *namespace) askWebhook(ctx context.Context, k key, proposed objects) err
 		n.stored[k] = proposed[k]
 		return nil
 	}
-	var status *apierrors.StatusError
-	if !apierrors.IsInvalid(err) || !errors.As(err, &status) {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	if !apierrors.IsInvalid(err) || !ok {
 		return err
 	}
 	for _, cause := range status.ErrStatus.Details.Causes {

@@ -93,7 +93,7 @@ func refusedFields(t *testing.T, obj *unstructured.Unstructured, part string) ma
 		err = hub.Client.Update(t.Context(), obj.DeepCopy(), client.DryRunAll)
 	}
 	refused := map[string]bool{}
-	if status := (*apierrors.StatusError)(nil); apierrors.IsInvalid(err) && errors.As(err, &status) {
+	if status, ok := errors.AsType[*apierrors.StatusError](err); ok && apierrors.IsInvalid(err) {
 		for _, cause := range status.ErrStatus.Details.Causes {
 			refused[cause.Field] = true
 		}

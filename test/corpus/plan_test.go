@@ -142,8 +142,8 @@ func answerOf(t *testing.T, err error, warnings []string, obj client.Object) (v 
 	if err == nil {
 		return v
 	}
-	var status *apierrors.StatusError
-	if !apierrors.IsInvalid(err) || !errors.As(err, &status) {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	if !apierrors.IsInvalid(err) || !ok {
 		t.Fatalf("the response has no violations: %v", err)
 	}
 	_, causes := violations(status.ErrStatus)

@@ -258,9 +258,9 @@ func TestUp_LeavesNothingWhenInterrupted(t *testing.T) {
 	if err := up.Process.Signal(syscall.SIGINT); err != nil {
 		t.Fatal(err)
 	}
-	var exit *exec.ExitError
-	if err := up.Wait(); !errors.As(err, &exit) || exit.ExitCode() != 130 {
-		t.Errorf("the interrupted command ended with %v", err)
+	ended := up.Wait()
+	if exit, ok := errors.AsType[*exec.ExitError](ended); !ok || exit.ExitCode() != 130 {
+		t.Errorf("the interrupted command ended with %v", ended)
 	}
 	awaitGone(t, processes)
 }

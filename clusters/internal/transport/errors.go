@@ -112,26 +112,24 @@ func Describe(err error) string {
 			return known.Error()
 		}
 	}
-	var (
-		statusErr *StatusError
-		invalid   x509.CertificateInvalidError
-		op        *net.OpError
-		status    apierrors.APIStatus
-		errno     syscall.Errno
-		timeout   net.Error
-	)
+	statusErr, isStatus := errors.AsType[*StatusError](err)
+	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
+	errno, isErrno := errors.AsType[syscall.Errno](err)
+	netErr, isNet := errors.AsType[net.Error](err)
+	op, isOp := errors.AsType[*net.OpError](err)
+	var status apierrors.APIStatus
 	switch {
-	case errors.As(err, &statusErr):
+	case isStatus:
 		return statusErr.Error()
 	case IsUnauthorized(err):
 		return "the credential is not accepted (401)"
-	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
+	case isInvalid && invalid.Reason == x509.Expired:
 		return "the server's certificate has expired or is not valid yet"
 	case is[x509.UnknownAuthorityError](err):
 		return "the server's certificate is signed by an unknown authority"
 	case is[x509.HostnameError](err):
 		return "the server's certificate is not valid for its host name"
-	case errors.As(err, &invalid), is[*tls.CertificateVerificationError](err):
+	case isInvalid, is[*tls.CertificateVerificationError](err):
 		return "the server's certificate cannot be verified"
 	case is[tls.RecordHeaderError](err):
 		return "the server does not speak TLS"
@@ -139,11 +137,11 @@ func Describe(err error) string {
 		return "the server's host name does not resolve"
 	case isProxyDial(err):
 		return errNoProxy.Error()
-	case errors.As(err, &errno):
+	case isErrno:
 		return errno.Error()
-	case errors.As(err, &timeout) && timeout.Timeout():
+	case isNet && netErr.Timeout():
 		return ErrDeadline.Error()
-	case errors.As(err, &op) && op.Op == "remote error":
+	case isOp && op.Op == "remote error":
 		return "the server refused the TLS handshake"
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return serverClosed

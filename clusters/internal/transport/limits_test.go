@@ -124,8 +124,8 @@ func TestTransport_CountsAResponseUntilItIsClosed(t *testing.T) {
 			t.Fatal(err)
 		}
 		n, err := io.Copy(io.Discard, resp.Body)
-		var transportErr *Error
-		if !IsLimit(err) || !errors.As(err, &transportErr) || n > tr.limits.Responses {
+		_, tagged := errors.AsType[*Error](err)
+		if !IsLimit(err) || !tagged || n > tr.limits.Responses {
 			t.Errorf("after %d bytes an endless response ended with %v", n, err)
 		}
 		_ = resp.Body.Close()

@@ -196,8 +196,7 @@ func TestDeadlines(t *testing.T) {
 				_, err = io.ReadAll(resp.Body)
 				_ = resp.Body.Close()
 			}
-			var tagged *Error
-			if !errors.Is(err, ErrDeadline) || !errors.As(err, &tagged) {
+			if !errors.Is(err, ErrDeadline) || !is[*Error](err) {
 				t.Errorf("got %v", err)
 			}
 			soak.AtMost(t, "the call", time.Since(began), 2*time.Second)
@@ -259,8 +258,7 @@ func TestDeadlines(t *testing.T) {
 		if err == nil {
 			_ = resp.Body.Close()
 		}
-		var tagged *Error
-		if !errors.Is(err, context.DeadlineExceeded) || errors.As(err, &tagged) {
+		if !errors.Is(err, context.DeadlineExceeded) || is[*Error](err) {
 			t.Errorf("got %v", err)
 		}
 	})

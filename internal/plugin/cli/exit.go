@@ -30,11 +30,11 @@ func (e *ExitError) Unwrap() error { return e.Err }
 
 // ExitCode returns the exit code of the plugin for err.
 func ExitCode(err error) int {
-	var exit *ExitError
+	exit, hasCode := errors.AsType[*ExitError](err)
 	switch {
 	case err == nil:
 		return ExitOK
-	case errors.As(err, &exit):
+	case hasCode:
 		return exit.Code
 	}
 	return ExitFailed

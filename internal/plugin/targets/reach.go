@@ -143,24 +143,24 @@ func answers(cfg *rest.Config) error {
 }
 
 func isUnknownAuthority(err error) bool {
-	var unknown x509.UnknownAuthorityError
-	return errors.As(err, &unknown)
+	_, ok := errors.AsType[x509.UnknownAuthorityError](err)
+	return ok
 }
 
 // isNetwork reports whether the error means that no server responded.
 func isNetwork(err error) bool {
-	var op *net.OpError
-	var dns *net.DNSError
-	var timeout net.Error
-	dialFailed := errors.As(err, &op) && op.Op == "dial"
-	timedOut := errors.As(err, &timeout) && timeout.Timeout()
-	return errors.As(err, &dns) || dialFailed || timedOut
+	op, isOp := errors.AsType[*net.OpError](err)
+	_, isDNS := errors.AsType[*net.DNSError](err)
+	timeout, isNet := errors.AsType[net.Error](err)
+	dialFailed := isOp && op.Op == "dial"
+	timedOut := isNet && timeout.Timeout()
+	return isDNS || dialFailed || timedOut
 }
 
 func (c candidate) explain(err error) error {
-	var hostname x509.HostnameError
+	hostname, wrongName := errors.AsType[x509.HostnameError](err)
 	switch {
-	case errors.As(err, &hostname):
+	case wrongName:
 		return fmt.Errorf("the hub would not trust %s: the server's certificate is valid for %s, and not for %q. Use one of these names in --server or --tls-server-name",
 			c.server, names(hostname.Certificate), hostname.Host)
 	case isUnknownAuthority(err) && !c.named:

@@ -115,8 +115,8 @@ func TestDocument_RefusesControlCharactersAndNamesTheirPlace(t *testing.T) {
 					doc := ini.New()
 					set(doc, c.section, c.key, c.value)
 					text, err := doc.Render()
-					var e *ini.Error
-					if !errors.As(err, &e) || text != "" {
+					e, ok := errors.AsType[*ini.Error](err)
+					if !ok || text != "" {
 						t.Fatalf("%q was written: %q, %v", c, text, err)
 					}
 					if !strings.Contains(e.Error(), c.inError) {

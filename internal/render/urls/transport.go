@@ -150,8 +150,8 @@ func TransportPasswords(raw string) []string {
 	netloc, _ := cutHosts(rest)
 	var passwords []string
 	for part := range strings.SplitSeq(netloc, ",") {
-		credentials, _, _ := cutLast(part, "@")
-		if _, password, ok := strings.Cut(credentials, ":"); ok {
+		credentials, _, hasLogin := strings.CutLast(part, "@")
+		if _, password, ok := strings.Cut(credentials, ":"); hasLogin && ok {
 			passwords = append(passwords, decode(password))
 		}
 	}
@@ -179,12 +179,14 @@ func (t *Transport) readHosts(netloc string) (wrong []string) {
 		wrong = append(wrong, wrongMix)
 	}
 	for i, part := range parts {
-		credentials, address, ok := cutLast(part, "@")
+		credentials, address, ok := strings.CutLast(part, "@")
 		switch {
 		case ok && !mixed:
 			wrong = append(wrong, credentialFaults(credentials)...)
 		case !ok && mixed:
 			continue // this part may belong to a password that contains a comma
+		case !ok:
+			address = part
 		}
 		host, port, faults := readAddress(address)
 		wrong = append(wrong, faults...)
@@ -198,14 +200,6 @@ func (t *Transport) readHosts(netloc string) (wrong []string) {
 	}
 	slices.Sort(t.Ports)
 	return wrong
-}
-
-// cutLast splits s at the last separator. Without a separator, it returns all of s as after.
-func cutLast(s, sep string) (before, after string, found bool) {
-	if i := strings.LastIndex(s, sep); i >= 0 {
-		return s[:i], s[i+len(sep):], true
-	}
-	return "", s, false
 }
 
 // credentialFaults returns the errors in `user:password`. The user name ends at the first `:`, as

@@ -114,8 +114,8 @@ func runCounted(t *testing.T, job *batchv1.Job, binary string, exit, counted int
 	cmd := exec.Command(command[0], append([]string{command[1], script}, command[3:]...)...)
 	cmd.Env = []string{"PATH=" + dir}
 	if err := cmd.Run(); err != nil {
-		var exited *exec.ExitError
-		if !errors.As(err, &exited) {
+		exited, ok := errors.AsType[*exec.ExitError](err)
+		if !ok {
 			t.Fatal(err)
 		}
 		code = exited.ExitCode()

@@ -42,7 +42,7 @@ func released(t *testing.T, name string) string {
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
-		if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 3 {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 3 {
 			t.Skip("this clone is shallow and lacks the commit of the release: git fetch --unshallow")
 		}
 		t.Fatalf("hack/release.sh: %v", err)

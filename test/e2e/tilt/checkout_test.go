@@ -97,7 +97,7 @@ func findTilt(t *testing.T) string {
 		}
 	}
 	out, err := exec.CommandContext(t.Context(), filepath.Join(repository, "hack", "conda-tool.sh"), "tilt").Output()
-	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		if exit.ExitCode() == leftOut {
 			t.Skipf("left out: the PATH has no Tilt %s or newer. %s", minimum[1], exit.Stderr)
 		}

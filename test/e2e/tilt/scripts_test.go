@@ -32,7 +32,7 @@ func TestStartAndRestartScripts(t *testing.T) {
 		"until [ -s "+folder+"/pid ]; do sleep 0.01; done\n"+folder+"/restart\nexec sleep 60\n")
 
 	out, err := exec.Command(filepath.Join(folder, "start"), "--leader-elect").Output()
-	if code := (*exec.ExitError)(nil); !errors.As(err, &code) || code.ExitCode() != 3 {
+	if code, ok := errors.AsType[*exec.ExitError](err); !ok || code.ExitCode() != 3 {
 		t.Errorf("start ended with %v, want the exit code 3 of the second version", err)
 	}
 	if got := string(out); got != "first --leader-elect\nsecond --leader-elect\n" {

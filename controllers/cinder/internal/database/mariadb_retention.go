@@ -78,9 +78,9 @@ func keepData(ctx context.Context, p *pass.Pass, live *unstructured.Unstructured
 		return err
 	}
 	_, err = projection.Apply(ctx, p.Scope, kept)
-	var foreign *projection.ForeignObjectError
+	_, foreign := errors.AsType[*projection.ForeignObjectError](err)
 	switch {
-	case errors.As(err, &foreign):
+	case foreign:
 		return nil
 	case errors.Is(err, projection.ErrTerminating):
 		// mariadb-operator may not have dropped the data yet.

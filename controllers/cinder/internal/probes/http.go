@@ -115,13 +115,13 @@ func fromStatus(code int) probe {
 }
 
 func fromError(err error) probe {
-	var timeout net.Error
-	var dial *net.OpError
-	var dns *net.DNSError
+	timeout, isNet := errors.AsType[net.Error](err)
+	dial, isOp := errors.AsType[*net.OpError](err)
+	_, isDNS := errors.AsType[*net.DNSError](err)
 	switch {
-	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
+	case errors.Is(err, context.DeadlineExceeded), isNet && timeout.Timeout():
 		return probe{reason: v1alpha1.ReasonHealthCheckTimeout, message: noAnswer}
-	case errors.As(err, &dns), errors.As(err, &dial) && dial.Op == "dial":
+	case isDNS, isOp && dial.Op == "dial":
 		return probe{reason: v1alpha1.ReasonConnectionFailed, message: "the API cannot be reached: " + withoutPorts(err)}
 	}
 	return probe{reason: v1alpha1.ReasonHealthCheckFailed, message: "the health probe failed: " + withoutPorts(err)}

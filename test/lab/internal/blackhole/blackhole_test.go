@@ -85,8 +85,8 @@ func TestTheTLSHoleCompletesTheHandshakeAndStaysSilent(t *testing.T) {
 	if err == nil {
 		resp.Body.Close()
 	}
-	var timeout net.Error
-	if !errors.As(err, &timeout) || !timeout.Timeout() {
+	timeout, ok := errors.AsType[net.Error](err)
+	if !ok || !timeout.Timeout() {
 		t.Errorf("a request ended with %v", err)
 	}
 }

@@ -38,11 +38,11 @@ func Main() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	err := New().ExecuteContext(ctx)
-	var exit *exec.ExitError
+	exit, exited := errors.AsType[*exec.ExitError](err)
 	switch {
 	case err == nil:
 		return 0
-	case errors.As(err, &exit) && exit.ExitCode() > 0:
+	case exited && exit.ExitCode() > 0:
 		return exit.ExitCode()
 	}
 	fmt.Fprintln(os.Stderr, "lab:", err)

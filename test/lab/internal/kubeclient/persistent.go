@@ -47,8 +47,8 @@ func (p persistent) RoundTrip(req *http.Request) (*http.Response, error) {
 
 // final tells what waiting does not change: nothing listens on the address, or somebody else does.
 func final(err error) bool {
-	var untrusted *tls.CertificateVerificationError
-	return errors.Is(err, syscall.ECONNREFUSED) || errors.As(err, &untrusted)
+	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
+	return errors.Is(err, syscall.ECONNREFUSED) || untrusted
 }
 
 // again waits and copies a request with its body at the beginning.
