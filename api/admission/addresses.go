@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -86,7 +85,7 @@ func (c *check) cinderAddresses(path *field.Path, spec *v1alpha1.CinderSpec) {
 func (c *check) backendAddresses(path *field.Path, spec *v1alpha1.CinderBackendSpec) {
 	if nfs := spec.NFS; nfs != nil {
 		c.nfsServer(path.Child("nfs"), nfs.Server)
-		for i, export := range ptr.Deref(nfs.AdditionalExports, nil) {
+		for i, export := range nfs.AdditionalExports {
 			c.nfsServer(path.Child("nfs", "additionalExports").Index(i), export.Server)
 		}
 	}

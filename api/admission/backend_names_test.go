@@ -44,7 +44,7 @@ func TestCinderBackend_GetsAClusterOrAZoneLaterOnlyWithTheValueInEffect(t *testi
 func TestCinderBackend_WarnsOfARemovedAndOfARepeatedExport(t *testing.T) {
 	withSecond := func(path string) *v1alpha1.CinderBackend {
 		return &v1alpha1.CinderBackend{Spec: v1alpha1.CinderBackendSpec{Type: v1alpha1.CinderBackendTypeNFS, NFS: &v1alpha1.NFSBackendSpec{
-			Server: "nfs", Path: "/a", AdditionalExports: &[]v1alpha1.DriverExport{{Server: "nfs", Path: path}},
+			Server: "nfs", Path: "/a", AdditionalExports: []v1alpha1.DriverExport{{Server: "nfs", Path: path}},
 		}}}
 	}
 	warnings, _ := admission.ValidateCinderBackend(withSecond("/a/"), withSecond("/b"), admission.CinderBackendFacts{})

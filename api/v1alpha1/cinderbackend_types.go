@@ -5,7 +5,6 @@ package v1alpha1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 )
 
 // CinderBackendType is a volume driver.
@@ -135,7 +134,7 @@ type NFSBackendSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
-	AdditionalExports *[]DriverExport `json:"additionalExports,omitempty"` // a pointer, so that Go programs can compare this struct
+	AdditionalExports []DriverExport `json:"additionalExports,omitzero"` // an empty list counts for the digest of the applied specs
 
 	// snapshots allows snapshots of the volumes. While a volume has a snapshot, a backup
 	// needs space for a temporary copy, and no backup can be restored into the volume. Once
@@ -149,7 +148,7 @@ func (s *CinderBackendSpec) Exports() (exports []NFSExportSpec) {
 	var listed []DriverExport
 	switch {
 	case s.NFS != nil:
-		exports, listed = []NFSExportSpec{s.NFS.NFSExportSpec}, ptr.Deref(s.NFS.AdditionalExports, nil)
+		exports, listed = []NFSExportSpec{s.NFS.NFSExportSpec}, s.NFS.AdditionalExports
 	case s.Driver != nil:
 		listed = s.Driver.Exports
 	}

@@ -2292,12 +2292,8 @@ func (in *NFSBackendSpec) DeepCopyInto(out *NFSBackendSpec) {
 	out.NFSExportSpec = in.NFSExportSpec
 	if in.AdditionalExports != nil {
 		in, out := &in.AdditionalExports, &out.AdditionalExports
-		*out = new([]DriverExport)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]DriverExport, len(*in))
-			copy(*out, *in)
-		}
+		*out = make([]DriverExport, len(*in))
+		copy(*out, *in)
 	}
 }
 

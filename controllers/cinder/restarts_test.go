@@ -179,7 +179,7 @@ var otherRestarts = []restart{
 	{"CinderBackend, attached or detached", "b", "the backup service mounts its export or its keyring", nil, func(s *storage) { s.backend("nfs-new") }},
 	{"CinderBackend spec.nfs.additionalExports", "vb", "", nil, func(s *storage) {
 		s.edit(s.nfs, func() {
-			s.nfs.Spec.NFS.AdditionalExports = &[]v1alpha1.DriverExport{{Server: s.nfsServer(), Path: "/more"}}
+			s.nfs.Spec.NFS.AdditionalExports = []v1alpha1.DriverExport{{Server: s.nfsServer(), Path: "/more"}}
 		})
 	}},
 	{"CinderBackend spec.nfs.snapshots", "v", "", nil, func(s *storage) { s.edit(s.nfs, func() { s.nfs.Spec.NFS.Snapshots = true }) }},

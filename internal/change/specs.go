@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/equality"
-
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -101,8 +99,13 @@ const revisionLength = 10
 
 // Digest returns a digest of all that can wait.
 func (s Specs) Digest() string {
-	text, _ := json.Marshal(s.WithImmediate(&v1alpha1.CinderSpec{})) //nolint:errchkjson // the API server has encoded these types before
-	return render.Digest(string(text))
+	return render.Digest(toJSON(s.WithImmediate(&v1alpha1.CinderSpec{})))
+}
+
+// toJSON is the form in which specs are compared. In some fields, an empty list differs from a missing one.
+func toJSON(value any) string {
+	text, _ := json.Marshal(value) //nolint:errchkjson // the API server has encoded these types before
+	return string(text)
 }
 
 // Revision returns the start of Digest.
@@ -148,7 +151,7 @@ func fieldsOf(spec any) (fields map[string]any) {
 func differences[T any](prefix string, was, is map[string]T) []string {
 	var names []string
 	for _, name := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(is))) {
-		if !equality.Semantic.DeepEqual(was[name], is[name]) {
+		if toJSON(was[name]) != toJSON(is[name]) {
 			names = append(names, prefix+name)
 		}
 	}

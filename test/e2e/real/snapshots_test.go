@@ -33,7 +33,7 @@ func (f *fixture) addSnapshotBackend(t *testing.T) {
 	b.Spec.Names = &v1alpha1.BackendNames{Host: "nfs:volumes", Section: "NFS_1"}
 	b.Spec.AvailabilityZone, b.Spec.NFS.Snapshots = v1alpha1.AvailabilityZone(zones[snapshotBackend]), true
 	// Both exports lead to one folder, so that the test finds each volume.
-	b.Spec.NFS.AdditionalExports = &[]v1alpha1.DriverExport{{Server: b.Spec.NFS.Server, Path: b.Spec.NFS.Path + "/"}}
+	b.Spec.NFS.AdditionalExports = []v1alpha1.DriverExport{{Server: b.Spec.NFS.Server, Path: b.Spec.NFS.Path + "/"}}
 	createExports(t, f.export(snapshotBackend))
 	harness.Change(t, f.lab.Hub, f.cinder, func(c *v1alpha1.Cinder) { c.Spec.Maintenance = nil })
 	f.attach(t, b)
