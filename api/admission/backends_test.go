@@ -136,11 +136,11 @@ func TestValidateBackend_CephClusterRulesBeyondPatterns(t *testing.T) {
 		"the lowest and the highest port": {func(p *v1alpha1.RBDPoolSpec) { p.Monitors = []v1alpha1.CephHost{"a:1", "b:65535"} }, nil},
 		"port zero":                       {func(p *v1alpha1.RBDPoolSpec) { p.Monitors = []v1alpha1.CephHost{"a:0"} }, []string{"spec.rbd.monitors[0]: the port must be between 1 and 65535"}},
 		"a port that is too high":         {func(p *v1alpha1.RBDPoolSpec) { p.Monitors = []v1alpha1.CephHost{"a", "b:65536"} }, []string{"spec.rbd.monitors[1]: the port must be between 1 and 65535"}},
-		"one host":                        {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.IPv4CIDR{"10.1.2.3/32", "0.0.0.0/0"} }, nil},
-		"host bits":                       {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.IPv4CIDR{"10.1.2.3/8"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
-		"an octet that is none":           {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.IPv4CIDR{"10.256.0.0/16"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
-		"a prefix that is too long":       {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.IPv4CIDR{"10.0.0.0/33"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
-		"leading zeros":                   {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.IPv4CIDR{"010.0.0.0/8"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
+		"one host":                        {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.CIDR{"10.1.2.3/32", "0.0.0.0/0"} }, nil},
+		"host bits":                       {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.CIDR{"10.1.2.3/8"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
+		"an octet that is none":           {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.CIDR{"10.256.0.0/16"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
+		"a prefix that is too long":       {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.CIDR{"10.0.0.0/33"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
+		"leading zeros":                   {func(p *v1alpha1.RBDPoolSpec) { p.Networks = []v1alpha1.CIDR{"010.0.0.0/8"} }, []string{"spec.rbd.networks[0]: must be a CIDR in its canonical form"}},
 		"a pool with a line break": {func(p *v1alpha1.RBDPoolSpec) { p.Pool = "a\nb" }, []string{
 			"spec.rbd.pool: should match", "spec.rbd.pool: must not contain a newline or carriage return"}},
 		"a user with a line break": {func(p *v1alpha1.RBDPoolSpec) { p.User = "a\n" }, []string{

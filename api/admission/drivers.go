@@ -96,7 +96,7 @@ func (c *check) ipv6(path *field.Path, host string) {
 	}
 }
 
-func (c *check) networks(path *field.Path, networks []v1alpha1.IPv4CIDR) {
+func (c *check) networks(path *field.Path, networks []v1alpha1.CIDR) {
 	if networks == nil {
 		c.errs = append(c.errs, field.Required(path, ""))
 	}
@@ -106,7 +106,7 @@ func (c *check) networks(path *field.Path, networks []v1alpha1.IPv4CIDR) {
 	}
 }
 
-func (c *check) network(path *field.Path, network v1alpha1.IPv4CIDR) {
+func (c *check) network(path *field.Path, network v1alpha1.CIDR) {
 	text := string(network)
 	c.required(path, text, maxNameLength, patternCIDR)
 	switch prefix, err := netip.ParsePrefix(text); {

@@ -41,7 +41,7 @@ func newNFSBackend() *v1alpha1.CinderBackend {
 func newPool() v1alpha1.RBDPoolSpec {
 	return v1alpha1.RBDPoolSpec{
 		Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"mon-a", "10.1.2.3:6789"},
-		Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"},
+		Networks: []v1alpha1.CIDR{"10.0.0.0/8"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"},
 	}
 }
 

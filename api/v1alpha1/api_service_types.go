@@ -25,7 +25,7 @@ type APIServiceSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
-	LoadBalancerSourceRanges []IPv4CIDR `json:"loadBalancerSourceRanges,omitempty"`
+	LoadBalancerSourceRanges []CIDR `json:"loadBalancerSourceRanges,omitempty"`
 
 	// loadBalancerClass selects the implementation for the type LoadBalancer. An existing
 	// load balancer keeps its class until you delete the Service. Defaults to that of the

@@ -165,7 +165,7 @@ type DriverExport struct {
 type DriverEgress struct {
 	// cidr is a network with the host bits zero, such as 192.0.2.10/32.
 	// +required
-	CIDR IPv4CIDR `json:"cidr"`
+	CIDR CIDR `json:"cidr"`
 
 	// ports are TCP ports. Defaults to all of them. At most 16.
 	// +optional

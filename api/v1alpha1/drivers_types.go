@@ -84,13 +84,13 @@ func (r RBDPoolSpec) MixesMonitorForms() bool {
 	return slices.ContainsFunc(r.Monitors, printed) && slices.ContainsFunc(r.Monitors, named)
 }
 
-// IPv4CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
+// CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
 // 2001:db8::/64.
 //
 // +kubebuilder:validation:MaxLength=253
 // +kubebuilder:validation:Pattern=`^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$`
 // +kubebuilder:validation:XValidation:rule=`self.matches(r'^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$')`,message="must be one network with its prefix length, such as 192.0.2.0/24 or 2001:db8::/64"
-type IPv4CIDR string
+type CIDR string
 
 // RBDPoolSpec names a Ceph pool, the user that reads and writes it, and where
 // the cluster is. The operator creates neither the pool nor the user.
@@ -130,7 +130,7 @@ type RBDPoolSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
-	Networks []IPv4CIDR `json:"networks"`
+	Networks []CIDR `json:"networks"`
 
 	// clusterName is the Ceph cluster's name, at most 63 characters. The files
 	// under /etc/ceph are named after it. Defaults to ceph.

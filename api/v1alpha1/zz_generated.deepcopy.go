@@ -29,7 +29,7 @@ func (in *APIServiceSpec) DeepCopyInto(out *APIServiceSpec) {
 	}
 	if in.LoadBalancerSourceRanges != nil {
 		in, out := &in.LoadBalancerSourceRanges, &out.LoadBalancerSourceRanges
-		*out = make([]IPv4CIDR, len(*in))
+		*out = make([]CIDR, len(*in))
 		copy(*out, *in)
 	}
 }
@@ -2584,7 +2584,7 @@ func (in *RBDPoolSpec) DeepCopyInto(out *RBDPoolSpec) {
 	}
 	if in.Networks != nil {
 		in, out := &in.Networks, &out.Networks
-		*out = make([]IPv4CIDR, len(*in))
+		*out = make([]CIDR, len(*in))
 		copy(*out, *in)
 	}
 	out.KeySecretRef = in.KeySecretRef

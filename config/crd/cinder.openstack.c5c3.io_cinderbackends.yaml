@@ -1423,7 +1423,7 @@ spec:
                       without a NetworkPolicy, so that you can add one later. At most 16.
                     items:
                       description: |-
-                        IPv4CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
+                        CIDR is an IPv4 or IPv6 network in its canonical form, such as 10.244.0.0/16 or
                         2001:db8::/64.
                       maxLength: 253
                       pattern: ^(([0-9]{1,3}\.){3}[0-9]{1,3}/[0-9]{1,2}|[0-9A-Fa-f]*:[0-9A-Fa-f:]+/[0-9]{1,3})$

@@ -41,7 +41,7 @@ func TestLoadBalancer_ReachesNoPodWithoutAuthentication(t *testing.T) {
 	f.secret("user", map[string]string{"pw": "secret"})
 	f.update(func(cr *v1alpha1.Cinder) {
 		withKeystone(cr)
-		cr.Spec.API = &v1alpha1.APISpec{Service: &v1alpha1.APIServiceSpec{Type: corev1.ServiceTypeLoadBalancer, LoadBalancerSourceRanges: []v1alpha1.IPv4CIDR{"192.0.2.0/24"}}}
+		cr.Spec.API = &v1alpha1.APISpec{Service: &v1alpha1.APIServiceSpec{Type: corev1.ServiceTypeLoadBalancer, LoadBalancerSourceRanges: []v1alpha1.CIDR{"192.0.2.0/24"}}}
 		cr.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{}}}
 	})
 	f.awaitSays(v1alpha1.ConditionDeploymentReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDeployment, "the load balancer waits")

@@ -33,7 +33,7 @@ func (f *fixture) keySecret(name string) {
 
 func pool(user, secret string) v1alpha1.RBDPoolSpec {
 	return v1alpha1.RBDPoolSpec{
-		Pool: "pool", User: user, Monitors: []v1alpha1.CephHost{"mon.example.org"}, Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"},
+		Pool: "pool", User: user, Monitors: []v1alpha1.CephHost{"mon.example.org"}, Networks: []v1alpha1.CIDR{"10.0.0.0/8"},
 		KeySecretRef: v1alpha1.SecretNameRefSpec{Name: secret},
 	}
 }

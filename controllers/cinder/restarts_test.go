@@ -168,7 +168,7 @@ var otherRestarts = []restart{
 		s.edit(s.rbd, func() { s.rbd.Spec.RBD.User = "other" })
 	}},
 	{"CinderBackend spec.rbd.networks", "", "", nil, func(s *storage) {
-		s.edit(s.rbd, func() { s.rbd.Spec.RBD.Networks = []v1alpha1.IPv4CIDR{"10.1.0.0/16"} })
+		s.edit(s.rbd, func() { s.rbd.Spec.RBD.Networks = []v1alpha1.CIDR{"10.1.0.0/16"} })
 	}},
 	{"CinderBackend spec.imageVolumeCache", "v", "", nil, func(s *storage) {
 		s.edit(s.rbd, func() { s.rbd.Spec.ImageVolumeCache = &v1alpha1.ImageVolumeCacheSpec{Enabled: true} })

@@ -114,7 +114,7 @@ func rbdBackend(namespace string) *v1alpha1.CinderBackend {
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName},
 			Type:      v1alpha1.CinderBackendTypeRBD,
 			RBD: &v1alpha1.RBDBackendSpec{
-				Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"mon"}, Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"},
+				Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"mon"}, Networks: []v1alpha1.CIDR{"10.0.0.0/8"},
 				KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}},
 		},
 	}

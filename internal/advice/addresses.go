@@ -16,7 +16,7 @@ func ofMonitors(pool v1alpha1.RBDPoolSpec) (notes []string) {
 	outside := func(address string) bool {
 		host, _ := v1alpha1.SplitCephAddress(address)
 		ip, err := netip.ParseAddr(host)
-		return err == nil && !slices.ContainsFunc(pool.Networks, func(network v1alpha1.IPv4CIDR) bool {
+		return err == nil && !slices.ContainsFunc(pool.Networks, func(network v1alpha1.CIDR) bool {
 			prefix, err := netip.ParsePrefix(string(network))
 			return err == nil && prefix.Contains(ip)
 		})

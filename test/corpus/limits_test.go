@@ -69,7 +69,7 @@ func TestLimits_OfIPv6Storage(t *testing.T) {
 	permits(t, b)
 	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 	b.Spec.RBD = &v1alpha1.RBDBackendSpec{
-		Pool: "volumes", User: "cinder", KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}, Networks: []v1alpha1.IPv4CIDR{"2001:db8::/64"},
+		Pool: "volumes", User: "cinder", KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}, Networks: []v1alpha1.CIDR{"2001:db8::/64"},
 		Monitors: []v1alpha1.CephHost{"2001:db8::1", "[2001:db8::1]:6789", "[v2:[2001:db8::2]:3300/0,v1:[2001:db8::1]:6789/0]"}}
 	permits(t, b)
 	for _, monitor := range []v1alpha1.CephHost{"2001:db8::1:2", "[2001:db8::2]:6789", "[v2:[2001:db8::1]:3300/0,v1:192.0.2.1:6789/0]"} {
@@ -86,10 +86,10 @@ func TestLimits_OfNetworks(t *testing.T) {
 	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 	b.Spec.RBD = &v1alpha1.RBDBackendSpec{
 		Pool: "volumes", User: "cinder", KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}, Monitors: []v1alpha1.CephHost{"10.0.0.1"},
-		Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8", "10.1.0.0/16", "10.255.255.255/32", "192.0.2.128/25", "fd00:1::/32"}}
+		Networks: []v1alpha1.CIDR{"10.0.0.0/8", "10.1.0.0/16", "10.255.255.255/32", "192.0.2.128/25", "fd00:1::/32"}}
 	permits(t, b)
-	for _, network := range []v1alpha1.IPv4CIDR{"10.0.0.0/7", "11.0.0.0/16", "fd00::/15", "fd01::/32", "a00::/16"} {
-		b.Spec.RBD.Networks = []v1alpha1.IPv4CIDR{network}
+	for _, network := range []v1alpha1.CIDR{"10.0.0.0/7", "11.0.0.0/16", "fd00::/15", "fd01::/32", "a00::/16"} {
+		b.Spec.RBD.Networks = []v1alpha1.CIDR{network}
 		refuses(t, b, string(network)+" is not permitted")
 	}
 }

@@ -23,7 +23,7 @@ func TestWebhook_ReportsAllViolationsOfABackupBackend(t *testing.T) {
 	}
 	obj := newBackupBackend(namespace, "second")
 	obj.Spec.RBD.Monitors = []v1alpha1.CephHost{"mon-a:70000"}
-	obj.Spec.RBD.Networks = []v1alpha1.IPv4CIDR{"10.0.0.1/8"}
+	obj.Spec.RBD.Networks = []v1alpha1.CIDR{"10.0.0.1/8"}
 	obj.Spec.ExtraOptions = map[string]string{"backup_ceph_pool": "x"}
 	want := []string{
 		"spec.rbd.monitors[0]: the port must be between 1 and 65535",

@@ -56,7 +56,7 @@ func newBackupBackend(namespace, name string) *v1alpha1.CinderBackupBackend {
 			Type:      v1alpha1.CinderBackupBackendTypeRBD,
 			RBD: &v1alpha1.RBDBackupBackendSpec{
 				Pool: "backups", User: "cinder-backup", Monitors: []v1alpha1.CephHost{"mon-a:6789"},
-				Networks: []v1alpha1.IPv4CIDR{"10.0.0.0/8"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}},
+				Networks: []v1alpha1.CIDR{"10.0.0.0/8"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "key"}},
 		},
 	}
 }

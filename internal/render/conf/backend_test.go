@@ -132,10 +132,10 @@ func TestBackup_RefusesInvalidValues(t *testing.T) {
 		"a line in the user": {func(s *v1alpha1.CinderBackupBackendSpec) { s.RBD.User = "a\nkey = x" }, cephKey, "spec.rbd.user"},
 		"a path as user":     {func(s *v1alpha1.CinderBackupBackendSpec) { s.RBD.User = "../x" }, cephKey, "/"},
 		"a network that is none": {func(s *v1alpha1.CinderBackupBackendSpec) {
-			s.RBD.Networks = []v1alpha1.IPv4CIDR{"10.0.0.0/8", "999.0.0.0/8"}
+			s.RBD.Networks = []v1alpha1.CIDR{"10.0.0.0/8", "999.0.0.0/8"}
 		}, cephKey, "spec.rbd.networks[1]"},
 		"an IPv4 network in the form of IPv6": {func(s *v1alpha1.CinderBackupBackendSpec) {
-			s.RBD.Networks = []v1alpha1.IPv4CIDR{"::ffff:10.0.0.0/104"}
+			s.RBD.Networks = []v1alpha1.CIDR{"::ffff:10.0.0.0/104"}
 		}, cephKey, "spec.rbd.networks[0]"},
 		"a monitor's port that is none": {func(s *v1alpha1.CinderBackupBackendSpec) {
 			s.RBD.Monitors = []v1alpha1.CephHost{"a", "b:65535", "c:65536"}

@@ -149,7 +149,7 @@ func SwiftBackup(name string) *v1alpha1.CinderBackupBackend {
 }
 
 // Pool returns a sample Ceph pool.
-func Pool(pool, user string, networks ...v1alpha1.IPv4CIDR) v1alpha1.RBDPoolSpec {
+func Pool(pool, user string, networks ...v1alpha1.CIDR) v1alpha1.RBDPoolSpec {
 	return v1alpha1.RBDPoolSpec{
 		Pool: pool, User: user, Networks: networks,
 		Monitors:     []v1alpha1.CephHost{"rook-ceph-mon-a.rook-ceph.svc.cluster.local"},

@@ -90,7 +90,7 @@ var otherValues = map[string]string{
 	"v1.NetworkPolicyEgressRule":         `{"ports": [{"port": 7}]}`,
 	"v2.HorizontalPodAutoscalerBehavior": `{"scaleUp": {"stabilizationWindowSeconds": 7}}`,
 	"v1alpha1.ServerURL":                 `"https://other.example.org"`,
-	"v1alpha1.IPv4CIDR":                  `"198.51.100.0/24"`,
+	"v1alpha1.CIDR":                      `"198.51.100.0/24"`,
 	".path":                              `"/other"`,
 	".mountOptions":                      `"vers=4.2"`,
 	".directory":                         `"/opt/other"`,

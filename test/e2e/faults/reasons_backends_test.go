@@ -29,7 +29,7 @@ const cephKey = "AQBzm0VoQ2x9JBAAeT1n6hV4cRk8yL2oWq5dXg=="
 
 func rbdPool(name string) v1alpha1.RBDPoolSpec {
 	return v1alpha1.RBDPoolSpec{
-		Pool: name, User: name, Monitors: []v1alpha1.CephHost{"mon.example.org"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"},
+		Pool: name, User: name, Monitors: []v1alpha1.CephHost{"mon.example.org"}, Networks: []v1alpha1.CIDR{"192.0.2.0/24"},
 		KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"},
 	}
 }

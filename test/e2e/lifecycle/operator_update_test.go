@@ -278,7 +278,7 @@ func (u *operatorUpdate) deploy() {
 		rbd := harness.Backend(cinder, cinder.Name+"-rbd")
 		rbd.Spec.Type, rbd.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 		rbd.Spec.RBD = &v1alpha1.RBDBackendSpec{
-			Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.11"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"},
+			Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.11"}, Networks: []v1alpha1.CIDR{"192.0.2.0/24"},
 			KeySecretRef: v1alpha1.SecretNameRefSpec{Name: cephKey}}
 		u.lab.Hub.Create(u, rbd)
 		u.all = append(u.all, rbd)

@@ -101,7 +101,7 @@ func TestReport_HoldsNoSecret(t *testing.T) {
 	ceph := harness.Backend(c, "rbd")
 	ceph.Spec.Type, ceph.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
 	ceph.Spec.RBD = &v1alpha1.RBDBackendSpec{
-		Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.1"}, Networks: []v1alpha1.IPv4CIDR{"192.0.2.0/24"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}}
+		Pool: "volumes", User: "cinder", Monitors: []v1alpha1.CephHost{"192.0.2.1"}, Networks: []v1alpha1.CIDR{"192.0.2.0/24"}, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph"}}
 	for _, obj := range []client.Object{c, backend, ceph} {
 		lab.Hub.Create(t, obj)
 		t.Cleanup(func() { lab.Remove(t, obj) })

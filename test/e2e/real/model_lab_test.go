@@ -320,7 +320,7 @@ func (f *fixture) smallPool(t *testing.T, name string) v1alpha1.RBDPoolSpec {
 	}
 	return v1alpha1.RBDPoolSpec{
 		Pool: name, User: name, KeySecretRef: v1alpha1.SecretNameRefSpec{Name: "ceph-" + name},
-		Monitors: []v1alpha1.CephHost{v1alpha1.CephHost(f.nodeAddress(t))}, Networks: []v1alpha1.IPv4CIDR{"198.18.0.0/24", "fd00:c5c3::/64"},
+		Monitors: []v1alpha1.CephHost{v1alpha1.CephHost(f.nodeAddress(t))}, Networks: []v1alpha1.CIDR{"198.18.0.0/24", "fd00:c5c3::/64"},
 	}
 }
 
