@@ -399,10 +399,31 @@ func TestDataCheck_AStoppedBackendStartsOnlyOnItsNewStorage(t *testing.T) {
 		t.Error(err)
 	}
 	f.awaitSays(v1alpha1.ConditionVolumeServicesReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "scaled to zero")
-	f.rollUntil(func(cr *v1alpha1.Cinder) error { return contains(conditionsText(cr.Status.Conditions), "DeploymentReady=True") })
+	f.rollUntil(func(cr *v1alpha1.Cinder) error {
+		return contains(conditionsText(cr.Status.Conditions), "DeploymentReady=True")
+	})
 	f.passes()
 	f.expectRunning("cinder cinder-scheduler cinder-backup cinder-reporter")
 	f.acceptLoss(message)
 	f.awaitLocations("/copy")
 	f.awaitReady()
+}
+
+func TestDataCheck_AMovedBackendWithoutItsKeyStaysStopped(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.keySecret("key")
+	b := f.rbdBackend("ceph", "cinder", "key")
+	f.awaitLocations("Ceph pool")
+	f.awaitReady()
+	f.stop()
+	f.edit(b, func() { b.Spec.RBD.Pool, b.Spec.RBD.KeySecretRef.Name = "copy", "missing" })
+	f.setStopped(false)
+	f.endNextJob(checkJob)
+	f.rollUntil(func(cr *v1alpha1.Cinder) error {
+		return contains(conditionsText(cr.Status.Conditions), "DeploymentReady=True")
+	})
+	if *f.deployment("cinder-volume-ceph").Spec.Replicas > 0 {
+		t.Error("the volume service has started on the former pool")
+	}
 }

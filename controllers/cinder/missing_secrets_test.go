@@ -4,8 +4,12 @@
 package cinder_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -25,4 +29,20 @@ func TestSecrets_AllMissingOnesAreNamed(t *testing.T) {
 	f.endJob("cinder-db-sync", true)
 	// The backend exists, so the user must not be told to create one.
 	f.awaitSays(v1alpha1.ConditionVolumeServicesReady, metav1.ConditionFalse, v1alpha1.ReasonNoBackends, "BackendsReady says why")
+}
+
+// The edit may not fit the copy, so not even a repair applies it.
+func TestMissingSecret_HoldsAnEditOfTheCinder(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.install()
+	f.deleteChild(&corev1.Secret{}, "db")
+	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)
+	f.update(labelled("held"))
+	f.awaitSays(v1alpha1.ConditionUpToDate, metav1.ConditionFalse, v1alpha1.ReasonUpgradeHeld, "/db does not exist")
+	f.deleteChild(&appsv1.Deployment{}, cinderName)
+	var api appsv1.Deployment
+	if f.awaitChild(&api, cinderName); strings.Contains(fmt.Sprint(api.Spec.Template.Labels), "held") {
+		t.Errorf("the API has the edit: %v", api.Spec.Template.Labels)
+	}
 }

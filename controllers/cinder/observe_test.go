@@ -39,9 +39,9 @@ func (f *fixture) loseDatabaseLogin() {
 	f.Helper()
 	const typ, reason = v1alpha1.ConditionSecretsReady, v1alpha1.ReasonWaitingForDBCredentials
 	f.setSecret("db", "password", "")
-	f.awaitSays(typ, metav1.ConditionFalse, reason, "keep their copy")
+	f.awaitSays(typ, metav1.ConditionFalse, reason, "the services go on")
 	f.deleteChild(&corev1.Secret{}, "cinder-db-connection")
-	testenv.Until(f, "a pass without the copy", func() bool { return !strings.Contains(f.awaitCondition(typ, metav1.ConditionFalse, reason), "copy") })
+	testenv.Until(f, "a pass without the copy", func() bool { return !strings.Contains(f.awaitCondition(typ, metav1.ConditionFalse, reason), "go on") })
 }
 
 func TestConditions_FollowTheWorkloadsWhileThePassEndsEarly(t *testing.T) {

@@ -108,8 +108,15 @@ func TestRandomDays_AStuckUpgradeStopsNoRepair(t *testing.T) {
 	t.Parallel()
 	h := &holds{fixture: onHub(t), random: rand.New(rand.NewPCG(soak.Seed(t), 0))}
 	h.install()
-	h.bump()
+	h.update(func(cr *v1alpha1.Cinder) {
+		toRelease("2026.2")(cr)
+		labelled("of-the-upgrade")(cr)
+	})
 	h.toPhase(v1alpha1.UpgradePhaseRollingUpdate)
+	h.rotatePassword("cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup", "cinder")
+	if labels := fmt.Sprint(h.deployment(cinderName).Spec.Template.Labels); strings.Contains(labels, "of-the-upgrade") {
+		t.Errorf("a new password has given the API the rest of the commit: %s", labels)
+	}
 	for _, stuck := range rollOrder[:len(rollOrder)-1] {
 		t.Log(stuck.name, "is stuck")
 		h.awaitImage(stuck.name, newImage)

@@ -73,10 +73,11 @@ func (s Service) BeforeItsTurn(children Children) (Service, error) {
 	if live != nil {
 		image, known = imageOf(live), true
 	}
-	if s.Backend.Image != nil && live != nil {
-		s.Backend.Image = &image
-	} else if known {
-		s.Cinder = new(*s.Cinder)
+	hadTurn := image.Reference() == cmp.Or(s.Backend.Image, &s.Cinder.Spec.Image).Reference()
+	// Nothing records the former image of a backend that has its own.
+	hasFormer := live != nil || s.Backend.Image == nil
+	if known && hasFormer && !hadTurn {
+		s.Cinder, s.Backend.Image = new(*s.Cinder), nil
 		s.Cinder.Spec.Image, s.Cinder.Spec.OpenStackRelease = image, cmp.Or(image.Release(), s.Cinder.Status.InstalledRelease)
 	}
 	return s.Over(children)

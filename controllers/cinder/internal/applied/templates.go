@@ -36,6 +36,9 @@ func (r *Run) keep(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Depl
 	case live.Name == "", !live.DeletionTimestamp.IsZero():
 	case r.p.Facts.Waits, lacksFormer:
 		if t.Waiting = cmp.Or(t.Waiting, digestOf(live)); t.Waiting == digestOf(live) {
+			if live = live.DeepCopy(); takeLogins(r.p, &live.Spec.Template, intent.Spec.Template) {
+				t.Waiting = ""
+			}
 			keep, err = stillWorks(ctx, r.p, live.Spec.Template, intent.Spec.Template)
 		}
 	case t.Operator != r.Version, t.Kept != "":
@@ -94,13 +97,22 @@ func digestOf(d *appsv1.Deployment) string {
 	return render.Digest(string(text))[:16]
 }
 
+// takeLogins gives a template the digests of the logins in intent, and reports whether one has changed. Its new pods read
+// the logins from Secrets whose names stay.
+func takeLogins(p *pass.Pass, template *corev1.PodTemplateSpec, intent corev1.PodTemplateSpec) (changed bool) {
+	for _, key := range []string{render.AnnotationDBConnectionHash, render.AnnotationTransportURLHash, render.AnnotationAuthtokenHash} {
+		if was, is := template.Annotations[key], intent.Annotations[key]; was != "" && is != "" && !p.SameCredential(was, is) {
+			template.Annotations[key], changed = is, true
+		}
+	}
+	return changed
+}
+
 // stillWorks reports whether a pod of the old template can start, and has the credentials of the new one. They may
 // have been rotated before this operator first saw the Cinder.
 func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
-	for _, key := range []string{render.AnnotationDBConnectionHash, render.AnnotationTransportURLHash, render.AnnotationAuthtokenHash} {
-		if was, is := old.Annotations[key], intent.Annotations[key]; was != "" && is != "" && !p.SameCredential(was, is) {
-			return false, nil
-		}
+	if takeLogins(p, old.DeepCopy(), intent) {
+		return false, nil
 	}
 	for _, was := range old.Spec.Volumes {
 		i := slices.IndexFunc(intent.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == was.Name })

@@ -47,7 +47,7 @@ func (r *Reconciler) ConfigureBackupBackend(ctx context.Context, p *pass.Pass) (
 		if s.settle(ctx, p) {
 			p.Facts.Backup = &s.config
 		}
-		keepSecrets[s.Base], keepWarnings[s.Name] = s.state.config != configInvalid, s.skipped || s.state.config != configRendered
+		keepSecrets[s.Base], keepWarnings[s.Name] = s.state.config != configInvalid, s.state.config != configRendered
 		fault, err = s.problem, s.err
 	}
 	p.KeepWarnings(v1alpha1.EventCinderBackupBackendSkipped, func(name string) bool { return keepWarnings[name] })
@@ -70,6 +70,9 @@ func backupService(ctx context.Context, p *pass.Pass, choice backupSelection) (*
 	}
 	if choice.target != nil {
 		return inspect(choice.target, credentialsReady)
+	}
+	if len(choice.ready) > 1 {
+		return nil, nil
 	}
 	for _, t := range choice.unknown {
 		if s, err := inspect(t, credentialsUnknown); err != nil || s.state.mounted != mountedNone {
@@ -109,7 +112,7 @@ func selectBackupTarget(targets []v1alpha1.CinderBackupBackend, earlier []string
 		}
 	}
 	if len(c.ready) > 1 {
-		c.target, c.unknown = nil, nil
+		c.target = nil
 	}
 	return c
 }

@@ -19,8 +19,8 @@ type serviceState struct {
 	// allowed is the verdict of the checks on a configuration that they hold.
 	allowed pass.Action
 	mounted mountedState
-	// stopped says that its Deployment wants no pod.
-	stopped bool
+	// awaitsMove says that its Deployment wants no pod, and that its data may have been copied to another place.
+	awaitsMove bool
 }
 
 type jobState int
@@ -77,8 +77,7 @@ func decide(s serviceState) pass.Action {
 	case s.mounted == mountedNone:
 		return pass.Wait
 	case s.mounted == mountedIncomplete, s.config == configUnknown,
-		s.config == configHeld && s.allowed != pass.KeepConfig,
-		s.config == configHeld && s.stopped: // its data may have been copied, so it must not write to the former place
+		s.awaitsMove, s.config == configHeld && s.allowed != pass.KeepConfig:
 		return pass.Freeze
 	}
 	return pass.KeepConfig

@@ -25,7 +25,7 @@ func TestDecide(t *testing.T) {
 		"unknown, with a refused configuration":      {serviceState{config: configUnknown, mounted: mountedRefused}, pass.Stop},
 		"unknown, and never served":                  {serviceState{config: configUnknown}, pass.Wait},
 		"held for its data":                          {serviceState{config: configHeld, allowed: pass.KeepConfig, mounted: mountedUsable}, pass.KeepConfig},
-		"held for its data after a stop":             {serviceState{config: configHeld, allowed: pass.KeepConfig, mounted: mountedUsable, stopped: true}, pass.Freeze},
+		"held for its data after a stop":             {serviceState{config: configHeld, allowed: pass.KeepConfig, mounted: mountedUsable, awaitsMove: true}, pass.Freeze},
 		"held for its image":                         {serviceState{config: configHeld, allowed: pass.Freeze, mounted: mountedUsable}, pass.Freeze},
 		"not checked":                                {serviceState{config: configHeld, mounted: mountedUsable}, pass.Freeze},
 		"held, and never served":                     {serviceState{config: configHeld, allowed: pass.KeepConfig}, pass.Wait},

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +20,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/conf"
+	"c5c3.io/cinder-operator/internal/render/restarts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
 )
@@ -119,7 +121,9 @@ func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 	if !held {
 		planned.Plan = s.Driver.Plan(nil)
 	}
-	s.state.stopped, s.state.mounted = ptr.Deref(live.Spec.Replicas, 1) == 0, mountedUsable
+	if s.state.mounted = mountedUsable; ptr.Deref(live.Spec.Replicas, 1) == 0 {
+		s.state.awaitsMove = held || s.specLeaves(p, conf.Location(secret.Data))
+	}
 	switch {
 	case secret.Data == nil, s.state.backup && conf.DefaultOption(string(secret.Data[render.KeyBackupConf]), "backup_driver") != planned.Class:
 		s.state.mounted = mountedIncomplete
@@ -137,6 +141,11 @@ func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 		}
 	}
 	return nil
+}
+
+// specLeaves reports whether the spec names another place. That needs no credentials.
+func (s *service) specLeaves(p *pass.Pass, mounted v1alpha1.DataLocation) bool {
+	return slices.ContainsFunc(restarts.Storage(p.Specs()).Backends, func(b render.Backend) bool { return b.Name == s.Name && b.Location.Leaves(mounted) })
 }
 
 // settle notes the decision in the facts, and prunes the Secrets of a service that is rendered. It returns false if no pod runs.

@@ -43,6 +43,8 @@ type volumeReport struct {
 	finishing int
 	// inUse says why deleted backends are still attached. failed describes the failed removal Jobs.
 	inUse, failed []string
+	// held names the services that have no Deployment because of a check. No upgrade waits for them.
+	held []string
 	// keptImages describes the services that do not use the image of their backend yet.
 	keptImages []string
 	// detaching says what the current detach waits for, if there is one.
@@ -77,7 +79,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 				}
 			}
 		} else if p.Facts.Hold(change.BackendObject(b.Name)) != nil {
-			report.unavailable = append(report.unavailable, fmt.Sprintf("the volume service of CinderBackend %s starts when its check has passed; UpToDate says more", b.Name))
+			report.held = append(report.held, fmt.Sprintf("the volume service of CinderBackend %s starts when its check has passed; UpToDate says more", b.Name))
 		}
 		if !b.DeletionTimestamp.IsZero() && !slices.ContainsFunc(errs, pass.EndsPass) {
 			progress, err := r.continueDeletion(ctx, p, b, &report)
@@ -110,7 +112,7 @@ func (r *Reconciler) RunVolumeServices(ctx context.Context, p *pass.Pass) (ctrl.
 // setCondition sets VolumeServicesReady. A deleted backend that still has volumes does not make the
 // condition False, because its service works.
 func (v *volumeReport) setCondition(p *pass.Pass) {
-	typ, waiting := volumeServicesReady.Type, v.unavailable
+	typ, waiting := volumeServicesReady.Type, slices.Concat(v.unavailable, v.held)
 	if v.detaching != "" {
 		waiting = append([]string{v.detaching}, waiting...)
 	}

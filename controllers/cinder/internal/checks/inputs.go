@@ -28,7 +28,7 @@ var secretReasons = map[references.Use]string{
 	references.ServiceUser: v1alpha1.ReasonWaitingForServiceUserCredentials,
 }
 
-// inputs checks the Secrets and ConfigMaps that next names for the first time. Such a check does not count as failed,
+// inputs checks the Secrets and ConfigMaps that next names for the first time, and the logins of the Cinder. Such a check does not count as failed,
 // because a secret store often creates the object a moment later.
 func (r *Run) inputs(ctx context.Context, object string, current, next change.Specs) []change.Check {
 	switch backend, isBackend := change.BackendOf(object); {
@@ -77,7 +77,9 @@ func (r *Run) problemOf(problem string, err error) string {
 }
 
 func (r *Run) cinderInputs(ctx context.Context, current, next change.Specs) (checks []change.Check) {
-	for _, ref := range references.New(references.OfCinder(&current.Cinder), references.OfCinder(&next.Cinder)) {
+	// The services can go on with their copy of a login, but that may not fit the edit.
+	known := slices.DeleteFunc(references.OfCinder(&current.Cinder), func(ref references.Reference) bool { return secretReasons[ref.Use] != "" })
+	for _, ref := range references.New(known, references.OfCinder(&next.Cinder)) {
 		id := string(ref.Kind) + " " + ref.Name
 		if slices.ContainsFunc(checks, func(c change.Check) bool { return c.ID == id }) {
 			continue

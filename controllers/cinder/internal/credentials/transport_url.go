@@ -47,7 +47,7 @@ func (s *Steps) TransportURL(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 		inputs.UseCopy(p, reason, message)
 		raw = last
 	}
-	transport, _ := urls.ParseTransport(raw) // holdNewVhost has parsed it
+	transport, _ := urls.ParseTransport(raw) // no other URL gets past holdNewVhost, or into the copy
 	digests := vhostDigests(p, transport)
 	derived := pass.DerivedSecret(p.Cinder, render.TransportURLName(p.Cinder.Name), map[string][]byte{render.KeyTransportURL: []byte(urls.EscapeEnv(raw))})
 	if _, err := pass.Apply(ctx, p, derived); err != nil {

@@ -69,17 +69,21 @@ func (s *Steps) Connect(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 
 // keepConnection leaves the Secret of an installed Cinder as it is.
 func (s *Steps) keepConnection(ctx context.Context, p *pass.Pass, live *corev1.Secret, problem string) (_ ctrl.Result, err error) {
-	last := string(live.Data[render.KeyConnection])
-	if last == "" || p.Cinder.Status.InstalledRelease == "" || databaseChanged(p.Cinder) {
+	last, migration := string(live.Data[render.KeyConnection]), string(live.Data[render.KeyMigration])
+	used, _ := urls.ParseDatabase(last)
+	next, _ := urls.ParseDatabase(migration)
+	// After the end or the revert of a move, one of the two URLs is outdated.
+	next.Username, next.Password = used.Username, used.Password
+	outdated := p.Next == nil && next != used
+	if last == "" || outdated || p.Cinder.Status.InstalledRelease == "" || databaseChanged(p.Cinder) {
 		return inputs.Wait(p, v1alpha1.ReasonWaitingForDBCredentials, problem)
 	}
 	inputs.UseCopy(p, v1alpha1.ReasonWaitingForDBCredentials, problem)
-	used, _ := urls.ParseDatabase(last)
 	p.Facts.DatabasePort, p.Facts.NextDatabasePort = used.Port, used.Port
 	if p.Facts.DBConnectionHash, err = p.Digest(ctx, last); err != nil {
 		return ctrl.Result{}, err
 	}
-	p.Facts.MigrationHash, err = p.Digest(ctx, string(live.Data[render.KeyMigration]))
+	p.Facts.MigrationHash, err = p.Digest(ctx, migration)
 	return ctrl.Result{}, cmp.Or(err, s.claimDatabase(ctx, p, p))
 }
 

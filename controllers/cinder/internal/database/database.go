@@ -137,12 +137,17 @@ func hasSpecsAlready(ctx context.Context, p *pass.Pass) bool {
 func (s *Steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	typ, wait := v1alpha1.ConditionDatabaseReady, ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
 	if p.Facts.LacksCredentials && p.Cinder.Status.UpgradePhase == "" && upgrade.MigratesFirst(p.Cinder) {
-		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "no migration begins while a credential is missing; SecretsReady says which")
+		p.Facts.HasAccount = !databaseChanged(p.Cinder)
+		p.SetFalse(typ, v1alpha1.ReasonWaitingForConfig, "the migration waits for a credential; SecretsReady says which")
 		return wait, nil
 	}
-	ready, res, err := s.provisionDatabase(ctx, p)
-	if err != nil || !res.IsZero() {
-		return res, err
+	ready := true
+	if !p.Facts.Waits { // the account must fit the spec that the services keep
+		var res ctrl.Result
+		var err error
+		if ready, res, err = s.provisionDatabase(ctx, p); err != nil || !res.IsZero() {
+			return res, err
+		}
 	}
 	p.Facts.HasAccount = ready
 	if p.Facts.ConfigMapName == "" {

@@ -32,12 +32,16 @@ func Apply(ctx context.Context, p *pass.Pass, intent *appsv1.Deployment) (*appsv
 	return pass.Apply(ctx, p, intent)
 }
 
-// ApplyKept applies all of a Deployment but its pod template. It avoids a needless write, which would make the
+// ApplyKept applies a Deployment with the pod template of kept. It avoids a needless write, which would make the
 // service unready for a moment.
 func ApplyKept(ctx context.Context, p *pass.Pass, intent, kept *appsv1.Deployment) (*appsv1.Deployment, error) {
+	live := &appsv1.Deployment{}
+	if err := p.Scope.GetShared(ctx, intent.Name, live); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
 	intent.Spec.Template = kept.Spec.Template
-	if equality.Semantic.DeepDerivative(intent.Spec, kept.Spec) && equality.Semantic.DeepDerivative(intent.Labels, kept.Labels) {
-		return kept, nil
+	if equality.Semantic.DeepDerivative(intent.Spec, live.Spec) && equality.Semantic.DeepDerivative(intent.Labels, live.Labels) {
+		return live, nil
 	}
 	if image, ok := kept.Annotations[render.AnnotationAppliedImage]; ok {
 		metav1.SetMetaDataAnnotation(&intent.ObjectMeta, render.AnnotationAppliedImage, image)

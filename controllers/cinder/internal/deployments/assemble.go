@@ -13,10 +13,22 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
+	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
 // Assemble returns a service as it is applied over its live Deployment; see assembly.Service.Over.
 func Assemble(ctx context.Context, p *pass.Pass, s assembly.Service) (assembly.Service, error) {
+	if p.Facts.KeepsOldConfig {
+		// The services can mount different revisions, and none must go back to an older one.
+		live, err := cachedChildren{ctx, p}.Deployment(s.Name)
+		if err != nil {
+			return s, err
+		}
+		if live != nil {
+			s.Facts.ConfigMapName, s.Facts.ConfigKeys = workload.MountedConfig(live.Spec.Template)
+			s.Facts.SecretConfigName = workload.MountedSecretConfig(live.Spec.Template)
+		}
+	}
 	if p.Facts.Waits && p.InRollingUpdate() {
 		return s.BeforeItsTurn(cachedChildren{ctx, p})
 	}

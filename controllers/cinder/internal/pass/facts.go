@@ -38,7 +38,8 @@ type Facts struct {
 	LacksCredentials bool
 	// Unwritten says that the steps have the specs of a change which not all Deployments have got.
 	Unwritten bool
-	// Waits says that the services of the remaining steps must not get these specs yet. They are still repaired.
+	// Waits says that the services of the remaining steps must not get that change yet, because a credential is missing, or because
+	// an upgrade has not reached them. They are still repaired.
 	Waits bool
 	// Down says that the services have no pods, because the Cinder was stopped.
 	Down bool

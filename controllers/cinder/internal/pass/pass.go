@@ -23,6 +23,7 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/redact"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -54,7 +55,7 @@ type Pass struct {
 	// Next are the specs for which the schema is migrated, while the services keep their former ones. Otherwise it is nil.
 	Next *change.Specs
 	// Keep returns the live Deployment of a service if its pods must not get the template of intent yet, and
-	// otherwise nil.
+	// otherwise nil. Its template may have new logins.
 	Keep func(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Deployment, error)
 	// Target is the cluster of the children, and Scope applies and deletes them there.
 	Target clusters.Target
@@ -143,6 +144,16 @@ func (p *Pass) Fork() *Pass {
 	fork := *p
 	fork.Cinder = p.Cinder.DeepCopy()
 	return &fork
+}
+
+// IsFrozen reports whether the Deployment of a volume service or of the backup service must stay as it is.
+func (p *Pass) IsFrozen(deployment string) bool {
+	for object, action := range p.Facts.Actions {
+		if backend, _ := change.BackendOf(object); render.IsReplicaOf(deployment, p.Cinder.Name, backend) {
+			return action == Freeze
+		}
+	}
+	return false
 }
 
 // InRollingUpdate reports whether the upgrade is in the phase in which the workloads change to the new

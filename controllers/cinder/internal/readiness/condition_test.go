@@ -15,24 +15,25 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 )
 
-func TestReport_EndsThePassOnlyDuringAnUpgrade(t *testing.T) {
+func TestReport_HoldsTheLaterServicesOnlyDuringAnUpgrade(t *testing.T) {
 	const polling = 10 * time.Second
 	condition := Condition{Type: "Works", Ready: "Yes", Waiting: "NotYet", Message: "it works"}
 	for name, c := range map[string]struct {
-		phase           v1alpha1.UpgradePhase
-		missing, want   string
-		ends, pollAfter time.Duration
+		phase         v1alpha1.UpgradePhase
+		missing, want string
+		waits         bool
+		pollAfter     time.Duration
 	}{
 		"nothing is missing":             {want: "Yes: it works; a note"},
 		"a pod is missing":               {missing: "no pod", want: "NotYet: no pod; a note", pollAfter: polling},
-		"a pod is missing in an upgrade": {phase: v1alpha1.UpgradePhaseRollingUpdate, missing: "no pod", want: "NotYet: no pod; a note", ends: polling, pollAfter: polling},
+		"a pod is missing in an upgrade": {phase: v1alpha1.UpgradePhaseRollingUpdate, missing: "no pod", want: "NotYet: no pod; a note", waits: true, pollAfter: polling},
 	} {
 		env := &pass.Env{Intervals: pass.Intervals{DeploymentPolling: polling}}
 		p := env.NewPass(&v1alpha1.Cinder{Status: v1alpha1.CinderStatus{UpgradePhase: c.phase}}, nil)
-		result := condition.Report(p, c.missing, "a note")
+		condition.Report(p, c.missing, "a note")
 		set := (*p.Conditions())[0]
-		if got := set.Reason + ": " + set.Message; got != c.want || result.RequeueAfter != c.ends || p.RequeueAfter() != c.pollAfter {
-			t.Errorf("%s: the condition is %q, the result %v, and the next pass is after %s", name, got, result, p.RequeueAfter())
+		if got := set.Reason + ": " + set.Message; got != c.want || p.Facts.Waits != c.waits || p.RequeueAfter() != c.pollAfter {
+			t.Errorf("%s: the condition is %q, the later services wait: %v, and the next pass is after %s", name, got, p.Facts.Waits, p.RequeueAfter())
 		}
 	}
 }

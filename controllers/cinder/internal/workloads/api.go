@@ -50,6 +50,7 @@ func API(ctx context.Context, p *pass.Pass, exposed *exposure.Steps) (ctrl.Resul
 	// A refused Deployment does not keep the Service and the budgets from being applied.
 	missing, err := runAPIDeployment(ctx, p)
 	if p.Facts.Waits {
+		apiReady.Report(p, missing, "")
 		return wait, errors.Join(err, repairService(ctx, p), applyBudgets(ctx, p))
 	}
 	note, serviceErr := exposure.ApplyService(ctx, p)
