@@ -23,7 +23,7 @@ jobs:
       anywhere: ${{ steps.suites.outputs.anywhere }}
       debian: ${{ steps.suites.outputs.debian }}
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with: {fetch-depth: 0, persist-credentials: false}
     - id: suites
       shell: bash
@@ -53,22 +53,22 @@ jobs:
         suite: ${{ fromJSON(needs.select.outputs.anywhere) }}
     steps:
     - &history
-      uses: actions/checkout@v5
+      uses: actions/checkout@v7
       with:
         # The tests build earlier releases from the history.
         fetch-depth: 0
         persist-credentials: false
     - &go
-      uses: actions/setup-go@v6
+      uses: actions/setup-go@v7
       with: {go-version: "1.27", check-latest: true, cache: false}
-    - uses: actions/setup-node@v5
+    - uses: actions/setup-node@v7
       with: {node-version: "26", package-manager-cache: false}
     - &micromamba
-      uses: mamba-org/setup-micromamba@v2
+      uses: mamba-org/setup-micromamba@v3
     - name: Make room for the builds
       run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
     - name: Reuse the modules, the compiled packages and the tools of an earlier run
-      uses: actions/cache@v4
+      uses: actions/cache@v6
       with:
         path: |
           ~/go/pkg/mod
@@ -112,7 +112,7 @@ jobs:
       matrix: {release: ["2025.1", "2026.1", "2026.2"]}
     steps:
     - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates debian-archive-keyring gpg iproute2 perl
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with: {persist-credentials: false}
     - run: pods/tests/run "${RELEASE}"
       env:
@@ -132,7 +132,7 @@ jobs:
     steps:
     - name: Check the settings
       run: ': "${REGISTRY:?set this variable of the repository, for example to registry.example.org/c5c3}"'
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with: {persist-credentials: false}
     - *go
     - *micromamba

@@ -13,7 +13,7 @@ jobs:
   plan:
     runs-on: ubuntu-latest
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with: {fetch-depth: 2, persist-credentials: false}
     - name: Install the plugin
       env: {PLUGIN_URL: "${{ vars.PLUGIN_URL }}"}
