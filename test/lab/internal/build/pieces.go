@@ -14,7 +14,7 @@ import (
 )
 
 // KubernetesVersion is what the components of every control plane report.
-const KubernetesVersion = "v1.37.3"
+const KubernetesVersion = "v1.37.4"
 
 // KwokVersion is the release of the fake kubelet.
 const KwokVersion = "v0.8.0"

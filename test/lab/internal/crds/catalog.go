@@ -28,15 +28,15 @@ var catalog = map[string][]source{
 	},
 	"external-secrets": {{"github.com/external-secrets/external-secrets@v0.16.2", []string{"deploy/crds/bundle.yaml"}}},
 	"vpa":              {{"k8s.io/autoscaler/vertical-pod-autoscaler@v1.8.1", []string{"deploy/vpa-v1-crd-gen.yaml"}}},
-	"cluster-api":      {{"sigs.k8s.io/cluster-api@v1.14.2", []string{"core/config/crd/bases/*.yaml"}}},
-	"cert-manager":     {{"github.com/cert-manager/cert-manager@v1.18.2", []string{"deploy/crds/*.yaml"}}},
-	"argo-cd":          {{"github.com/argoproj/argo-cd/v3@v3.5.13", []string{"manifests/crds/application*-crd.yaml"}}},
+	"cluster-api":      {{"sigs.k8s.io/cluster-api@v1.14.4", []string{"core/config/crd/bases/*.yaml"}}},
+	"cert-manager":     {{"github.com/cert-manager/cert-manager@v1.22.0", []string{"deploy/crds/*.yaml"}}},
+	"argo-cd":          {{"github.com/argoproj/argo-cd/v3@v3.6.7", []string{"manifests/crds/application*-crd.yaml"}}},
 	"flux": {
 		{"github.com/fluxcd/kustomize-controller@v1.9.6", []string{"config/crd/bases/*.yaml"}},
 		{"github.com/fluxcd/source-controller@v1.9.6", []string{"config/crd/bases/*.yaml"}},
 	},
 	// The kinds that applications bring. Those of the monitoring itself are ten times as large.
-	"prometheus-operator": {{"github.com/prometheus-operator/prometheus-operator@v0.85.0", []string{
+	"prometheus-operator": {{"github.com/prometheus-operator/prometheus-operator@v0.96.0", []string{
 		"example/prometheus-operator-crd/*_podmonitors.yaml", "example/prometheus-operator-crd/*_prometheusrules.yaml",
 		"example/prometheus-operator-crd/*_servicemonitors.yaml",
 	}}},
