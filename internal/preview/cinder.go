@@ -22,7 +22,7 @@ func (n *namespace) describeCinder(e *Entry, f *fleet) {
 		e.warn(Paused, "", "the Cinder is paused, so the operator applies nothing until you resume it")
 	}
 	if a := n.answers[key{v1alpha1.KindCinder, e.Name}]; a != nil && a.deletes {
-		if spec := &before.Cinder.Spec; !spec.Database.Retained() && spec.Successor == nil {
+		if spec := &before.Cinder.Spec; upgrade.DropsDatabase(before.Cinder) && spec.Successor == nil {
 			e.lose(DatabaseDropped, "", "the managed database %s is dropped; to keep it, set spec.database.deletionPolicy to Retain in an earlier commit", spec.Database.Database)
 		}
 		return

@@ -160,6 +160,18 @@ func DatabaseChange(c *v1alpha1.Cinder) (from, to string) {
 	return c.Status.Schema.Database, to
 }
 
+// UsesNewDatabase reports whether the services have not run on the database of the spec yet. It may
+// then belong to another Cinder. A rebuilt hub learns the installed release from the children.
+func UsesNewDatabase(c *v1alpha1.Cinder) bool {
+	from, to := DatabaseChange(c)
+	return c.Status.InstalledRelease == "" || from != to
+}
+
+// DropsDatabase reports whether the database of the spec is deleted with the children of the Cinder.
+func DropsDatabase(c *v1alpha1.Cinder) bool {
+	return !c.Spec.Database.Retained() && !UsesNewDatabase(c) && !c.Status.HasWarning(v1alpha1.EventSharedDatabase)
+}
+
 func checkStaleServices(c *v1alpha1.Cinder) Verdict {
 	const text = "the upgrade to %s waits, because %s; to upgrade all the same, set the annotation " + v1alpha1.AnnotationIgnoreStaleServices + "=true"
 	reason, message := Upgradeable(c)

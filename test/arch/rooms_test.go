@@ -142,7 +142,7 @@ var rooms = []room{
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
 	{folder: "internal/plugin", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/jobstatus", "internal/redact", "config", "pods",
-		"internal/change", "internal/owners", "internal/preview", "internal/reasons", "internal/report", "internal/volumetest",
+		"internal/change", "internal/owners", "internal/placement", "internal/preview", "internal/reasons", "internal/report", "internal/volumetest",
 	})},
 
 	{folder: "cmd", may: join(api, []string{

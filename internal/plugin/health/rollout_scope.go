@@ -13,6 +13,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/placement"
 )
 
 // readGrace is the time in which an operator writes the first status of a rollout.
@@ -45,18 +46,19 @@ func (c *checker) unread(r *v1alpha1.CinderRollout, all []v1alpha1.CinderRollout
 // missedNamespaces describes the entries of a rollout that miss Cinders; empty if it has none. A namespace without
 // a Cinder may be a future region, and a Cinder may follow no rollout on purpose. Only both together suggest a typo.
 func (c *checker) missedNamespaces(r *v1alpha1.CinderRollout, all []v1alpha1.CinderRollout) string {
-	used, followed := sets.New[string](), sets.New[string]()
+	var read []*v1alpha1.CinderRollout
+	for i := range all {
+		if c.unread(&all[i], all) == "" {
+			read = append(read, &all[i])
+		}
+	}
+	claims, used := placement.ClaimsOf(read), sets.New[string]()
 	for i := range c.cinders {
 		used.Insert(c.cinders[i].Namespace)
 	}
-	for i := range all {
-		if other := &all[i]; other.Name != v1alpha1.OperatorUpdateRollout && c.unread(other, all) == "" {
-			followed.Insert(other.Spec.Namespaces...)
-		}
-	}
 	missed := ""
-	if rest := used.Difference(followed); rest.Len() > 0 && !followed.Has("*") {
-		missed = ". The Cinders in " + some(sets.List(rest), ", ") + " follow no rollout"
+	if rest := slices.DeleteFunc(sets.List(used), func(namespace string) bool { return claims.Of(namespace) != "" }); len(rest) > 0 {
+		missed = ". The Cinders in " + some(rest, ", ") + " follow no rollout"
 	}
 	if warnings := admission.RolloutWarnings(r, admission.CinderRolloutFacts{}); len(warnings) > 0 {
 		return "has a mistake in " + some(warnings, ". Also, ") + missed

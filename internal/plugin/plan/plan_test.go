@@ -96,6 +96,8 @@ func TestPlan(t *testing.T) {
 
 		{"a deleted Cinder keeps its database", region, "", 4, deleted},
 		{"a database that is not retained", edit(t, region, "database: cinder,", "database: cinder, deletionPolicy: Delete,"), "", 4, deleted + " DatabaseDropped"},
+		{"a database that the Cinder has never migrated", edit(t, region, "database: cinder,", "database: cinder, deletionPolicy: Delete,",
+			"kind: Cinder\n", "kind: Cinder\nstatus: {installedRelease: '2026.1', schema: {database: former}}\n"), "", 4, deleted},
 		{"a Namespace takes its objects along", join(region, "{apiVersion: v1, kind: Namespace, metadata: {name: region-1}}"), region, 4, deleted},
 		{"a successor loses nothing", leaving, successor, 3, "Create Create Create Delete Delete Delete"},
 		{"a successor with another pool", leaving, edit(t, successor, "pool: volumes", "pool: other"), 3, "Create Create Create SuccessorDiffers Delete Delete Delete"},

@@ -23,13 +23,10 @@ import (
 	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-// usesNewDatabase reports whether the services have not run on the database of the spec yet. It may
-// then belong to another Cinder. A rebuilt hub learns the installed release from the children.
-func usesNewDatabase(cr *v1alpha1.Cinder) bool {
-	return cr.Status.InstalledRelease == "" || databaseChanged(cr)
-}
+func usesNewDatabase(cr *v1alpha1.Cinder) bool { return upgrade.UsesNewDatabase(cr) }
 
 // syncJob renders the db-sync Job. On a new database, the Job first looks for the heartbeats of other
 // services. If it finds some, another Job replaces it after a pause.

@@ -14,6 +14,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/upgrade"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -35,8 +36,7 @@ func mariaDBIntent(cr *v1alpha1.Cinder, gvk schema.GroupVersionKind, spec map[st
 
 func databaseIntent(cr *v1alpha1.Cinder) *unstructured.Unstructured {
 	spec := map[string]any{"name": cr.Spec.Database.Database}
-	// Until the first migration, the database may belong to another Cinder.
-	if cr.Spec.Database.Retained() || usesNewDatabase(cr) || cr.Status.HasWarning(v1alpha1.EventSharedDatabase) {
+	if !upgrade.DropsDatabase(cr) {
 		spec["cleanupPolicy"] = cleanupSkip
 	}
 	return mariaDBIntent(cr, projection.MariaDBDatabase, spec)
