@@ -134,6 +134,7 @@ func TestDecide_Checks(t *testing.T) {
 			f.wantMessage("has left the failed check as it was")
 			f.change("a1 b1", "fixed")
 			f.check(checkEnded)
+			f.wait(settle)
 			f.want(stopped, "a1")
 		}},
 		{"after a resume, such an edit waits for its wave", "a1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {

@@ -8,24 +8,29 @@ import (
 )
 
 // missingEvidence returns the reason why a waiting change lacks evidence and needs an approval. It returns whyNone if
-// the change has evidence, is a repair, or is waived. If an earlier wave is the cause, it also returns that wave.
+// the change has evidence, skips its wave, or is waived. If an earlier wave is the cause, it also returns that wave.
 //
 // Example: canary has reverted a new image, and a Cinder of prod still waits with it. The result is whyNoEvidence
 // and the wave canary.
 func (d *decision) missingEvidence(m *member) (why, *wave) {
 	switch {
-	case m.isRepair(), m.has(waived):
+	case d.skipsWave(m), m.has(waived):
 		return whyNone, nil
 	case m.waitedElsewhere():
 		return whyOtherRollout, nil
 	case d.overlaps[d.claims.Key(m.cinder.Namespace)] != "":
 		return whyOverlap, nil
+	case m.isRepair(): // it may keep values of the failed change
 	case m.has(suspect), d.hasFailedValue(m):
 		return whySuspect, nil
 	case m.has(leftOver):
 		return whyNoEvidence, nil
 	}
+	empty := m.approvals().EmptyWave
 	for _, w := range m.wave.earlier {
+		if w.Name == empty {
+			return whyEmptyWave, w
+		}
 		if lack := w.lacksEvidence(m.values); lack != whyNone {
 			return lack, w
 		}
@@ -88,8 +93,6 @@ func (w *wave) collectEvidence() {
 // changed too, one of its Cinders must have succeeded with its change.
 func (w *wave) lacksEvidence(change values) why {
 	switch {
-	case len(w.members) == 0:
-		return whyEmptyWave
 	case !w.changed && len(w.examples) == 0:
 		return whyUnhealthyWave
 	case !w.changed:

@@ -30,9 +30,6 @@ type Verdict struct {
 	Rollout string
 	// UID is the UID of that rollout. It is empty until the rollout has a status.
 	UID types.UID
-	// MayReplace says that the Cinder has failed and is not repaired. An edit that arrives while its change runs
-	// needs no go-ahead then.
-	MayReplace bool
 	// Unknown says that the operator may not read CinderRollouts, so one may exist although Rollout is empty.
 	Unknown bool
 	// Released says that the change may begin. A change of the specs that follows no rollout may always begin.

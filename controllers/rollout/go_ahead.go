@@ -28,14 +28,10 @@ type trials struct {
 	trying map[string]bool
 	// quiet is true if no change is in progress or about to begin. Only then does a late Cinder get another go-ahead.
 	quiet bool
-	// earlier is true if an earlier wave has a Cinder that is not skipped. earlierImages has the images that those
-	// Cinders run.
-	earlier       bool
-	earlierImages map[string]bool
 }
 
 func (d *decision) trials() *trials {
-	e := &trials{provenImages: map[string]bool{}, trying: map[string]bool{}, earlierImages: map[string]bool{}}
+	e := &trials{provenImages: map[string]bool{}, trying: map[string]bool{}}
 	for _, m := range d.members {
 		switch {
 		case m.is(updating), m.is(soaking):
@@ -65,17 +61,41 @@ func (e *trials) allows(m *member) bool {
 }
 
 // approvalFor says why a waiting change needs an approval, if it does.
-func (d *decision) approvalFor(m *member, e *trials) why {
+func (d *decision) approvalFor(m *member) why {
 	switch missing, _ := d.missingEvidence(m); {
 	case missing != whyNone:
 		return missing
-	case m.isRepair(), m.has(approved):
-	case m.setsImage() && e.earlier && !e.earlierImages[m.image()]:
+	case d.skipsWave(m), m.has(approved):
+	case m.approvals().NewImage:
 		return whyImage
 	case placement.RequiresApproval(m.wave.RolloutWave):
 		return whyApproval
 	}
 	return whyNone
+}
+
+// approvals returns the causes for an approval that the plan knows too.
+func (m *member) approvals() placement.Approvals {
+	earlier := make([]placement.Trial, len(m.wave.earlier))
+	for i, w := range m.wave.earlier {
+		earlier[i] = placement.Trial{Wave: w.Name, Cinders: len(w.members), Images: w.images}
+	}
+	return placement.ApprovalsFor(m.cinder, m.change.Changed, earlier)
+}
+
+// imagesOf returns Trial.Images for a wave.
+func (d *decision) imagesOf(w *wave) (images map[string]bool) {
+	for _, m := range w.members {
+		present := m.away == whyNone && !m.is(skipped)
+		counts := d.expectedBack(m) || m.failing() || present
+		if counts && images == nil {
+			images = map[string]bool{}
+		}
+		if present && !m.failing() && m.runsImage() {
+			images[m.image()] = true
+		}
+	}
+	return images
 }
 
 // giveGoAheads walks through the waves, lets changes begin, and notes why the other changes wait.
@@ -105,16 +125,7 @@ func (d *decision) giveGoAheads() {
 		if len(unapproved) > 0 && asksFirst {
 			d.approving, toApprove = w, unapproved
 		}
-		for _, m := range w.members {
-			if d.expectedBack(m) || m.failing() {
-				e.earlier = true
-			} else if m.away == whyNone && !m.is(skipped) {
-				e.earlier = true
-				if m.runsImage() {
-					e.earlierImages[m.image()] = true
-				}
-			}
-		}
+		w.images = d.imagesOf(w)
 	}
 	d.status.ApprovalID = ""
 	if len(toApprove) > 0 {
@@ -160,19 +171,19 @@ func (d *decision) decideWave(w *wave, behind bool, e *trials) (holds bool, unap
 			switch {
 			case !m.change.Waits():
 			case m.Why != whyLate || !m.mayBegin():
-				if d.approvalFor(m, e) != whyNone {
+				if d.approvalFor(m) != whyNone {
 					alsoNamed = append(alsoNamed, m)
 				}
 			case d.halts(m) || behind:
-			case d.approvalFor(m, e) != whyNone:
+			case d.approvalFor(m) != whyNone:
 				unapproved = append(unapproved, m)
 			case e.quiet:
 				m.mark(goAhead, true)
 				e.quiet = false
 			}
 		case waiting:
-			approval := d.approvalFor(m, e)
-			m.mark(unsettled, !m.isRepair() && !d.reached(d.settledAt(m)))
+			approval := d.approvalFor(m)
+			m.mark(unsettled, !d.skipsWave(m) && !d.reached(d.settledAt(m)))
 			restless := m.has(unsettled) && d.reached(m.since().Add(settleLimit*w.settle))
 			// Some changes do not block later waves. Example: a tenant sets an image that no earlier wave runs. Later
 			// waves need not wait, because that image needs an approval there too.
@@ -206,7 +217,7 @@ func (d *decision) obstacle(m *member, behind bool, approval why) why {
 		return whySuspended
 	case m.has(unsettled):
 		return whySettling
-	case behind && !m.isRepair():
+	case behind && !d.skipsWave(m):
 		return whyEarlierWave
 	case approval != whyNone:
 		return approval
@@ -222,7 +233,7 @@ func (d *decision) fillSlots(w *wave, candidates []*member, e *trials) {
 	free := w.Limit(len(w.members)) - count(w.members, func(m *member) bool { return m.is(updating) })
 	hasSlot := func(m *member) bool { return free > 0 && e.allows(m) && d.warm(w) }
 	for _, m := range candidates {
-		if !m.isRepair() && !hasSlot(m) {
+		if !d.skipsWave(m) && !hasSlot(m) {
 			m.Why = whySlot
 			continue
 		}

@@ -5,7 +5,6 @@ package rollout
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -111,10 +110,9 @@ func (m *member) failsRequests() bool {
 
 // upgraded reports whether the Cinder has finished an upgrade in this run. Its spec may be reverted since.
 func (m *member) upgraded() bool {
-	const field = "spec.openStackRelease"
-	inChange := m.change != nil && slices.Contains(m.change.Changed, field)
+	inChange := m.change != nil && slices.Contains(m.change.Changed, releaseField)
 	rows := m.followedRows()
-	i := slices.IndexFunc(rows, func(r row) bool { return r.Field == changeDigest(field) })
+	i := slices.IndexFunc(rows, func(r row) bool { return r.Field == changeDigest(releaseField) })
 	installed, wanted := m.cinder.Status.InstalledRelease, m.cinder.Spec.OpenStackRelease
 	switch {
 	case m.is(past), i < 0 && !inChange:
@@ -144,11 +142,7 @@ func (m *member) failing() bool {
 
 func (m *member) image() string { return placement.ImageOf(m.cinder) }
 
-func (m *member) setsImage() bool {
-	return m.change != nil && slices.ContainsFunc(m.change.Changed, func(field string) bool {
-		return field == "spec.image" || strings.HasPrefix(field, "spec.image.")
-	})
-}
+func (m *member) setsImage() bool { return m.change != nil && placement.SetsImage(m.change.Changed) }
 
 // runsImage reports whether the Cinder is healthy with the image of its spec.
 func (m *member) runsImage() bool {

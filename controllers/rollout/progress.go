@@ -122,7 +122,9 @@ func (d *decision) startOver(m *member) {
 		next.Flags = old.Flags & (unhealthy | follows | repair | accepted | late)
 		begunHealthy := old.has(begun) && !old.has(unhealthy)
 		next.mark(follows, old.has(follows) || begunHealthy)
-		next.mark(repair, old.has(repair) || old.State == failed)
+		if old.has(repair) || old.State == failed {
+			next.Flags |= repair | d.scopeOfRepair(m)
+		}
 		// If the Cinder has recovered, an edit does not turn its early change into a repair. Otherwise any edit would
 		// let that change begin in a stopped rollout.
 		next.mark(early, old.has(early) && !old.has(failedCheck) && m.recovered())
@@ -233,7 +235,7 @@ func (d *decision) advanceBegun(m *member) {
 		if m.has(failedCheck) || m.State == failed {
 			m.beginAfterCheck()
 		}
-		m.Flags = m.Flags&^(late|unsettled|suspect|leftOver|waived|early) | begun | goAhead
+		m.Flags = m.Flags&^(late|unsettled|suspect|leftOver|waived|early|addsRelease) | begun | goAhead
 		m.State, m.Why, m.Since = updating, whyNone, unix(d.now)
 	}
 	if m.State == past || m.State == updated {

@@ -39,7 +39,7 @@ func TestRandomDays_AChangeBeginsOnlyOnEvidenceOrOnAWord(t *testing.T) {
 			}
 		})
 	}
-	for _, reason := range []string{"evidence", "word", "repair", "no rollout"} {
+	for _, reason := range []string{"evidence", "word", "repair", "no rollout", "apply-now", "upgrade"} {
 		if reasons[reason] == 0 {
 			t.Errorf("no change has begun by %s, so the test shows nothing about it", reason)
 		}
@@ -73,19 +73,24 @@ type site struct {
 	word   string
 	// check is the reason of the check of each waiting change.
 	check string
+	// release is that of the pods. tried has the labels that its changes have set at their turn, since the last success.
+	release string
+	tried   map[string]bool
 }
+
+var releases = []string{"2025.1", "2025.2", "2026.1", "2026.2"}
 
 func newWorld(t *testing.T, seed uint64, reasons map[string]int) *world {
 	w := &world{fleet: newFleet(t, "a1 a2 b1 r1"), random: rand.New(rand.NewPCG(seed, 0)), reasons: reasons}
 	w.rollout.Spec.Waves[0].Soak = "10m"
 	for _, c := range w.cinders {
-		c.Annotations, c.Spec.OpenStackRelease = map[string]string{}, c.Status.InstalledRelease
+		c.Annotations, c.Spec.OpenStackRelease, c.Status.InstalledRelease = map[string]string{}, releases[0], releases[0]
 		c.Spec.Database = v1alpha1.DatabaseSpec{Host: "db.example.org", Database: "cinder", SecretRef: v1alpha1.SecretRefSpec{Name: "db"}}
 		c.Spec.Cache.Servers, c.Spec.Messaging.SecretRef = []string{"cache.example.org:11211"}, &v1alpha1.SecretRefSpec{Name: "bus"}
 		for _, typ := range v1alpha1.CinderSubConditions() {
 			c.Status.Conditions = append(c.Status.Conditions, metav1.Condition{Type: typ, Status: isTrue})
 		}
-		w.sites = append(w.sites, &site{Cinder: c, had: map[string]bool{}, heldBy: map[types.UID]bool{}})
+		w.sites = append(w.sites, &site{Cinder: c, had: map[string]bool{}, heldBy: map[types.UID]bool{}, release: releases[0], tried: map[string]bool{}})
 	}
 	w.settle()
 	return w
@@ -97,7 +102,11 @@ func (w *world) note(format string, args ...any) {
 
 func (w *world) step() {
 	s := w.sites[w.random.IntN(len(w.sites))]
-	switch n := w.random.IntN(100); {
+	switch n := w.random.IntN(112); {
+	case n >= 107:
+		w.nextRelease()
+	case n >= 100:
+		w.applyNow(s)
 	case n < 18:
 		w.editSome()
 	case n < 26:
@@ -142,7 +151,42 @@ func (w *world) editSome() {
 			maps.Copy(labels, s.Spec.PodLabels)
 			labels[key], s.had[value] = value, true
 			s.Spec.PodLabels = labels
+			w.mayPassCheck(s)
 		}
+	}
+}
+
+// applyNow lets one Cinder go ahead of its wave. If its check fails, the next commit follows.
+func (w *world) applyNow(s *site) {
+	if !s.Status.Change.Waits() {
+		w.editSome()
+		w.settle()
+	}
+	if !s.Status.Change.Waits() {
+		return
+	}
+	s.check = []string{checkFails, checkFails, checkEnded}[w.random.IntN(3)]
+	w.note("apply-now for %s, whose check is %q", s.Name, s.check)
+	s.Annotations[v1alpha1.AnnotationApplyNow] = s.Status.Change.ID
+	if w.settle(); s.check == checkFails {
+		w.editSome()
+	}
+}
+
+func (w *world) nextRelease() {
+	next := releases[min(slices.Index(releases, w.sites[0].Spec.OpenStackRelease)+1, len(releases)-1)]
+	w.note("all get the release %s", next)
+	for _, s := range w.sites {
+		s.Spec.OpenStackRelease = next
+		w.mayPassCheck(s)
+	}
+}
+
+// mayPassCheck lets some edits end a failed check.
+func (w *world) mayPassCheck(s *site) {
+	if s.check == checkFails && w.random.IntN(2) == 0 {
+		w.note("the check of %s passes", s.Name)
+		s.check = checkEnded
 	}
 }
 
@@ -220,7 +264,7 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 		s.heldBy[w.rollout.UID] = true
 	}
 	v := gate.change(s.Cinder, "")
-	wanted, rollout := change.Specs{Cinder: s.Spec}, change.Rollout{Name: v.Rollout, UID: v.UID, MayReplace: v.MayReplace}
+	wanted, rollout := change.Specs{Cinder: s.Spec}, change.Rollout{Name: v.Rollout, UID: v.UID}
 	if s.away {
 		w.disconnect(s.Name)
 		blocked := change.Blocked{Now: w.now, Status: &s.Status, Revision: wanted.Revision(), Rollout: rollout, State: v1alpha1.ChangeTargetClusterUnavailable}
@@ -247,9 +291,10 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 		},
 	}
 	plan := change.Decide(in)
-	if labels := plan.Specs.Cinder.PodLabels; !maps.Equal(labels, s.runs) {
-		w.note("%s begins %v", s.Name, labels)
-		reason := w.whyItMayBegin(s, plan.Record.Change.ID)
+	labels, release, edited := plan.Specs.Cinder.PodLabels, plan.Specs.Cinder.OpenStackRelease, s.editedLabels()
+	if !maps.Equal(labels, s.runs) || release != s.release {
+		w.note("%s begins %v with %s", s.Name, labels, release)
+		reason := w.whyItMayBegin(s, plan.Record.Change.ID, release != s.release)
 		if reason == "" {
 			w.Fatalf("the change has begun without evidence and without a word:\n%s", strings.Join(w.history, "\n"))
 		}
@@ -258,6 +303,10 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 			s.busySince = w.now
 		}
 		s.before, s.runs, s.busy = s.runs, labels, true
+		s.release, s.Status.InstalledRelease = release, release
+	}
+	for _, key := range edited {
+		s.tried[key] = s.tried[key] || plan.Turn
 	}
 	s.record = plan.After(in, change.Outcome{Written: !s.busy, Works: s.works(), Fault: !s.busy && isBad(s.runs)})
 	s.Status.AppliedRevision = plan.Specs.Revision()
@@ -281,7 +330,12 @@ func (w *world) reconcile(s *site, gate *snapshot) {
 		s.broken = true
 	} else if state == v1alpha1.RolloutCinderUpdated {
 		s.broken = false
+		clear(s.tried)
 	}
+}
+
+func (s *site) editedLabels() []string {
+	return slices.DeleteFunc([]string{"key0", "key1"}, func(key string) bool { return s.Spec.PodLabels[key] == s.runs[key] })
 }
 
 // wantFailedChecksCounted fails if a Cinder with a failed check does not count as failed. A Cinder that was unhealthy
@@ -335,17 +389,26 @@ func statusOf(c *change.Change) *v1alpha1.ChangeStatus {
 }
 
 // whyItMayBegin is the rule, from what the test knows. It returns an empty text if the rule is broken.
-func (w *world) whyItMayBegin(s *site, id string) string {
-	failed := w.stateOf(s) == v1alpha1.RolloutCinderFailed || s.broken || s.busy && w.now.Sub(s.busySince) >= defaultProgressDeadline
+func (w *world) whyItMayBegin(s *site, id string, upgrades bool) string {
+	overdue := s.busy && w.now.Sub(s.busySince) >= defaultProgressDeadline
+	failed := w.stateOf(s) == v1alpha1.RolloutCinderFailed || s.broken || overdue
+	setsMore := slices.ContainsFunc(s.editedLabels(), func(key string) bool { return !s.tried[key] })
+	isSmallOrUrgent := !setsMore || !s.works()
+	reverts := s.record.Running() != nil && onlyTakesBack(s)
 	halted := slices.ContainsFunc(w.rollouts, func(r *v1alpha1.CinderRollout) bool { return placement.IsSuspended(r) || r.Status.StopID != "" })
 	switch {
 	case len(s.heldBy) == 0:
 		return "no rollout"
-	case failed, s.record.Running() != nil && onlyTakesBack(s):
+	case s.Annotations[v1alpha1.AnnotationApplyNow] == id:
+		return "apply-now"
+	case !upgrades && failed && isSmallOrUrgent, !upgrades && reverts:
 		return "repair"
 	case s.word == id:
 		return "word"
-	case len(w.rollouts) == 0, len(s.heldBy) > 1, halted && (w.rollout == w.rollouts[len(w.rollouts)-1] || s.record.Running() == nil):
+	case len(w.rollouts) == 0, len(s.heldBy) > 1:
+		return ""
+	case failed: // a stop lets it pass, but it waits for its wave
+	case halted && w.rollout == w.rollouts[len(w.rollouts)-1], halted && s.record.Running() == nil:
 		return ""
 	}
 	for _, wave := range w.rollout.Spec.Waves {
@@ -353,9 +416,14 @@ func (w *world) whyItMayBegin(s *site, id string) string {
 		if letter == s.Name[:1] {
 			break
 		}
-		if !w.hasTried(letter, s) {
+		hasRelease := func(other *site) bool { return other.Name[:1] == letter && other.works() && other.release > s.release }
+		lacksRelease := upgrades && !slices.ContainsFunc(w.sites, hasRelease)
+		if lacksRelease || !w.hasTried(letter, s) {
 			return ""
 		}
+	}
+	if upgrades {
+		return "upgrade"
 	}
 	return "evidence"
 }

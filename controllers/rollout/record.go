@@ -130,6 +130,14 @@ const (
 	// retry means that the change is tried again without an edit, so its success does not count as that of a fix.
 	// Example: the image check fails during an outage of the registry, and passes later with the same image.
 	retry
+
+	// wider means that a repair sets a field which the failed change did not set, so it waits for its wave while the services
+	// are up. Example: the check of a new backend has failed, and a user sets another image.
+	wider
+
+	// addsRelease cancels the flag repair, because the change brings a release which the failed one did not. Example: the
+	// check of a new backend has failed, and the next commit upgrades the fleet.
+	addsRelease
 )
 
 // why says why a Cinder waits, has failed or is skipped.
@@ -244,8 +252,8 @@ func (r *record) unrepaired() bool {
 	return r.State == failed || underRepair
 }
 
-// isRepair reports whether the change has arrived after a failure of the Cinder.
-func (r *record) isRepair() bool { return r.has(repair) && !r.has(early) }
+// isRepair reports whether the change may be the answer to a failure of the Cinder. A stop lets it pass.
+func (r *record) isRepair() bool { return r.has(repair) && !r.has(early|addsRelease) }
 
 // neededFix reports whether the change replaces another one that has not succeeded.
 func (r *record) neededFix() bool { return r.has(follows|repair) && !r.has(retry) }

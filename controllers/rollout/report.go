@@ -232,8 +232,10 @@ func (d *decision) failures() string {
 		return "a Cinder has failed, and is not in this rollout any more; to go on, run: " + resume
 	}
 	d.status.Wave = w.Name
+	// The earlier waves are stopped, and an approval needs a person too.
+	awaitsWave := func(m *member) bool { return m.Why == whyEarlierWave || m.has(named) }
 	awaitsRepair := func(m *member) bool {
-		unchanged := m.State == failed || m.has(early) || m.releaseHeld()
+		unchanged := m.State == failed || !m.isRepair() || m.releaseHeld() || awaitsWave(m)
 		return m.failing() && unchanged
 	}
 	if d.firstWave(awaitsRepair) == nil {
@@ -252,10 +254,14 @@ func (d *decision) failures() string {
 			reason = reasons[m.Why]
 		case m.releaseHeld():
 			reason = "its next change cannot begin, and its DatabaseReady says why"
+		case m.has(addsRelease):
+			reason = "its next change brings a new release, so it is no repair"
 		case m.has(early) && m.has(failedCheck):
 			reason = "its next change has left the failed check as it was, so it is no repair"
 		case m.has(early):
 			reason = "its next change has arrived before the failure, so it is no repair"
+		case awaitsWave(m):
+			reason = "its next change has a new release or more fields than the failed one, so it waits for its wave: " + reasons[m.Why]
 		}
 		switch {
 		case !m.recovered(), m.isRepair() && m.State != failed, m.in(v1alpha1.ChangeInProgress):

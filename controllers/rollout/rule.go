@@ -47,6 +47,8 @@ type wave struct {
 	// this run.
 	examples []*member
 	fields   map[uint32]bool
+	// images are those that the members run, as in placement.Trial.
+	images map[string]bool
 	// untried is true if a member has a change with unknown fields that has not succeeded. Example: a user edits a
 	// paused Cinder.
 	untried bool

@@ -72,7 +72,7 @@ func (s *snapshot) operatorUpdate(cinder *v1alpha1.Cinder, id string) Verdict {
 // rollout of the Cinder's namespace.
 func (r *stored) verdict(cinder *v1alpha1.Cinder, id string, suspender *stored) Verdict {
 	rec := r.records[digest(string(cinder.UID))]
-	v := Verdict{Rollout: r.Name, MayReplace: rec.unrepaired(), VolumeTest: rec.testRequest()}
+	v := Verdict{Rollout: r.Name, VolumeTest: rec.testRequest()}
 	if r.Status.Phase != "" {
 		v.UID = r.UID
 	}

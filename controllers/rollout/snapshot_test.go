@@ -64,15 +64,5 @@ func TestVerdict(t *testing.T) {
 			f.wait(longestWait)
 			f.wantVerdict("a1", "", steady)
 		}},
-		{"only a failed Cinder may replace its running change", "a1", func(f *fleet, _, _ *v1alpha1.RolloutWave) {
-			f.change("a1", "bad")
-			f.wait(settle)
-			f.begin("a1")
-			before := f.verdict("a1").MayReplace
-			f.wait(defaultProgressDeadline)
-			if after := f.verdict("a1").MayReplace; before || !after {
-				f.Errorf("MayReplace is %t before the failure, and %t after it", before, after)
-			}
-		}},
 	})
 }

@@ -251,16 +251,14 @@ func TestDecide_BehindARunningChange(t *testing.T) {
 			s.label("good")
 			s.want(runs, "2026.1/good")
 		},
-		"after a failure in the rollout, it needs only its window": func(s *site) {
+		"the same release again after half an abort waits for its wave": func(s *site) {
 			s.follow()
-			s.label("a")
-			s.begin()
-			s.Rollout.MayReplace = true
-			s.closeWindow()
-			s.label("b")
-			s.want(forWindow, "2026.1/a")
-			s.Cinder.Spec.Maintenance = nil
-			s.want(runs, "2026.1/b")
+			s.beginUpgrade()
+			s.Record.Former, s.Cinder.Spec.OpenStackRelease = nil, "2026.1"
+			s.want(runs, "2026.2/")
+			s.Cinder.Status.UpgradePhase, s.InstalledImage = "", nil
+			s.release("2026.2")
+			s.want(forWave, "2026.2/")
 		},
 	})
 }

@@ -119,7 +119,7 @@ func (e *edit) newChange(whole effect) *Change {
 	c := e.nextChange(next.Change, shown, e.Wanted.Revision())
 	c.Restarts, c.Rollout = whole.restarts, e.unlessForgotten(e.rollout, c.ID)
 	if running := next.Running(); running != nil && e.isNew(c) {
-		c.AfterFailure = running.Fault || e.Rollout.MayReplace
+		c.AfterFailure = running.Fault
 	}
 	switch {
 	case e.known:
@@ -135,7 +135,7 @@ func (e *edit) situationOf(c *Change, urgent bool) situation {
 	if e.UpgradeHeld() {
 		s.upgradeHold, s.checking = e.Upgrade.Message, e.Upgrade.Pending()
 	}
-	if c.Rollout != nil && !e.repairsRollout(c, e.applied) {
+	if c.Rollout != nil {
 		s.wave = e.goAheadFor(c, e.ChangeGoAhead)
 	}
 	return s

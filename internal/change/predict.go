@@ -67,7 +67,8 @@ func Predict(before, after admission.Specs) (p Prediction, err error) {
 	editsCinder := slices.Contains(SpecsOf(before).ChangedObjects(in.Wanted), CinderObject)
 	before.Cinder = withRunningImage(before)
 	from := SpecsOf(before)
-	urgent := in.aborts(from) || in.movesWhileDown(from) || in.revertsRunning(from, in.Wanted)
+	in.Record.Specs = &from
+	urgent := in.urgent(in.nextChange(nil, nil, in.Wanted.Revision()), from)
 	noticed := err != nil || upgradeHeld(after) || !unnoticed(p.Restarts, from, in.Wanted)
 	// A harmless edit of a backend passes a waiting change, but one of the Cinder does not.
 	if canJoin := noticed || editsCinder; canJoin && status.Change.Waits() {

@@ -22,8 +22,6 @@ type Rollout struct {
 	UID  types.UID
 	// Unknown says that the operator cannot read CinderRollouts, so one may exist although Name is empty.
 	Unknown bool
-	// MayReplace says that the Cinder has failed in the rollout, so its next edit needs no go-ahead.
-	MayReplace bool
 }
 
 // GoAhead says what the change with an ID waits for. It returns nil if the change may begin.

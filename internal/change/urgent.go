@@ -28,10 +28,14 @@ func (in *Input) requested(c *Change) bool {
 // urgent reports whether a change of the specs waits for no window, no rollout and no running work.
 func (in *Input) urgent(c *Change, applied Specs) bool {
 	switch {
-	case in.requested(c), in.aborts(applied), in.revertsRunning(applied, in.Wanted):
+	case in.requested(c):
 		return true
-	case in.repairsServices(c) && in.mayBringImages(applied):
+	case in.Wanted.Cinder.OpenStackRelease > max(applied.Cinder.OpenStackRelease, in.Cinder.Status.InstalledRelease):
+		return false // an upgrade cannot be undone
+	case in.aborts(applied), in.revertsRunning(applied, in.Wanted):
 		return true
+	case in.repairsServices(c) && !changesRelease(applied, in.Wanted) && !in.Record.Running().Partial:
+		return true // a partial change has left its images out, and its repair must not bring them
 	}
 	hasNoUpgrade := in.Record.Specs != nil && in.Wanted.WithImagesOf(applied).Revision() == c.Revision
 	return hasNoUpgrade && in.urgentWithoutUpgrade(c, applied)
@@ -53,18 +57,6 @@ func (in *Input) repairsServices(c *Change) bool {
 	running := valueOf(in.Record.Running())
 	wereUp := running.WasAvailable || in.Cinder.Status.UpgradePhase != ""
 	return c.AfterFailure && running.Fault && wereUp
-}
-
-// repairsRollout reports whether a change has arrived after the running one failed in the rollout. It waits only for its window.
-func (in *Input) repairsRollout(c *Change, applied Specs) bool {
-	hasFailed := in.Rollout.MayReplace && c.Rollout.State == "" && in.Record.Running() != nil
-	return c.AfterFailure && hasFailed && in.mayBringImages(applied)
-}
-
-// mayBringImages reports whether a repair includes the wanted images. It brings no new release, and no image that the running
-// change has left out.
-func (in *Input) mayBringImages(applied Specs) bool {
-	return !changesRelease(applied, in.Wanted) && !in.Record.Running().Partial
 }
 
 // urgentUpdate is urgent for an update of the operator. last is the update before it, or nil.

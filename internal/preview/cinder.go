@@ -73,7 +73,7 @@ func (n *namespace) describeCinder(e *Entry, f *fleet) {
 	if held || !p.Scheduled {
 		return
 	}
-	e.Schedule = n.schedule(f, before.Cinder, after.Cinder)
+	e.Schedule = n.schedule(f, after.Cinder, from.Changed(to))
 	immediate := before.Cinder.DeepCopy()
 	immediate.Spec, immediate.Annotations = from.WithImmediate(&to.Cinder).Cinder, after.Cinder.Annotations
 	for _, v := range valuesBetween(before.Cinder, immediate) {
@@ -120,7 +120,7 @@ func describeUpgrade(e *Entry, c *v1alpha1.Cinder, p change.Prediction) {
 	}
 }
 
-func (n *namespace) schedule(f *fleet, before, c *v1alpha1.Cinder) *Schedule {
+func (n *namespace) schedule(f *fleet, c *v1alpha1.Cinder, changed []string) *Schedule {
 	m := ptr.Deref(c.Spec.Maintenance, v1alpha1.MaintenanceSpec{})
 	s := &Schedule{Windows: m.Windows, WaitForIdle: m.WaitForIdle, RolloutUnknown: f.rolloutsUnknown}
 	if opens, errs := admission.NextWindow(&m, n.in.Now); len(errs) == 0 && !opens.IsZero() {
@@ -137,10 +137,9 @@ func (n *namespace) schedule(f *fleet, before, c *v1alpha1.Cinder) *Schedule {
 		return s
 	}
 	s.Rollout, s.Waves = rollout.Name, waves
-	setsImage := before.Spec.Image.Reference() != c.Spec.Image.Reference()
 	for i := range waves {
 		if w := &waves[i]; !w.NeedsApproval {
-			w.ApprovalReason = f.lacksEvidence(rollout, w.Position, c, setsImage)
+			w.ApprovalReason = f.approvalReason(rollout, w.Position, c, changed)
 			w.NeedsApproval = w.ApprovalReason != ""
 		}
 	}

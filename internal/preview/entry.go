@@ -100,7 +100,7 @@ func (n *namespace) describeObject(e *Entry, k key, f *fleet) {
 			e.warn(InvalidRollout, "", invalid.Error()+"; the rollout stops until you correct it")
 		}
 		for i, w := range rollout.Spec.Waves {
-			if isEmpty := len(f.images[waveKey{rollout.Name, i + 1}]) == 0; isEmpty && len(f.images) > 0 {
+			if isEmpty := f.trials[waveKey{rollout.Name, i + 1}].Cinders == 0; isEmpty && len(f.trials) > 0 {
 				e.warn(EmptyWave, "", "the plan finds no Cinder in the wave "+w.Name+"; check its namespaces and its selector")
 			}
 		}

@@ -20,9 +20,9 @@ type fleet struct {
 	before, after rollouts
 	// rolloutsUnknown says that the user may not read the rollouts of the hub.
 	rolloutsUnknown bool
-	// cinders are those that exist afterwards. images has their images, for each wave that they can be in.
+	// cinders are those that exist afterwards. trials counts them in each wave that they can be in.
 	cinders []v1alpha1.Cinder
-	images  map[waveKey][]string
+	trials  map[waveKey]placement.Trial
 }
 
 type waveKey struct {
@@ -39,7 +39,7 @@ type rollouts struct {
 }
 
 func newFleet(in *Input, all []*namespace) *fleet {
-	f := &fleet{namespaces: map[string]*namespace{}, images: map[waveKey][]string{}, rolloutsUnknown: in.Hub != nil && in.Hub.RolloutsUnknown}
+	f := &fleet{namespaces: map[string]*namespace{}, trials: map[waveKey]placement.Trial{}, rolloutsUnknown: in.Hub != nil && in.Hub.RolloutsUnknown}
 	for _, n := range all {
 		f.namespaces[n.name] = n
 		if n.name == in.ClustersNamespace {
@@ -54,27 +54,31 @@ func newFleet(in *Input, all []*namespace) *fleet {
 		rollout, waves := f.after.place(&f.cinders[i])
 		for _, w := range waves {
 			k := waveKey{rollout.Name, w.Position}
-			f.images[k] = append(f.images[k], placement.ImageOf(&f.cinders[i]))
+			trial := f.trials[k]
+			if trial.Cinders++; trial.Images == nil {
+				trial.Images = map[string]bool{}
+			}
+			trial.Images[placement.ImageOf(&f.cinders[i])], f.trials[k] = true, trial
 		}
 	}
 	return f
 }
 
-// lacksEvidence says why the change of a Cinder needs an approval that its wave does not ask for. It knows only the
-// reasons that follow from the specs, and is empty without one.
-func (f *fleet) lacksEvidence(rollout *v1alpha1.CinderRollout, position int, c *v1alpha1.Cinder, setsImage bool) string {
+// approvalReason says why the change of a Cinder needs an approval that its wave does not ask for. It is empty without a reason.
+func (f *fleet) approvalReason(rollout *v1alpha1.CinderRollout, position int, c *v1alpha1.Cinder, changed []string) string {
 	if other := f.after.overlaps[f.after.claims.Key(c.Namespace)]; other != "" {
 		return "the rollout " + other + " also lists the namespace"
 	}
-	var tried []string
-	for earlier := 1; earlier < position; earlier++ {
-		images := f.images[waveKey{rollout.Name, earlier}]
-		if len(images) == 0 {
-			return "the plan finds no Cinder in the wave " + rollout.Spec.Waves[earlier-1].Name
-		}
-		tried = append(tried, images...)
+	var earlier []placement.Trial
+	for i, w := range rollout.Spec.Waves[:position-1] {
+		trial := f.trials[waveKey{rollout.Name, i + 1}]
+		trial.Wave = w.Name
+		earlier = append(earlier, trial)
 	}
-	if setsImage && position > 1 && !slices.Contains(tried, placement.ImageOf(c)) {
+	switch a := placement.ApprovalsFor(c, changed, earlier); {
+	case a.EmptyWave != "":
+		return "the plan finds no Cinder in the wave " + a.EmptyWave
+	case a.NewImage:
 		return "no earlier wave has this image"
 	}
 	return ""

@@ -123,7 +123,7 @@ func (c *Reconciler) rolloutOf(ctx context.Context, cr *v1alpha1.Cinder) change.
 		return change.Rollout{}
 	}
 	v := c.Rollouts.Change(ctx, cr, "")
-	return change.Rollout{Name: v.Rollout, UID: v.UID, Unknown: v.Unknown, MayReplace: v.MayReplace}
+	return change.Rollout{Name: v.Rollout, UID: v.UID, Unknown: v.Unknown}
 }
 
 func (r *Run) readRollout(ctx context.Context) {
