@@ -42,7 +42,7 @@ func shipped(file, content string) string {
 }
 
 // pack compresses the text of an archive: the path and the source of each module, each followed by a zero
-// byte. The result is text, because a rollback to 0.4.0 would remove binary data from the ConfigMap.
+// byte. The result is text, because a rollback of the operator would remove binary data from the ConfigMap.
 func pack(text string) string {
 	var packed bytes.Buffer
 	w := must(zlib.NewWriterLevel(&packed, zlib.BestCompression))
