@@ -81,7 +81,7 @@ func (f scriptsFixture) updateScheduler() {
 // expectOld applies the scripts, and compares the paths of the old files that the ConfigMap then has.
 func (f scriptsFixture) expectOld(when string, p *pass.Pass, want ...string) *corev1.ConfigMap {
 	f.Helper()
-	if err := configuration.ApplyScripts(f.Context(), p); err != nil {
+	if err := errors.Join(configuration.ApplyScripts(f.Context(), p), configuration.DeleteOldConfigMaps(f.Context(), p)); err != nil {
 		f.Fatalf("%s: %v", when, err)
 	}
 	live := &corev1.ConfigMap{}
@@ -201,6 +201,41 @@ func TestScripts_ConfigMapsOfReleasedOperatorsStayWhileAPodMayNeedThem(t *testin
 			f.endJob("cinder-db-sync", true)
 			f.expectOld("after the Job", f.onPass())
 			f.absent(old, name)
+		})
+	}
+}
+
+func TestOldConfigMaps_StayUntilTheirPodsAreReplaced(t *testing.T) {
+	for name, data := range map[string]map[string]string{
+		"cinder-reporter":          {"__main__.py": "old"},
+		"cinder-config-9876543210": {render.KeyCinderConf: "[glance]\npassword = made-up\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newScriptsFixture(t)
+			clean := func(p *pass.Pass) {
+				p.Facts.SecretConf = "[glance]\npassword = made-up\n"
+				f.expectOld("with an old ConfigMap", p)
+			}
+			f.apply(&corev1.ConfigMap{Name: name, Namespace: f.ns, Labels: render.CommonLabels(cinderName), Data: data})
+			stale, scheduler := f.freeze(&appsv1.DeploymentList{}), workload.Scheduler(f.get(), rendertest.Facts())
+			scriptsOf(&scheduler.Spec.Template).Name = name
+			f.apply(scheduler)
+			f.finishRollouts()
+			clean(f.onPassWith(stale))
+			f.updateScheduler()
+			clean(f.onPass())
+			f.awaitChild(&corev1.ConfigMap{}, name)
+
+			// A credential goes with the old pods, also if no new one is available.
+			if d := f.deployment(scheduler.Name); data[render.KeyCinderConf] != "" {
+				d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation}
+				if err := f.children.Status().Update(f.Context(), d); err != nil {
+					t.Fatal(err)
+				}
+			}
+			f.finishRollouts()
+			clean(f.onPass())
+			f.absent(&corev1.ConfigMap{}, name)
 		})
 	}
 }

@@ -43,6 +43,9 @@ func (s *Steps) Run(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if err != nil && p.Facts.ConfigMapName == "" && !pass.EndsPass(err) {
 		err = errors.Join(err, keepMountedConfig(ctx, p))
 	}
+	if !pass.EndsPass(err) {
+		err = errors.Join(err, DeleteOldConfigMaps(ctx, p))
+	}
 	return ctrl.Result{}, err
 }
 
@@ -70,12 +73,21 @@ func (s *Steps) renderConfig(ctx context.Context, p *pass.Pass) error {
 	if err := errors.Join(
 		p.Scope.PruneRevisions(ctx, &corev1.ConfigMap{}, base, p.Facts.ConfigMapName),
 		pruneSecretConfig(ctx, p),
-		deleteConfigWithCredentials(ctx, p),
 	); err != nil {
 		return err
 	}
 	s.Credentials.Report(p, "credentials and configuration are in place")
 	return nil
+}
+
+// pruneSecretConfig deletes old revisions of secret.conf. It keeps no history after the last credential
+// has left the spec.
+func pruneSecretConfig(ctx context.Context, p *pass.Pass) error {
+	base := render.SecretConfigBase(p.Cinder.Name)
+	if p.Facts.SecretConfigName == "" {
+		return p.Scope.DeleteUnusedRevisions(ctx, &corev1.Secret{}, base)
+	}
+	return p.Scope.PruneRevisions(ctx, &corev1.Secret{}, base, p.Facts.SecretConfigName)
 }
 
 // applyConfig applies the revisions of a configuration, and notes them in the facts.

@@ -66,19 +66,12 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 	if _, err := pass.Apply(ctx, p, workload.ReporterService(p.Cinder)); err != nil {
 		return err
 	}
-	if _, err := pass.Apply(ctx, p, workload.Reporter(p.Cinder, reporter.Facts, token)); err != nil {
-		return err
-	}
-	return deleteOldCode(ctx, p)
-}
-
-// deleteOldCode deletes the ConfigMap in which version 0.2.0 stores the code of the reporter.
-func deleteOldCode(ctx context.Context, p *pass.Pass) error {
-	return p.DeleteChild(ctx, &corev1.ConfigMap{Name: render.ReporterName(p.Cinder.Name)})
+	_, err = pass.Apply(ctx, p, workload.Reporter(p.Cinder, reporter.Facts, token))
+	return err
 }
 
 func deleteReporter(ctx context.Context, p *pass.Pass) error {
 	name := metav1.ObjectMeta{Name: render.ReporterName(p.Cinder.Name)}
 	return errors.Join(p.DeleteChild(ctx, &appsv1.Deployment{ObjectMeta: name}),
-		p.DeleteChild(ctx, &corev1.Service{ObjectMeta: name}), deleteOldCode(ctx, p))
+		p.DeleteChild(ctx, &corev1.Service{ObjectMeta: name}))
 }
