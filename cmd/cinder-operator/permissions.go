@@ -5,6 +5,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -66,7 +67,10 @@ func permissions(scheme *runtime.Scheme, namespace string) ([]clusters.Permissio
 	for _, gvk := range cinder.References(namespace) {
 		resource, _ := meta.UnsafeGuessKindToResource(gvk)
 		for _, verb := range referenceVerbs {
-			all = append(all, clusters.Permission{Verb: verb, Group: resource.Group, Resource: resource.Resource})
+			// The versions of a kind share their permissions.
+			if p := (clusters.Permission{Verb: verb, Group: resource.Group, Resource: resource.Resource}); !slices.Contains(all, p) {
+				all = append(all, p)
+			}
 		}
 	}
 	return all, nil

@@ -76,7 +76,6 @@ func setUp(s *testenv.Suite) error {
 	if err != nil {
 		return err
 	}
-	managed = append(managed, memcachedDefinition())
 	stores, err := load(externalSecrets)
 	if err != nil {
 		return err
@@ -87,9 +86,9 @@ func setUp(s *testenv.Suite) error {
 	}
 	// The hub serves kinds that the target lacks. This shows that the operator asks the right cluster.
 	hub, full, edge := testenv.Hub(), testenv.Hub(), &testenv.Server{}
-	hub.CRDs = slices.Concat(optional, managed)
-	full.CRDs = slices.Concat(stores, managed, optional)
-	edge.CRDs = managed
+	hub.CRDs = append(slices.Concat(optional, managed), memcachedDefinition("v1alpha1"))
+	full.CRDs = append(slices.Concat(stores, managed, optional), memcachedDefinition("v1beta1", "v1alpha1"))
+	edge.CRDs = append(managed, memcachedDefinition("v1beta1", "v1alpha1"))
 	if err := s.Start(hub, full, edge); err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ import (
 
 var (
 	mariaDBKind        = schema.GroupVersionKind{Group: "k8s.mariadb.com", Version: "v1alpha1", Kind: "MariaDB"}
-	memcachedKind      = schema.GroupVersionKind{Group: "memcached.c5c3.io", Version: "v1alpha1", Kind: "Memcached"}
+	memcachedKind      = schema.GroupKind{Group: "memcached.c5c3.io", Kind: "Memcached"}
 	rabbitMQKind       = schema.GroupVersionKind{Group: "rabbitmq.com", Version: "v1beta1", Kind: "RabbitmqCluster"}
 	externalSecretKind = schema.GroupVersionKind{Group: "external-secrets.io", Version: "v1", Kind: "ExternalSecret"}
 	secretStoreKind    = externalSecretKind.GroupVersion().WithKind("SecretStore")

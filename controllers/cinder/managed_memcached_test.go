@@ -12,25 +12,42 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
-// memcachedDefinition is a CRD with the fields of a Memcached that a Cinder reads.
-func memcachedDefinition() *apiextensionsv1.CustomResourceDefinition {
-	return &apiextensionsv1.CustomResourceDefinition{
+// memcachedDefinition is a CRD with the fields of a Memcached that a Cinder reads. The first version is stored. The
+// others lack the status, so a test fails if the operator reads them.
+func memcachedDefinition(stored string, others ...string) *apiextensionsv1.CustomResourceDefinition {
+	definition := &apiextensionsv1.CustomResourceDefinition{
 		Name: "memcacheds." + memcachedKind.Group,
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: memcachedKind.Group, Scope: apiextensionsv1.NamespaceScoped,
 			Names: apiextensionsv1.CustomResourceDefinitionNames{Kind: memcachedKind.Kind, ListKind: "MemcachedList", Plural: "memcacheds", Singular: "memcached"},
 			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
-				Name: memcachedKind.Version, Served: true, Storage: true,
+				Name: stored, Served: true, Storage: true,
 				Subresources: &apiextensionsv1.CustomResourceSubresources{Status: &apiextensionsv1.CustomResourceSubresourceStatus{}},
 				Schema:       &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: new(true)}},
 			}},
 		},
 	}
+	for _, version := range others {
+		definition.Spec.Versions = append(definition.Spec.Versions, apiextensionsv1.CustomResourceDefinitionVersion{
+			Name: version, Served: true,
+			Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{Type: "object"}},
+		})
+	}
+	return definition
+}
+
+// memcachedKind returns the newest version that the cluster of the children serves.
+func (f *fixture) memcachedKind() schema.GroupVersionKind {
+	if f.children == suite.hub {
+		return memcachedKind.WithVersion("v1alpha1")
+	}
+	return memcachedKind.WithVersion("v1beta1")
 }
 
 func managedMemcached(cr *v1alpha1.Cinder) {
@@ -52,7 +69,7 @@ func (f *fixture) awaitEgress(port int) {
 	})
 }
 
-// Nothing polls in this test. Events of the Memcached must update the servers.
+// Nothing polls in this test. Events of the Memcached must update the servers. The hub serves only v1alpha1.
 func TestManagedMemcached_UsesTheListedServers(t *testing.T) {
 	t.Parallel()
 	everywhere(t, func(f *fixture) {
@@ -62,8 +79,8 @@ func TestManagedMemcached_UsesTheListedServers(t *testing.T) {
 			cr.Spec.NetworkPolicy = &v1alpha1.NetworkPolicySpec{Ingress: []v1alpha1.NetworkPolicyIngressSource{{}}}
 		})
 		f.awaitConfig("cinder.conf", "memcached_servers = cache:11211\n")
-		f.object(memcachedKind, "cache", fields{})
-		f.status(memcachedKind, "cache", fields{"serverList": []any{"cache-1.cache:11222", "cache-0.cache:11211", "a,b:1", "nothing"}})
+		f.object(f.memcachedKind(), "cache", fields{})
+		f.status(f.memcachedKind(), "cache", fields{"serverList": []any{"cache-1.cache:11222", "cache-0.cache:11211", "a,b:1", "nothing"}})
 		f.awaitConfig("cinder.conf", "memcached_servers = cache-0.cache:11211,cache-1.cache:11222\n")
 		f.endJob("cinder-db-sync", true)
 		f.awaitEgress(11222)
@@ -79,8 +96,8 @@ func TestManagedMemcached_FallsBackToTheServiceWhenForbidden(t *testing.T) {
 	f.register("edge-limited")
 	f.secrets()
 	f.secret("user", map[string]string{"pw": "secret"})
-	f.object(memcachedKind, "cache", fields{})
-	f.status(memcachedKind, "cache", fields{"serverList": []any{"cache-0.cache:11211"}})
+	f.object(f.memcachedKind(), "cache", fields{})
+	f.status(f.memcachedKind(), "cache", fields{"serverList": []any{"cache-0.cache:11211"}})
 	f.cinder(managedMemcached, withKeystone)
 	f.awaitConfig("cinder.conf", "memcached_servers = cache:11211\n")
 

@@ -16,7 +16,9 @@ import (
 // it to clusters.Options.References. An operator that serves one namespace does not read
 // cluster-scoped kinds.
 func References(namespace string) []schema.GroupVersionKind {
-	kinds := []schema.GroupVersionKind{inputs.MariaDBKind, inputs.MemcachedKind, inputs.RabbitMQKind, inputs.ExternalSecretKind, inputs.SecretStoreKind}
+	kinds := []schema.GroupVersionKind{
+		inputs.MariaDBKind, inputs.MemcachedKind, inputs.OldMemcachedKind, inputs.RabbitMQKind, inputs.ExternalSecretKind, inputs.SecretStoreKind,
+	}
 	if namespace == "" {
 		kinds = append(kinds, inputs.ClusterSecretStoreKind)
 	}
@@ -29,7 +31,7 @@ func refersTo(cr *v1alpha1.Cinder, gvk schema.GroupVersionKind, name string) boo
 	switch gvk {
 	case inputs.MariaDBKind:
 		return spec.Database.ClusterRef != nil && spec.Database.ClusterRef.Name == name
-	case inputs.MemcachedKind:
+	case inputs.MemcachedKind, inputs.OldMemcachedKind:
 		return spec.Cache.ClusterRef != nil && spec.Cache.ClusterRef.Name == name
 	case inputs.RabbitMQKind:
 		return spec.Messaging.ClusterRef != nil && spec.Messaging.ClusterRef.Name == name

@@ -143,7 +143,7 @@ func (s *watchFixture) everything() {
 	s.secret("user", map[string]string{"pw": "secret"})
 	s.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}})
 	s.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running")
-	s.object(memcachedKind, "cache", fields{})
+	s.object(s.memcachedKind(), "cache", fields{})
 	s.object(rabbitMQKind, "rabbit", fields{"replicas": int64(1)})
 	s.defaultUser(brokerSecret, s.ns)
 	s.secret(brokerSecret, map[string]string{"username": "u", "password": "secret", "host": "rabbit." + s.ns + ".svc", "port": "5671"})

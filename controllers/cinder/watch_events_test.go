@@ -71,7 +71,7 @@ func (s *watchFixture) watchCases() []watchCase {
 			happens: func() { s.sayReady(mariaDBKind, "mariadb", "False", "StatefulSetNotReady", "Not ready") },
 			undone:  func() { s.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running") }},
 		{kind: "Memcached",
-			happens: func() { s.status(memcachedKind, "cache", fields{"serverList": []any{"cache-0.cache:11222"}}) },
+			happens: func() { s.status(s.memcachedKind(), "cache", fields{"serverList": []any{"cache-0.cache:11222"}}) },
 			then:    func() { s.awaitEgress(11222) }},
 		{kind: "RabbitmqCluster", condition: v1alpha1.ConditionSecretsReady, reason: v1alpha1.ReasonWaitingForMessagingCredentials,
 			happens: func() { s.defaultUser(brokerSecret, "elsewhere") }, undone: func() { s.defaultUser(brokerSecret, s.ns) }},

@@ -92,8 +92,10 @@ func (c *Cache) watchNamespace(namespace string) {
 		w.ctx, w.stop = context.WithCancel(c.ctx)
 		c.namespaces[namespace] = w
 	}
-	for _, gvk := range append([]schema.GroupVersionKind{gvkSecret, gvkConfigMap}, c.opts.References...) {
-		if !served.has(gvk) || w.informers[gvk] != nil || served.kinds[gvk].namespaced == (namespace == "") {
+	kinds := append([]schema.GroupVersionKind{gvkSecret, gvkConfigMap}, c.opts.References...)
+	kinds = slices.DeleteFunc(kinds, func(gvk schema.GroupVersionKind) bool { return !served.has(gvk) })
+	for _, gvk := range slices.CompactFunc(kinds, func(a, b schema.GroupVersionKind) bool { return a.GroupKind() == b.GroupKind() }) {
+		if w.informers[gvk] != nil || served.kinds[gvk].namespaced == (namespace == "") {
 			continue
 		}
 		example, role := watchedAs(gvk)

@@ -50,7 +50,7 @@ type Config struct {
 	// label does not look at the others.
 	IndexedLabel string
 	// References are kinds that belong to others and whose status the operator reads. A kind that the
-	// account may not watch is read from the API server.
+	// account may not watch is read from the API server. Of adjacent versions of one kind, the first served one is watched.
 	References []schema.GroupVersionKind
 	// NamespacesInUse returns the namespaces of a cluster in which custom resources have their children.
 	// The name is empty for the hub. Objects of users are watched only there. The function must read

@@ -36,7 +36,13 @@ func memcachedServers(ctx context.Context, p *pass.Pass) ([]string, error) {
 	if ref == nil {
 		return nil, nil
 	}
-	obj, message, err := inputs.Reference(ctx, p, inputs.MemcachedKind, types.NamespacedName{Namespace: p.Cinder.TargetNamespace(), Name: ref.Name})
+	kind := inputs.MemcachedKind
+	if served, err := p.Target.Serves(kind); err != nil {
+		return nil, err
+	} else if !served {
+		kind = inputs.OldMemcachedKind
+	}
+	obj, message, err := inputs.Reference(ctx, p, kind, types.NamespacedName{Namespace: p.Cinder.TargetNamespace(), Name: ref.Name})
 	if err != nil || message != "" {
 		return nil, err
 	}

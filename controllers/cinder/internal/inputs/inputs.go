@@ -27,8 +27,11 @@ import (
 // The kinds of other operators that a Cinder can name.
 var (
 	MariaDBKind   = schema.GroupVersionKind{Group: "k8s.mariadb.com", Version: "v1alpha1", Kind: "MariaDB"}
-	MemcachedKind = schema.GroupVersionKind{Group: "memcached.c5c3.io", Version: "v1alpha1", Kind: "Memcached"}
+	MemcachedKind = schema.GroupVersionKind{Group: "memcached.c5c3.io", Version: "v1beta1", Kind: "Memcached"}
 	RabbitMQKind  = schema.GroupVersionKind{Group: "rabbitmq.com", Version: "v1beta1", Kind: "RabbitmqCluster"}
+
+	// OldMemcachedKind is for clusters that do not serve MemcachedKind.
+	OldMemcachedKind = MemcachedKind.GroupKind().WithVersion("v1alpha1")
 
 	// ExternalSecrets is the API group of External Secrets.
 	ExternalSecrets        = schema.GroupVersion{Group: "external-secrets.io", Version: "v1"}

@@ -12,7 +12,7 @@ spec:
   scope: Namespaced
   names: {kind: Memcached, listKind: MemcachedList, plural: memcacheds, singular: memcached}
   versions:
-  - name: v1alpha1
+  - name: v1beta1
     served: true
     storage: true
     schema:
