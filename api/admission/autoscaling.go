@@ -17,20 +17,6 @@ func (c *check) autoscaling(path *field.Path, spec *v1alpha1.CinderSpec) {
 	if a == nil {
 		return
 	}
-	atLeast(c, path.Child("minReplicas"), a.MinReplicas, 1)
-	if a.MaxReplicas == 0 {
-		c.errs = append(c.errs, field.Required(path.Child("maxReplicas"), "should be greater than or equal to 1"))
-	} else {
-		atLeast(c, path.Child("maxReplicas"), &a.MaxReplicas, 1)
-	}
-	atLeast(c, path.Child("targetCPUUtilization"), a.TargetCPUUtilization, 1)
-	atLeast(c, path.Child("targetMemoryUtilization"), a.TargetMemoryUtilization, 1)
-	if a.TargetCPUUtilization == nil && a.TargetMemoryUtilization == nil {
-		c.invalid(path, a.MaxReplicas, "at least one of targetCPUUtilization or targetMemoryUtilization must be set")
-	}
-	if a.MinReplicas != nil && *a.MinReplicas > a.MaxReplicas {
-		c.invalid(path, *a.MinReplicas, "minReplicas must not exceed maxReplicas")
-	}
 	resources := spec.EffectiveResources(v1alpha1.ComponentAPI)
 	c.target(path.Child("targetCPUUtilization"), a.TargetCPUUtilization, corev1.ResourceCPU, resources)
 	c.target(path.Child("targetMemoryUtilization"), a.TargetMemoryUtilization, corev1.ResourceMemory, resources)

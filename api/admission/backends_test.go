@@ -58,7 +58,6 @@ func TestValidateBackend_RulesBeyondTheSchema(t *testing.T) {
 		"mount options with a tab":               {new: func(b *B) { b.Spec.NFS.MountOptions = "a\tb" }, want: []string{"spec.nfs.mountOptions: must not contain a control character"}},
 		"mount options of NFS":                   {new: func(b *B) { b.Spec.NFS.MountOptions = "nfsvers=4.1,hard,nconnect=4,port=2049,_netdev,," }},
 		"a mount option that leaves the export":  {new: func(b *B) { b.Spec.NFS.MountOptions = "hard,X-mount.subdir=.." }, want: []string{"spec.nfs.mountOptions: this mount option is not allowed"}},
-		"another Cinder":                         {new: func(b *B) { b.Spec.CinderRef.Name = "other" }, old: same, want: []string{"spec.cinderRef: cinderRef is immutable"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			base := tc.base
@@ -150,7 +149,7 @@ func TestValidateBackend_CephClusterRulesBeyondPatterns(t *testing.T) {
 		"a monitor with a line break": {func(p *v1alpha1.RBDPoolSpec) { p.Monitors = []v1alpha1.CephHost{"a\n"} }, []string{
 			"spec.rbd.monitors[0]: should match", "spec.rbd.monitors[0]: must not contain a newline or carriage return"}},
 		"a user with its prefix":       {func(p *v1alpha1.RBDPoolSpec) { p.User = "client.cinder" }, []string{"spec.rbd.user: user must not carry the client. prefix"}},
-		"a key Secret that is no name": {func(p *v1alpha1.RBDPoolSpec) { p.KeySecretRef.Name = "Key" }, []string{"spec.rbd.keySecretRef.name: should match"}},
+		"a key Secret that is no name": {func(p *v1alpha1.RBDPoolSpec) { p.KeySecretRef.Name = "Key" }, []string{"spec.rbd.keySecretRef.name: a lowercase RFC 1123 subdomain"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			backend, backup := newRBDBackend(), newBackup("backup")

@@ -42,10 +42,9 @@ func (c *check) objectStorage(path *field.Path, spec *v1alpha1.CinderBackupBacke
 	}
 }
 
-// serverPort leaves a URL that misses the pattern to the schema. It may have a password.
 func (c *check) serverPort(path *field.Path, server v1alpha1.ServerURL) {
-	if patternServerURL.MatchString(string(server)) && server.Port() == 0 {
-		c.invalid(path, server, "the port must be between 1 and 65535")
+	if server.Port() == 0 {
+		c.invalid(path, withoutPassword(string(server)), "the port must be between 1 and 65535")
 	}
 }
 

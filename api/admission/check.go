@@ -4,21 +4,12 @@
 package admission
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
-)
-
-const (
-	maxNameLength = 253
-
-	msgNewline = "must not contain a newline or carriage return"
-	msgControl = "must not contain a control character"
 )
 
 // check collects the errors and warnings about one object.
@@ -45,80 +36,6 @@ func (c *check) harmful(path *field.Path, stored bool, message string) {
 	c.errs = append(c.errs, field.Forbidden(path, message))
 }
 
-// required rejects an empty value. It checks any other value like optional.
-func (c *check) required(path *field.Path, value string, limit int, pattern *pattern) {
-	if value == "" {
-		// A decoded object does not distinguish a missing field from an empty one.
-		message := "should be at least 1 chars long"
-		if pattern != nil {
-			message += ", and " + pattern.words
-		}
-		c.errs = append(c.errs, field.Required(path, message))
-		return
-	}
-	c.optional(path, value, limit, pattern)
-}
-
-// optional accepts an empty value. Any other value must match the pattern, unless it is nil, and
-// have at most limit characters, unless limit is zero.
-func (c *check) optional(path *field.Path, value string, limit int, pattern *pattern) {
-	if value == "" {
-		return
-	}
-	if limit > 0 && utf8.RuneCountInString(value) > limit { // like the schema, not in bytes
-		c.errs = append(c.errs, field.TooLong(path, value, limit))
-	}
-	if pattern != nil {
-		c.match(path, value, pattern)
-	}
-}
-
-// reference checks the name in a reference to an object.
-func (c *check) reference(path *field.Path, name string) {
-	c.required(path.Child("name"), name, maxNameLength, nil)
-}
-
-// subdomain checks the name in a reference to an object. The name must be a DNS-1123 subdomain.
-func (c *check) subdomain(path *field.Path, name string) {
-	c.required(path.Child("name"), name, maxNameLength, patternSubdomain)
-}
-
-// enum rejects a value that is not in values. An empty value is an error only if must is set.
-func enum[T ~string](c *check, path *field.Path, value T, must bool, values ...T) {
-	if value == "" {
-		if must {
-			c.errs = append(c.errs, field.Required(path, ""))
-		}
-		return
-	}
-	if !slices.Contains(values, value) {
-		c.errs = append(c.errs, field.NotSupported(path, value, values))
-	}
-}
-
-// atLeast rejects a value below the bound. Nil is valid.
-func atLeast[T cmp.Ordered](c *check, path *field.Path, value *T, bound T) {
-	if value != nil && *value < bound {
-		c.invalid(path, *value, "should be greater than or equal to %v", bound)
-	}
-}
-
-// atMost rejects a value above the bound. Nil is valid.
-func atMost[T cmp.Ordered](c *check, path *field.Path, value *T, bound T) {
-	if value != nil && *value > bound {
-		c.invalid(path, *value, "should be less than or equal to %v", bound)
-	}
-}
-
-func (c *check) count(path *field.Path, n, least, most int) {
-	if n < least {
-		c.invalid(path, n, "should have at least %d items", least)
-	}
-	if n > most {
-		c.errs = append(c.errs, field.TooMany(path, n, most))
-	}
-}
-
 // noControl rejects control characters in text, because a line break ends the option in a
 // configuration file. The error contains shown instead of text, so that a caller can hide a
 // credential.
@@ -136,9 +53,9 @@ func (c *check) typedName(path *field.Path, name string) {
 func controlIn(text string) string {
 	switch {
 	case strings.ContainsAny(text, "\n\r"):
-		return msgNewline
+		return "must not contain a newline or carriage return"
 	case strings.ContainsFunc(text, unicode.IsControl):
-		return msgControl
+		return "must not contain a control character"
 	case !utf8.ValidString(text):
 		return "must be valid UTF-8"
 	}

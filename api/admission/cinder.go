@@ -5,24 +5,22 @@ package admission
 
 import (
 	"maps"
-	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/robfig/cron/v3"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// OldestRelease is the oldest OpenStack release that the operator supports.
-const OldestRelease = "2025.1"
+// oldestRelease is the oldest OpenStack release that the operator supports.
+const oldestRelease = "2025.1"
 
-// MaxCinderName is the maximum length of the name of a Cinder, in characters. The name of a CronJob
+// maxCinderName is the maximum length of the name of a Cinder, in characters. The name of a CronJob
 // has at most 52 characters, and the longest suffix takes 9 of them.
-const MaxCinderName = 43
+const maxCinderName = 43
 
 // components are the services that have a Deployment.
 var components = []v1alpha1.Component{v1alpha1.ComponentAPI, v1alpha1.ComponentScheduler, v1alpha1.ComponentVolume, v1alpha1.ComponentBackup}
@@ -57,7 +55,10 @@ func ValidateCinder(obj, old *v1alpha1.Cinder, facts CinderFacts) (warnings []st
 	c.cinderSpec(obj, old)
 	c.addresses(obj)
 	c.maintenance(&obj.Spec)
-	c.targetCluster(obj, old, facts)
+	if old == nil && obj.Spec.TargetClusterRef == nil && facts.WithoutHubWorkloads {
+		c.errs = append(c.errs, field.Required(field.NewPath("spec", "targetClusterRef"),
+			"the operator runs no workloads on the hub (--hub-workloads=false): name a target cluster; kubectl get targetclusters -A lists them"))
+	}
 	c.priorityClasses(obj, old, facts)
 	if old != nil {
 		c.retention(obj, old)
@@ -68,8 +69,8 @@ func ValidateCinder(obj, old *v1alpha1.Cinder, facts CinderFacts) (warnings []st
 
 func (c *check) cinderName(name string) {
 	path := field.NewPath("metadata", "name")
-	if len(name) > MaxCinderName {
-		c.invalid(path, name, "name must be at most %d characters", MaxCinderName)
+	if len(name) > maxCinderName {
+		c.invalid(path, name, "name must be at most %d characters", maxCinderName)
 	}
 	// A Service gets the same name.
 	if name != "" {
@@ -82,15 +83,14 @@ func (c *check) cinderName(name string) {
 func (c *check) release(obj, old *v1alpha1.Cinder) {
 	path := field.NewPath("spec", "openStackRelease")
 	release := obj.Spec.OpenStackRelease
-	c.required(path, release, 0, patternRelease)
-	if !patternRelease.MatchString(release) || release >= OldestRelease {
+	if release >= oldestRelease {
 		return
 	}
 	if old == nil || old.Spec.OpenStackRelease != release {
-		c.invalid(path, release, "must be %s or later: this operator does not support older releases", OldestRelease)
+		c.invalid(path, release, "must be %s or later: this operator does not support older releases", oldestRelease)
 		return
 	}
-	c.warn("%s: %s is older than %s, the oldest release that this operator supports", path, release, OldestRelease)
+	c.warn("%s: %s is older than %s, the oldest release that this operator supports", path, release, oldestRelease)
 }
 
 func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
@@ -98,18 +98,10 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	if old != nil {
 		before = &old.Spec
 	}
-	for _, block := range []struct {
-		name  string
-		value any
-	}{{"image", spec.Image}, {"database", spec.Database}, {"cache", spec.Cache}, {"messaging", spec.Messaging}} {
-		if reflect.ValueOf(block.value).IsZero() {
-			c.errs = append(c.errs, field.Required(path.Child(block.name), ""))
-		}
+	if spec.Database.ReservedDatabase() {
+		c.invalid(path.Child("database", "database"), spec.Database.Database, "MariaDB reserves this database for its own data; choose another name")
 	}
-	c.image(path.Child("image"), spec.Image)
-	c.database(path.Child("database"), spec.Database)
-	c.cache(path.Child("cache"), spec.Cache)
-	c.messaging(path.Child("messaging"), spec.Messaging)
+	c.noControl(path.Child("cache", "backend"), spec.Cache.Backend, spec.Cache.Backend)
 	c.pods(path, spec)
 	for _, component := range components {
 		c.deployment(deploymentPath(component), obj, component)
@@ -117,30 +109,25 @@ func (c *check) cinderSpec(obj, old *v1alpha1.Cinder) {
 	if spec.Volume != nil {
 		c.imageConversion(path.Child("volume", "imageConversion"), spec.Volume.ImageConversion)
 	}
-	c.uwsgi(path.Child("api", "uwsgi"), spec)
+	c.harakiri(path.Child("api", "uwsgi", "harakiri"), spec.API)
 	c.job(path.Child("jobs"), spec.Jobs)
 	if spec.Reporter != nil {
 		c.resources(path.Child("reporter", "resources"), spec.Reporter.Resources)
 	}
-	c.keystone(path, spec)
-	c.caBundle(path.Child("caBundle"), spec.CABundle)
-	c.keyManager(path.Child("keyManager"), spec.KeyManager, spec.KeystoneEnabled())
-	c.endpointPasswords(path, spec, before)
-	c.internalTenant(path.Child("internalTenant"), spec.InternalTenant)
+	c.endpoints(path, spec, before)
+	c.keystoneNames(path, spec)
 	c.volumeTypes(path.Child("volumeTypes"), spec, before)
 	c.purge(path.Child("dbPurge"), spec.DBPurge)
-	c.gateway(path.Child("gateway"), spec)
+	c.route(path.Child("gateway"), spec.Gateway)
 	c.apiService(path.Child("api", "service"), spec)
 	c.disruptions(path.Child("podDisruptionBudget"), spec)
 	c.networkPolicy(path.Child("networkPolicy"), spec.NetworkPolicy)
 	c.autoscaling(path.Child("autoscaling"), spec)
-	if api := spec.DeploymentSpecOf(v1alpha1.ComponentAPI); spec.Autoscaling != nil && api != nil && api.VerticalAutoscaling != nil {
-		c.invalid(deploymentPath(v1alpha1.ComponentAPI).Child("verticalAutoscaling"), api.VerticalAutoscaling.UpdateMode,
-			"spec.api.deployment.verticalAutoscaling cannot be set while spec.autoscaling scales the same Deployment")
+	if spec.Logging != nil {
+		for _, name := range slices.Sorted(maps.Keys(spec.Logging.PerLoggerLevels)) {
+			c.noControl(path.Child("logging", "perLoggerLevels"), name, name)
+		}
 	}
-	c.logging(path.Child("logging"), spec.Logging)
-	c.policy(path.Child("policyOverrides"), spec.PolicyOverrides)
-	c.secretStore(path.Child("secretStoreRef"), spec.SecretStoreRef)
 	c.extraConfig(path.Child("extraConfig"), obj, old)
 	c.secretConfig(path.Child("secretConfig"), obj, old)
 	c.corrections(path.Child("corrections", "disabled"), obj, old)
@@ -150,52 +137,18 @@ func deploymentPath(component v1alpha1.Component) *field.Path {
 	return field.NewPath("spec", string(component), "deployment")
 }
 
-func (c *check) uwsgi(path *field.Path, spec *v1alpha1.CinderSpec) {
-	if spec.API == nil || spec.API.UWSGI == nil {
+func (c *check) harakiri(path *field.Path, api *v1alpha1.APISpec) {
+	if api == nil || api.UWSGI == nil || api.UWSGI.Harakiri == nil {
 		return
 	}
-	u := spec.API.UWSGI
-	atLeast(c, path.Child("processes"), u.Processes, 1)
-	atLeast(c, path.Child("threads"), u.Threads, 1)
-	atLeast(c, path.Child("harakiri"), u.Harakiri, 1)
-	atLeast(c, path.Child("httpKeepAliveTimeout"), u.HTTPKeepAliveTimeout, 1)
-	if u.HTTPKeepAliveTimeout != nil && u.HTTPKeepAlive != nil && !*u.HTTPKeepAlive {
-		c.invalid(path, *u.HTTPKeepAliveTimeout, "httpKeepAliveTimeout may only be set when httpKeepAlive is true")
-	}
-	drain := spec.API.Deployment.EffectiveDrainSeconds()
-	if u.Harakiri != nil && int64(*u.Harakiri) >= drain {
-		c.invalid(path.Child("harakiri"), *u.Harakiri,
+	if seconds, drain := *api.UWSGI.Harakiri, api.Deployment.EffectiveDrainSeconds(); int64(seconds) >= drain {
+		c.invalid(path, seconds,
 			"harakiri must be strictly less than the drain window of %d seconds (terminationGracePeriodSeconds minus preStopSleepSeconds)", drain)
 	}
 }
 
-func (c *check) keystone(path *field.Path, spec *v1alpha1.CinderSpec) {
-	c.endpoint(path.Child("keystoneEndpoint"), spec.KeystoneEndpoint, false)
-	c.endpoint(path.Child("keystonePublicEndpoint"), spec.KeystonePublicEndpoint, false)
-	if spec.KeystoneEnabled() != (spec.ServiceUser != nil) {
-		c.invalid(path.Child("keystoneEndpoint"), withoutPassword(spec.KeystoneEndpoint), "keystoneEndpoint and serviceUser must be set together")
-	}
-	c.serviceUser(path.Child("serviceUser"), spec.ServiceUser)
-	c.typedName(path.Child("region"), spec.Region)
-	c.endpoint(path.Child("glanceEndpoint"), spec.GlanceEndpoint, false)
-}
-
-func (c *check) internalTenant(path *field.Path, t *v1alpha1.InternalTenantSpec) {
-	if t == nil || t.ProjectName != "" {
-		return
-	}
-	c.required(path.Child("projectID"), t.ProjectID, 0, nil)
-	c.required(path.Child("userID"), t.UserID, 0, nil)
-	c.typedName(path.Child("projectID"), t.ProjectID)
-	c.typedName(path.Child("userID"), t.UserID)
-}
-
 func (c *check) purge(path *field.Path, p *v1alpha1.DBPurgeSpec) {
-	if p == nil {
-		return
-	}
-	atLeast(c, path.Child("retentionDays"), p.RetentionDays, 1)
-	if p.Schedule == "" {
+	if p == nil || p.Schedule == "" {
 		return
 	}
 	at := path.Child("schedule")
@@ -213,24 +166,6 @@ func (c *check) retention(obj, old *v1alpha1.Cinder) {
 	before, after := old.Spec.EffectiveDBPurge().RetentionDays, obj.Spec.EffectiveDBPurge().RetentionDays
 	if after < before {
 		c.warn("spec.dbPurge.retentionDays is lowered from %d to %d: the next purge removes all rows between these ages", before, after)
-	}
-}
-
-func (c *check) targetCluster(obj, old *v1alpha1.Cinder, facts CinderFacts) {
-	path, ref := field.NewPath("spec", "targetClusterRef"), obj.Spec.TargetClusterRef
-	name := ""
-	if ref != nil {
-		name = ref.Name
-		c.subdomain(path, ref.Name)
-	}
-	if old == nil {
-		if ref == nil && facts.WithoutHubWorkloads {
-			c.errs = append(c.errs, field.Required(path, "the operator runs no workloads on the hub (--hub-workloads=false): name a target cluster; kubectl get targetclusters -A lists them"))
-		}
-		return
-	}
-	if !ptr.Equal(ref, old.Spec.TargetClusterRef) {
-		c.invalid(path, name, "targetClusterRef is immutable: a Cinder cannot move to another cluster; undo this change. If it has never run, set deletionProtection to false, delete it, and create it again")
 	}
 }
 

@@ -4,7 +4,6 @@
 package admission
 
 import (
-	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -19,8 +18,8 @@ import (
 // The maximum length of the name of a backend, and of its name and the name of its Cinder together,
 // in characters. Longer names do not fit into the names of the children.
 const (
-	MaxBackendName          = 35
-	MaxBackendAndCinderName = 47
+	maxBackendName          = 35
+	maxBackendAndCinderName = 47
 )
 
 // CinderBackendFacts has the input of the rules for a CinderBackend that is not in the object.
@@ -41,9 +40,6 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	}
 	c, spec, path := &check{}, &obj.Spec, field.NewPath("spec")
 	c.backendName(obj, old == nil)
-	before := &cmp.Or(old, obj).Spec
-	c.cinderRef(path, spec.CinderRef, before.CinderRef)
-	c.storageType(path, string(spec.Type), string(before.Type), spec.StorageBlocks())
 	if spec.NFS != nil {
 		c.nfs(path.Child("nfs"), spec.NFS.NFSExportSpec)
 		for i, export := range spec.Exports()[1:] {
@@ -52,7 +48,6 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	}
 	if spec.RBD != nil {
 		c.rbd(path.Child("rbd"), spec.RBD.RBDPoolSpec)
-		c.optional(path.Child("rbd", "secretUUID"), spec.RBD.SecretUUID, 0, patternUUID)
 	}
 	if spec.Driver != nil {
 		c.driver(path, obj)
@@ -63,18 +58,13 @@ func ValidateCinderBackend(obj, old *v1alpha1.CinderBackend, facts CinderBackend
 	c.backendNames(path, obj, old, facts)
 	c.exportList(path, obj)
 	if old != nil {
-		c.strandedVolumes(path, spec, before)
-	}
-	if cache := spec.ImageVolumeCache; cache != nil {
-		at := path.Child("imageVolumeCache")
-		atLeast(c, at.Child("maxSizeGB"), cache.MaxSizeGB, 1)
-		atLeast(c, at.Child("maxCount"), cache.MaxCount, 1)
+		c.strandedVolumes(path, spec, &old.Spec)
 	}
 	if newImageCache(obj, old) && facts.Parent != nil && facts.Parent.Spec.InternalTenant == nil {
 		c.warn("spec.imageVolumeCache is enabled, but Cinder %q has no spec.internalTenant: no project can own the cached volumes, so nothing is cached; set spec.internalTenant", spec.CinderRef.Name)
 	}
 	c.migrateTo(path.Child("migrateTo"), obj)
-	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackendOptions, spec.Type.DeniedExtraOptions())
+	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
 	c.ignoredNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
 	if facts.BackupBackends != nil && AsksForBackupBackends(obj, old) {
 		for i := range facts.BackupBackends.Items {
@@ -105,14 +95,9 @@ func newImageCache(obj, old *v1alpha1.CinderBackend) bool {
 
 // backendPod checks the image and the pod of a volume service. parent may be nil.
 func (c *check) backendPod(path *field.Path, obj *v1alpha1.CinderBackend, parent *v1alpha1.Cinder) {
-	if image := obj.Spec.Image; image != nil {
-		c.image(path.Child("image"), *image)
-		if image.Release() == "" {
-			c.invalid(path.Child("image", "tag"), image.Tag, "must start with the OpenStack release of the image, such as 2026.1-vendor; for an image with another tag, also set its digest")
-		} else if parent != nil && image.Release() != parent.Spec.OpenStackRelease {
-			c.warn("spec.image.tag belongs to release %s, but Cinder %q has release %s: the volume service changes to this image only when the Cinder runs the same release",
-				image.Release(), parent.Name, parent.Spec.OpenStackRelease)
-		}
+	if image := obj.Spec.Image; image != nil && parent != nil && image.Release() != parent.Spec.OpenStackRelease {
+		c.warn("spec.image.tag belongs to release %s, but Cinder %q has release %s: the volume service changes to this image only when the Cinder runs the same release",
+			image.Release(), parent.Name, parent.Spec.OpenStackRelease)
 	}
 	if parent != nil {
 		// This is no error, because the same commit may change the Cinder.
@@ -134,16 +119,8 @@ func (c *check) backendPod(path *field.Path, obj *v1alpha1.CinderBackend, parent
 
 // migrateTo does not check that the backends exist, because they may be created later.
 func (c *check) migrateTo(path *field.Path, obj *v1alpha1.CinderBackend) {
-	names := obj.Spec.MigrateTo
-	c.count(path, len(names), 0, 16)
-	for i, name := range names {
-		c.required(path.Index(i), name, maxNameLength, nil)
-		if slices.Contains(names[:i], name) {
-			c.errs = append(c.errs, field.Duplicate(path.Index(i), name))
-		}
-		if name == obj.Name {
-			c.invalid(path.Index(i), name, "must name another CinderBackend; remove this entry")
-		}
+	if i := slices.Index(obj.Spec.MigrateTo, obj.Name); i >= 0 {
+		c.invalid(path.Index(i), obj.Name, "must name another CinderBackend; remove this entry")
 	}
 }
 
@@ -170,10 +147,10 @@ func (c *check) backendName(obj *v1alpha1.CinderBackend, create bool) {
 	for _, message := range validation.IsDNS1123Label(name) {
 		c.invalid(path, name, "%s", message)
 	}
-	if len(name) > MaxBackendName {
-		c.invalid(path, name, "name must be at most %d characters", MaxBackendName)
+	if len(name) > maxBackendName {
+		c.invalid(path, name, "name must be at most %d characters", maxBackendName)
 	}
-	if len(name)+len(obj.Spec.CinderRef.Name) > MaxBackendAndCinderName {
-		c.invalid(path, name, "name and cinderRef.name must together be at most %d characters", MaxBackendAndCinderName)
+	if len(name)+len(obj.Spec.CinderRef.Name) > maxBackendAndCinderName {
+		c.invalid(path, name, "name and cinderRef.name must together be at most %d characters", maxBackendAndCinderName)
 	}
 }

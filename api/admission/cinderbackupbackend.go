@@ -4,6 +4,9 @@
 package admission
 
 import (
+	"slices"
+	"strings"
+
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -33,12 +36,7 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 		return nil, nil
 	}
 	c, spec, path := &check{}, &obj.Spec, field.NewPath("spec")
-	before := spec
-	if old != nil {
-		before = &old.Spec
-	}
-	c.cinderRef(path, spec.CinderRef, before.CinderRef)
-	c.storageType(path, string(spec.Type), string(before.Type), spec.StorageBlocks())
+	c.union(path, spec)
 	if spec.NFS != nil {
 		c.nfs(path.Child("nfs"), spec.NFS.NFSExportSpec)
 	}
@@ -47,22 +45,46 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 	}
 	c.objectStorage(path, spec)
 	c.addresses(obj)
-	atLeast(c, path.Child("fileSize"), spec.FileSize, minFileSize)
-	if spec.FileSize != nil && *spec.FileSize%fileSizeUnit != 0 {
-		c.invalid(path.Child("fileSize"), *spec.FileSize, "should be a multiple of %d", fileSizeUnit)
-	}
-	enum(c, path.Child("compression"), spec.Compression, false, v1alpha1.BackupCompressionNone, v1alpha1.BackupCompressionZlib,
-		v1alpha1.BackupCompressionBz2, v1alpha1.BackupCompressionZstd)
-	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, maxBackupOptions, spec.Type.DeniedExtraOptions())
+	c.chunks(path, spec)
+	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
 	c.ignoredNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
 	c.onlyOne(path.Child("cinderRef", "name"), obj, facts.Siblings)
-	c.strandedBackups(path, spec, before)
+	if old != nil {
+		c.strandedBackups(path, spec, &old.Spec)
+	}
 	if AsksForBackends(obj, old) {
 		for i := range facts.Backends {
 			c.sharedStorage(&facts.Backends[i], obj)
 		}
 	}
 	return c.warnings, c.errs
+}
+
+// union checks that a backup target has exactly the block that matches its type.
+func (c *check) union(path *field.Path, spec *v1alpha1.CinderBackupBackendSpec) {
+	var fields []string
+	matches := true
+	for _, block := range spec.StorageBlocks() {
+		fields = append(fields, block.Field()+" for "+block.Type)
+		matches = matches && block.Set == (block.Type == string(spec.Type))
+	}
+	if !matches {
+		c.invalid(path, spec.Type, "exactly the block that matches type must be set: %s", strings.Join(fields, ", "))
+	}
+}
+
+func (c *check) chunks(path *field.Path, spec *v1alpha1.CinderBackupBackendSpec) {
+	size := spec.EffectiveFileSize()
+	if size < minFileSize {
+		c.invalid(path.Child("fileSize"), size, "should be greater than or equal to %d", minFileSize)
+	}
+	if size%fileSizeUnit != 0 {
+		c.invalid(path.Child("fileSize"), size, "should be a multiple of %d", fileSizeUnit)
+	}
+	known := []v1alpha1.BackupCompression{v1alpha1.BackupCompressionNone, v1alpha1.BackupCompressionZlib, v1alpha1.BackupCompressionBz2, v1alpha1.BackupCompressionZstd}
+	if !slices.Contains(known, spec.EffectiveCompression()) {
+		c.errs = append(c.errs, field.NotSupported(path.Child("compression"), spec.Compression, known))
+	}
 }
 
 // AsksForSiblings reports whether ValidateCinderBackupBackend needs the other CinderBackupBackends

@@ -5,15 +5,11 @@ package admission
 
 import (
 	"encoding/json"
-	"errors"
-	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
-	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -23,16 +19,6 @@ import (
 // schemaCorpora have one manifest for each rule of the schemas, with its field and message.
 // No webhook refuses a TargetCluster or a CinderRollout.
 const schemaCorpora = "invalid-cinder*-schema"
-
-// unrepresentable lists violations that a decoded object cannot have, because missing fields become
-// empty ones.
-var unrepresentable = []string{
-	"spec: Required value",
-	"spec.database.host: should be at least 1 chars long", // the same as a missing host
-	"spec.database.host: " + patternHost.words,
-	"spec.volume.imageConversion.size: Required value", // the same as the size 0
-	"spec.networkPolicy.ingress[0].namespaceSelector: Required value",
-}
 
 // validateRequest returns the violations of a request.
 func validateRequest(t *testing.T, r corpus.Request) (field.ErrorList, error) {
@@ -96,53 +82,40 @@ var mapKey = regexp.MustCompile(`\[([^\]0-9][^\]]*)\]`)
 
 func schemaPath(path string) string { return mapKey.ReplaceAllString(path, ".$1") }
 
-// lastRepeated has the number of the last case of each kind whose rule admission repeats. Do not raise it.
-var lastRepeated = map[string]int{"cinder": 232, "cinderbackend": 93, "cinderbackupbackend": 64}
-
-func isRepeated(r corpus.Request) bool {
-	prefix, _, _ := strings.Cut(filepath.Base(r.File), "-")
-	number, err := strconv.Atoi(prefix)
-	return err == nil && number <= lastRepeated[r.Kind()]
+// A stored object may be older than a rule of its schema. The webhooks get it with each update.
+func TestCorpus_WebhooksTakeWhatSchemasReject(t *testing.T) {
+	decoded := 0
+	for _, r := range ofTheSpec(corpus.Rejections(t, schemaCorpora)) {
+		if _, err := validateRequest(t, r); err == nil {
+			decoded++
+		}
+	}
+	if decoded == 0 {
+		t.Error("no manifest has reached the rules")
+	}
 }
 
-func TestCorpus_WebhooksRepeatTheOlderRulesOfTheSchemas(t *testing.T) {
-	for _, r := range ofTheSpec(corpus.Rejections(t, schemaCorpora)) {
-		if !isRepeated(r) {
+// An API server answers most of these cases from the schema, so it cannot show that the webhook has the rules too.
+func TestCorpus_TheWebhookOfBackupTargetsRejectsWithoutTheSchema(t *testing.T) {
+	elsewhere := func(rule string) bool {
+		return slices.Contains([]string{"cinder-immutable", "type-immutable", "one-per-cinder"}, rule)
+	}
+	for _, r := range corpus.Rejections(t, "invalid-cinderbackupbackend-cr") {
+		if slices.ContainsFunc(r.Rules, elsewhere) {
 			continue
 		}
 		t.Run(r.Name(), func(t *testing.T) {
 			errs, err := validateRequest(t, r)
 			if err != nil {
-				// An object that cannot be decoded is not validated. The API server refuses it as
-				// well.
-				if fields := utilerrors.Aggregate(nil); !errors.As(err, &fields) {
-					t.Fatal(err)
-				}
-				return
+				t.Fatal(err)
 			}
 			for _, expected := range r.Expect {
-				if has(errs, expected) || slices.Contains(unrepresentable, expected) || onlyInSchema(expected) {
-					continue
+				if path, _, _ := strings.Cut(expected, ": "); !has(errs, strings.ReplaceAll(path, `\n`, "\n")) {
+					t.Errorf("no violation is at %s; they are:\n%s", path, list(errs))
 				}
-				t.Errorf("no violation is %q; they are:\n%s", expected, list(errs))
 			}
 		})
 	}
-}
-
-// onlyInSchema reports whether a violation is in the block of a storage other than NFS and RBD, or in
-// another field that the schemas of older charts drop. So admission need not repeat its rules.
-func onlyInSchema(expected string) bool {
-	if regexp.MustCompile(`^spec\.(coordination|replicas|names|nameTemplates|availabilityZone|nfs\.snapshots|nfs\.additionalExports)\b`).MatchString(expected) {
-		return true
-	}
-	if regexp.MustCompile(`^spec\.(volumeTypes|defaultVolumeType|registration|notifications|api\.tls|api\.service|api\.auditLog|internalTenant(:|\.projectName))`).MatchString(expected) {
-		return true
-	}
-	blocks := slices.Concat(new(v1alpha1.CinderBackendSpec).StorageBlocks(), new(v1alpha1.CinderBackupBackendSpec).StorageBlocks())
-	return slices.ContainsFunc(blocks, func(b v1alpha1.StorageBlock) bool {
-		return b.Type != "NFS" && b.Type != "RBD" && strings.HasPrefix(expected, "spec."+b.Field()+".")
-	})
 }
 
 func has(errs field.ErrorList, expected string) bool {

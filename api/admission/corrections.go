@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -17,14 +16,9 @@ import (
 // corrections rejects an unknown name only when the user adds it. Another version of the operator may
 // have accepted a stored one.
 func (c *check) corrections(path *field.Path, obj, old *v1alpha1.Cinder) {
-	names := obj.Spec.DisabledCorrections()
-	c.count(path, len(names), 0, 64)
 	var unknown []string
-	for i, name := range names {
-		c.required(path.Index(i), name, validation.DNS1123LabelMaxLength, patternCorrection)
+	for _, name := range obj.Spec.DisabledCorrections() {
 		switch correction, known := v1alpha1.CorrectionNamed(name); {
-		case slices.Contains(names[:i], name):
-			c.errs = append(c.errs, field.Duplicate(path.Index(i), name))
 		case known && correction.Guard:
 			c.warn("%s: this switches the guard %s off. %s", path, name, correction.Risk)
 		case known:

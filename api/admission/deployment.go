@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	metav1validation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
@@ -26,12 +25,6 @@ func (c *check) deployment(path *field.Path, cinder *v1alpha1.Cinder, component 
 	if d == nil {
 		return
 	}
-	atLeast(c, path.Child("replicas"), d.Replicas, 1)
-	atLeast(c, path.Child("terminationGracePeriodSeconds"), d.TerminationGracePeriodSeconds, 10)
-	atLeast(c, path.Child("preStopSleepSeconds"), d.PreStopSleepSeconds, 0)
-	if d.EffectivePreStopSleepSeconds() >= d.EffectiveTerminationGracePeriodSeconds(component) {
-		c.invalid(path, d.EffectivePreStopSleepSeconds(), "preStopSleepSeconds must be strictly less than terminationGracePeriodSeconds")
-	}
 	c.resources(path.Child("resources"), d.Resources)
 	c.nodeSelector(path.Child("nodeSelector"), d.NodeSelector)
 	c.tolerations(path.Child("tolerations"), d.Tolerations)
@@ -40,38 +33,11 @@ func (c *check) deployment(path *field.Path, cinder *v1alpha1.Cinder, component 
 
 	switch component {
 	case v1alpha1.ComponentVolume, v1alpha1.ComponentBackup:
-		c.storageReplicas(path.Child("replicas"), &cinder.Spec, component)
-		c.singleton(path, d)
+		if n := len(d.TopologySpreadConstraints); n > 0 {
+			c.invalid(path.Child("topologySpreadConstraints"), n, "volume/backup deployments do not support topology spread constraints; use affinity.podAntiAffinity")
+		}
 	default:
 		c.spread(path.Child("topologySpreadConstraints"), cinder, component, d.TopologySpreadConstraints)
-	}
-}
-
-// storageReplicas checks the replicas of the volume services or of the backup service.
-func (c *check) storageReplicas(path *field.Path, spec *v1alpha1.CinderSpec, component v1alpha1.Component) {
-	const refusal = "volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); "
-	switch replicas := spec.EffectiveReplicas(component); {
-	case replicas == 1:
-	case component == v1alpha1.ComponentVolume:
-		c.invalid(path, replicas, refusal+"for several pods, set spec.replicas of a CinderBackend")
-	case spec.Coordination == nil:
-		c.invalid(path, replicas, refusal+"several backup pods need spec.coordination")
-	case replicas > v1alpha1.MaxReplicas:
-		c.invalid(path, replicas, "must be at most %d", v1alpha1.MaxReplicas)
-	}
-}
-
-// singleton checks the settings that only the volume and backup services restrict. Each of their
-// replicas has a fixed host name in Cinder, so two of its pods must never run at the same time.
-func (c *check) singleton(path *field.Path, d *v1alpha1.DeploymentSpec) {
-	if s := d.Strategy; s != nil {
-		unset := s.Type == "" && s.RollingUpdate == nil
-		if !unset && s.Type != appsv1.RecreateDeploymentStrategyType {
-			c.invalid(path.Child("strategy"), s.Type, "volume/backup deployments must use the Recreate strategy")
-		}
-	}
-	if len(d.TopologySpreadConstraints) > 0 {
-		c.invalid(path.Child("topologySpreadConstraints"), len(d.TopologySpreadConstraints), "volume/backup deployments do not support topology spread constraints; use affinity.podAntiAffinity")
 	}
 }
 
@@ -136,10 +102,12 @@ func (c *check) tolerations(path *field.Path, tolerations []corev1.Toleration) {
 		case corev1.TolerationOpLt, corev1.TolerationOpGt:
 			// The cluster that runs the pods decides whether it supports these operators.
 		default:
-			enum(c, at.Child("operator"), t.Operator, true, corev1.TolerationOpEqual, corev1.TolerationOpExists)
+			c.errs = append(c.errs, field.NotSupported(at.Child("operator"), t.Operator, []corev1.TolerationOperator{corev1.TolerationOpEqual, corev1.TolerationOpExists}))
 		}
-		enum(c, at.Child("effect"), t.Effect, false,
-			corev1.TaintEffectNoSchedule, corev1.TaintEffectPreferNoSchedule, corev1.TaintEffectNoExecute)
+		effects := []corev1.TaintEffect{corev1.TaintEffectNoSchedule, corev1.TaintEffectPreferNoSchedule, corev1.TaintEffectNoExecute}
+		if t.Effect != "" && !slices.Contains(effects, t.Effect) {
+			c.errs = append(c.errs, field.NotSupported(at.Child("effect"), t.Effect, effects))
+		}
 	}
 }
 
@@ -196,22 +164,6 @@ func ownPods(own labels.Set) string {
 func (c *check) verticalAutoscaling(path *field.Path, v *v1alpha1.VerticalAutoscalingSpec) {
 	if v == nil {
 		return
-	}
-	enum(c, path.Child("updateMode"), v.UpdateMode, true, v1alpha1.VerticalAutoscalingOff, v1alpha1.VerticalAutoscalingInitial,
-		v1alpha1.VerticalAutoscalingRecreate, v1alpha1.VerticalAutoscalingInPlaceOrRecreate, v1alpha1.VerticalAutoscalingAuto)
-	atLeast(c, path.Child("minReplicas"), v.MinReplicas, 1)
-	for _, list := range []struct {
-		name   string
-		values corev1.ResourceList
-	}{{"minAllowed", v.MinAllowed}, {"maxAllowed", v.MaxAllowed}} {
-		at := path.Child(list.name)
-		c.count(at, len(list.values), 0, 2)
-		for name := range list.values {
-			if name != corev1.ResourceCPU && name != corev1.ResourceMemory {
-				c.invalid(at, name, "%s may only name cpu and memory", list.name)
-				break
-			}
-		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(v.MinAllowed)) {
 		least := v.MinAllowed[name]

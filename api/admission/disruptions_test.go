@@ -12,10 +12,7 @@ import (
 )
 
 func TestDisruptionBudgets(t *testing.T) {
-	const (
-		path     = "spec.podDisruptionBudget"
-		noNumber = ": must be a number that is not negative, or a percentage from 0% to 100%"
-	)
+	const path = "spec.podDisruptionBudget"
 	least := func(v intstr.IntOrString) v1alpha1.PodDisruptionBudgetSpec {
 		return v1alpha1.PodDisruptionBudgetSpec{MinAvailable: &v}
 	}
@@ -31,15 +28,10 @@ func TestDisruptionBudgets(t *testing.T) {
 		"two of three":                   {budget: least(number(2))},
 		"half of them":                   {budget: least(percent("50%"))},
 		"any number":                     {budget: most(percent("100%"))},
-		"neither":                        {want: []string{path + ": exactly one of minAvailable or maxUnavailable must be set"}},
-		"both":                           {budget: v1alpha1.PodDisruptionBudgetSpec{MinAvailable: new(number(1)), MaxUnavailable: new(number(1))}, want: []string{path + ": exactly one of"}},
 		"all of three":                   {budget: least(number(3)), want: []string{path + ".minAvailable: minAvailable 3 blocks the eviction of all 3 API pods"}},
 		"a share that rounds up to all":  {budget: least(percent("70%")), want: []string{path + ".minAvailable: minAvailable 70% blocks the eviction of all 3 API pods"}},
 		"none may be missing":            {budget: most(number(0)), want: []string{path + ".maxUnavailable: maxUnavailable must be above zero"}},
 		"no share may be missing":        {budget: most(percent("0%")), want: []string{path + ".maxUnavailable: maxUnavailable must be above zero"}},
-		"a negative number":              {budget: most(number(-1)), want: []string{path + ".maxUnavailable" + noNumber}},
-		"more than all":                  {budget: least(percent("101%")), want: []string{path + ".minAvailable" + noNumber}},
-		"a word":                         {budget: least(percent("half")), want: []string{path + ".minAvailable" + noNumber}},
 		"all of the fewest with scaling": {budget: least(number(3)), maxReplicas: 5, warn: []string{path + ".minAvailable: while the API runs 3 pods: minAvailable 3 blocks the eviction"}},
 		"all of the most with scaling":   {budget: least(number(5)), maxReplicas: 5, want: []string{path + ".minAvailable: minAvailable 5 blocks the eviction of all 5"}},
 	} {

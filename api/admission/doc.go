@@ -7,9 +7,11 @@
 // The caller reads all other input of a rule and passes it as facts. Package webhooks connects
 // these functions to the API server.
 //
-// The package has the rules that a schema cannot express. It also repeats the rules of the older
-// fields, because programs that call it rely on them. That set is closed: a new rule of a schema
-// gets no copy here, but a rule that is loosened there must be loosened here too.
+// The package has the rules that a schema cannot express. The schema runs first: in the API server, or
+// through package crdschema. A stored object may be older than a rule of the schema, so no function
+// may fail on an invalid value. Only the rules of a backup target's own fields, of an NFS export and
+// of a Ceph pool stand in both places. If you loosen one of them in a schema, loosen it here too.
+//
 // Input that an earlier version accepted is rejected only if it is harmful at every site, and
 // only if the stored object does not have it. If it may be harmful, or if the controller will not
 // act on it, the user gets a warning.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -77,7 +78,14 @@ func (c *check) driver(spec *field.Path, obj *v1alpha1.CinderBackend) {
 // driverSection refuses Cinder's own sections. With auth_url in [nova], for example, the service would
 // send the password of the service user to any server.
 func (c *check) driverSection(path *field.Path, section v1alpha1.DriverSection) {
-	c.extraOptions(path.Child("options"), section.Options, maxBackendOptions, nil)
+	c.extraOptions(path.Child("options"), section.Options, nil)
+	// The schema has these limits only for spec.extraOptions.
+	for name, value := range section.Options {
+		if utf8.RuneCountInString(name) > 256 || utf8.RuneCountInString(value) > 1024 {
+			c.invalid(path.Child("options"), len(section.Options), "keys are limited to 256 characters and values to 1024")
+			break
+		}
+	}
 	c.noCredentials(path.Child("options"), section.Options, path.Child("secretOptions"))
 	switch {
 	case section.Name == catalog.DefaultSection:

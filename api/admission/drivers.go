@@ -5,41 +5,36 @@ package admission
 
 import (
 	"net/netip"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// storageType checks that a backend has exactly the block that matches its type. The schema checks
-// the content of the blocks. Only the rules of nfs and rbd are repeated, for older schemas.
-func (c *check) storageType(path *field.Path, typ, before string, blocks v1alpha1.StorageBlocks) {
-	var types, fields []string
-	matches := true
-	for _, block := range blocks {
-		types, fields = append(types, block.Type), append(fields, block.Field()+" for "+block.Type)
-		matches = matches && block.Set == (block.Type == typ)
-	}
-	enum(c, path.Child("type"), typ, true, types...)
-	if !matches {
-		c.invalid(path, typ, "exactly the block that matches type must be set: %s", strings.Join(fields, ", "))
-	}
-	if typ != before {
-		c.invalid(path.Child("type"), typ, "type is immutable")
+// These patterns are copies of those in the schemas. The values reach files and command lines as they are.
+var (
+	patternNFSServer   = regexp.MustCompile(`^([A-Za-z0-9.-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$`)
+	patternNFSPath     = regexp.MustCompile(`^/[!-~]*$`)
+	patternCephName    = regexp.MustCompile(`^[A-Za-z0-9._-]{1,64}$`)
+	patternCephCluster = regexp.MustCompile(`^[A-Za-z0-9_-]{0,63}$`)
+	patternMonitor     = regexp.MustCompile(`^(([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*|(v[12]:)?([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?|\[v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?(,v[12]:([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}(/[0-9]+)?)?\])$`)
+)
+
+func (c *check) match(path *field.Path, value string, pattern *regexp.Regexp) {
+	if !pattern.MatchString(value) {
+		c.invalid(path, value, "should match '%s'", pattern)
 	}
 }
 
 func (c *check) nfs(path *field.Path, n v1alpha1.NFSExportSpec) {
-	c.required(path.Child("server"), n.Server, 0, patternNFSServer)
+	c.match(path.Child("server"), n.Server, patternNFSServer)
 	c.ipv6(path.Child("server"), n.Server)
-	if n.Path == "" {
-		c.errs = append(c.errs, field.Required(path.Child("path"), ""))
-	}
-	c.optional(path.Child("path"), n.Path, 0, patternNFSPath)
-	c.optional(path.Child("mountOptions"), n.MountOptions, 0, patternMountOptions)
+	c.match(path.Child("path"), n.Path, patternNFSPath)
 	c.noControl(path.Child("mountOptions"), n.MountOptions, n.MountOptions)
 	for _, option := range n.DeniedMountOptions() {
 		c.invalid(path.Child("mountOptions"), option, "this mount option is not allowed; remove it")
@@ -47,34 +42,39 @@ func (c *check) nfs(path *field.Path, n v1alpha1.NFSExportSpec) {
 }
 
 func (c *check) rbd(path *field.Path, r v1alpha1.RBDPoolSpec) {
-	c.required(path.Child("pool"), r.Pool, 64, patternCephName)
+	c.match(path.Child("pool"), r.Pool, patternCephName)
 	c.noControl(path.Child("pool"), r.Pool, r.Pool)
-	c.required(path.Child("user"), r.User, 64, patternCephName)
+	c.match(path.Child("user"), r.User, patternCephName)
 	c.noControl(path.Child("user"), r.User, r.User)
 	if strings.HasPrefix(r.User, "client.") {
 		c.invalid(path.Child("user"), r.User, "user must not carry the client. prefix")
 	}
-	c.optional(path.Child("clusterName"), r.ClusterName, 63, patternCephCluster)
+	c.match(path.Child("clusterName"), r.ClusterName, patternCephCluster)
 	c.noControl(path.Child("clusterName"), r.ClusterName, r.ClusterName)
 	c.monitors(path.Child("monitors"), r.Monitors)
 	if r.MixesMonitorForms() {
 		c.invalid(path.Child("monitors"), r.Monitors, "Ceph cannot read host names beside addresses in its printed form; use one of the two forms")
 	}
-	c.networks(path.Child("networks"), r.Networks)
-	if r.KeySecretRef.Name == "" {
-		c.errs = append(c.errs, field.Required(path.Child("keySecretRef"), ""))
+	c.addressCount(path.Child("networks"), len(r.Networks))
+	for i, network := range r.Networks {
+		c.network(path.Child("networks").Index(i), network)
 	}
-	c.subdomain(path.Child("keySecretRef"), r.KeySecretRef.Name)
+	for _, message := range validation.IsDNS1123Subdomain(r.KeySecretRef.Name) {
+		c.invalid(path.Child("keySecretRef", "name"), r.KeySecretRef.Name, "%s", message)
+	}
+}
+
+func (c *check) addressCount(path *field.Path, n int) {
+	if n < 1 || n > 16 {
+		c.invalid(path, n, "must have 1 to 16 items")
+	}
 }
 
 func (c *check) monitors(path *field.Path, monitors []v1alpha1.CephHost) {
-	if monitors == nil {
-		c.errs = append(c.errs, field.Required(path, ""))
-	}
-	c.count(path, len(monitors), 1, 16)
+	c.addressCount(path, len(monitors))
 	for i, monitor := range monitors {
 		at := path.Index(i)
-		c.required(at, string(monitor), maxNameLength, patternMonitor)
+		c.match(at, string(monitor), patternMonitor)
 		c.noControl(at, string(monitor), string(monitor))
 		for _, address := range monitor.Addresses() {
 			host, port := v1alpha1.SplitCephAddress(address)
@@ -96,36 +96,13 @@ func (c *check) ipv6(path *field.Path, host string) {
 	}
 }
 
-func (c *check) networks(path *field.Path, networks []v1alpha1.CIDR) {
-	if networks == nil {
-		c.errs = append(c.errs, field.Required(path, ""))
-	}
-	c.count(path, len(networks), 1, 16)
-	for i, network := range networks {
-		c.network(path.Index(i), network)
-	}
-}
-
 func (c *check) network(path *field.Path, network v1alpha1.CIDR) {
 	text := string(network)
-	c.required(path, text, maxNameLength, patternCIDR)
 	switch prefix, err := netip.ParsePrefix(text); {
 	case err != nil || prefix.Addr().Is4In6() || prefix.Masked() != prefix:
 		c.invalid(path, text, "must be a CIDR in its canonical form, with the host bits zero")
 	case prefix.String() != text:
 		c.invalid(path, text, "must be written in its shortest form, and in lower case")
-	}
-}
-
-// cinderRef checks the reference to the Cinder, which is immutable.
-func (c *check) cinderRef(path *field.Path, ref, before v1alpha1.CinderRefSpec) {
-	at := path.Child("cinderRef")
-	if ref.Name == "" {
-		c.errs = append(c.errs, field.Required(at, ""))
-	}
-	c.reference(at, ref.Name)
-	if before != ref {
-		c.invalid(at, ref.Name, "cinderRef is immutable")
 	}
 }
 

@@ -40,14 +40,6 @@ func (c *check) secretConfig(path *field.Path, obj, old *v1alpha1.Cinder) {
 	release, config := obj.Spec.OpenStackRelease, obj.Spec.SecretConfig
 	unchanged := old != nil && old.Spec.OpenStackRelease == release && reflect.DeepEqual(old.Spec.SecretConfig, config)
 	optionNames(c, path, release, config, unchanged, v1alpha1.RejectsSecretConfig)
-	c.count(path, len(config), 0, 16)
-	for _, section := range slices.Sorted(maps.Keys(config)) {
-		c.count(path.Key(section), len(config[section]), 0, 32)
-		for _, key := range slices.Sorted(maps.Keys(config[section])) {
-			ref := config[section][key]
-			c.keyRef(path.Key(section).Key(key), &ref)
-		}
-	}
 }
 
 // optionNames checks the names of the sections and options of cinder.conf. A new version of the
@@ -150,21 +142,12 @@ func unwritableKey(key string) string {
 	return ""
 }
 
-// The maximum number of extraOptions.
-const maxBackendOptions, maxBackupOptions = 128, 32
-
 var extraOptionName = regexp.MustCompile(`^[A-Za-z0-9_]+$`)
 
 // extraOptions checks the additional options for the section of a backend.
-func (c *check) extraOptions(path *field.Path, options map[string]string, most int, denied []string) {
-	c.count(path, len(options), 0, most)
-	tooLong := false
+func (c *check) extraOptions(path *field.Path, options map[string]string, denied []string) {
 	for _, key := range slices.Sorted(maps.Keys(options)) {
 		value, at := options[key], path.Key(key)
-		// The schema counts characters, not bytes.
-		if len([]rune(key)) > 256 || len([]rune(value)) > 1024 {
-			tooLong = true
-		}
 		if !extraOptionName.MatchString(key) {
 			c.invalid(at, key, "the option name must match %s: use only letters, digits and underscores", extraOptionName)
 		} else if slices.Contains(denied, key) {
@@ -176,8 +159,5 @@ func (c *check) extraOptions(path *field.Path, options map[string]string, most i
 		if v1alpha1.RefersToCredential(value) {
 			c.invalid(at, key, "the value must not refer to transport_url or to an option of another section: they may hold credentials")
 		}
-	}
-	if tooLong {
-		c.invalid(path, len(options), "extraOptions keys are limited to 256 characters and values to 1024")
 	}
 }

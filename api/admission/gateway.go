@@ -15,24 +15,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-func (c *check) gateway(path *field.Path, spec *v1alpha1.CinderSpec) {
-	g := spec.Gateway
-	if g == nil {
-		return
-	}
-	if g.ParentRef == (v1alpha1.GatewayParentRefSpec{}) {
-		c.errs = append(c.errs, field.Required(path.Child("parentRef"), ""))
-	}
-	c.required(path.Child("parentRef", "name"), g.ParentRef.Name, 0, nil)
-	c.required(path.Child("hostname"), g.Hostname, 0, nil)
-	atLeast(c, path.Child("requestTimeoutSeconds"), g.RequestTimeoutSeconds, 0)
-	atMost(c, path.Child("requestTimeoutSeconds"), g.RequestTimeoutSeconds, 86400)
-	if !spec.KeystoneEnabled() {
-		c.invalid(path, g.Hostname, "gateway requires keystoneEndpoint: without it the API runs with auth_strategy = noauth and would be published without authentication")
-	}
-	c.route(path, g)
-}
-
 var (
 	// routePath matches the characters that the Gateway API allows in a path.
 	routePath = regexp.MustCompile(`^/(?:[-A-Za-z0-9/._~!$&'()*+,;=:@]|%[0-9a-fA-F]{2})*$`)
@@ -43,6 +25,9 @@ var (
 // route warns of values for which the API server refuses the HTTPRoute. Stored Cinders may have such
 // values, so they are no errors.
 func (c *check) route(path *field.Path, g *v1alpha1.GatewaySpec) {
+	if g == nil {
+		return
+	}
 	const refused = "%s: not valid in an HTTPRoute, so the API is not published; %s"
 	if g.Hostname != "" && len(validation.IsDNS1123Subdomain(strings.TrimPrefix(g.EffectiveHostname(), "*."))) > 0 {
 		c.warn(refused, path.Child("hostname"), "write the host name without scheme, port and path, such as volume.example.org")

@@ -18,16 +18,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// The limits of the schema.
-const (
-	maxWindows  = 8
-	maxSchedule = 128
-	maxDuration = 20
-	maxTimeZone = 64
-)
-
-var patternDuration = newPattern(`^([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$`, "must be a duration in days, hours, minutes and seconds, such as 1d, 4h, 90m or 1h30m")
-
 // NextWindow returns the time at which the current maintenance window has opened, or at which the next one
 // opens. So a window is open unless the result is after now. The time is in the zone of that window.
 // Without windows, it returns the zero time.
@@ -36,8 +26,9 @@ func NextWindow(m *v1alpha1.MaintenanceSpec, now time.Time) (opens time.Time, er
 		return opens, nil
 	}
 	c, path := &check{}, field.NewPath("spec", "maintenance")
-	c.count(path.Child("windows"), len(m.Windows), 0, maxWindows)
-	c.optional(path.Child("waitForIdle"), string(m.WaitForIdle), maxDuration, patternDuration)
+	if m.WaitForIdle != "" && m.WaitForIdle.Or(-1) < 0 {
+		c.invalid(path.Child("waitForIdle"), m.WaitForIdle, "must be a duration, such as 4h or 90m")
+	}
 	for i, w := range m.Windows {
 		at := c.window(path.Child("windows").Index(i), w, now)
 		if i == 0 || at.Before(opens) {
@@ -59,12 +50,6 @@ func FormatTime(t time.Time) string {
 
 // window returns the first start of the window whose end is after now.
 func (c *check) window(path *field.Path, w v1alpha1.MaintenanceWindow, now time.Time) time.Time {
-	known := len(c.errs)
-	c.required(path.Child("schedule"), w.Schedule, maxSchedule, nil)
-	c.required(path.Child("duration"), string(w.Duration), maxDuration, patternDuration)
-	if c.optional(path.Child("timeZone"), w.TimeZone, maxTimeZone, nil); len(c.errs) > known {
-		return time.Time{}
-	}
 	if w.Duration.Or(0) < time.Minute {
 		c.invalid(path.Child("duration"), w.Duration, "must be at least 1m, such as 4h or 90m")
 	}

@@ -22,9 +22,6 @@ func (c *check) networkPolicy(path *field.Path, n *v1alpha1.NetworkPolicySpec) {
 	if n == nil {
 		return
 	}
-	if len(n.Ingress) == 0 {
-		c.invalid(path, len(n.Ingress), "at least one ingress source must be specified")
-	}
 	for i, source := range n.Ingress {
 		at := path.Child("ingress").Index(i)
 		c.errs = slices.Concat(c.errs, selectorErrors(at, &source.NamespaceSelector, source.PodSelector))

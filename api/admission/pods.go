@@ -4,7 +4,6 @@
 package admission
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -21,13 +20,6 @@ import (
 
 // pods checks the settings for all pods of a Cinder.
 func (c *check) pods(path *field.Path, spec *v1alpha1.CinderSpec) {
-	secrets := path.Child("imagePullSecrets")
-	c.count(secrets, len(spec.ImagePullSecrets), 0, 16)
-	for i, ref := range spec.ImagePullSecrets {
-		c.subdomain(secrets.Index(i), ref.Name)
-	}
-	c.optional(path.Child("serviceAccountName"), spec.ServiceAccountName, maxNameLength, patternOptionalName)
-	enum(c, path.Child("userAndGroupIDs"), spec.UserAndGroupIDs, false, v1alpha1.IDsFixed, v1alpha1.IDsFromCluster)
 	c.supplementalGroups(path.Child("supplementalGroups"), spec)
 	c.podMetadata(path, spec.PodMetadata)
 	for _, component := range []v1alpha1.Component{v1alpha1.ComponentVolume, v1alpha1.ComponentBackup} {
@@ -55,11 +47,6 @@ func (c *check) storageNetworks(service string, pod v1alpha1.PodMetadata, jobs *
 }
 
 func (c *check) supplementalGroups(path *field.Path, spec *v1alpha1.CinderSpec) {
-	// An NFS request has room for 16 groups, and a pod has some already.
-	c.count(path, len(spec.SupplementalGroups), 0, 12)
-	for i := range spec.SupplementalGroups {
-		atLeast(c, path.Index(i), &spec.SupplementalGroups[i], 0)
-	}
 	converts := spec.Volume != nil && spec.Volume.ImageConversion != nil
 	mayHaveFSGroup := converts || spec.UserAndGroupIDs == v1alpha1.IDsFromCluster
 	if len(spec.SupplementalGroups) > 0 && mayHaveFSGroup {
@@ -69,33 +56,13 @@ func (c *check) supplementalGroups(path *field.Path, spec *v1alpha1.CinderSpec) 
 }
 
 func (c *check) podMetadata(path *field.Path, m v1alpha1.PodMetadata) {
-	labels, annotations := path.Child("podLabels"), path.Child("podAnnotations")
-	c.podKeys(labels, m.PodLabels)
-	c.podKeys(annotations, m.PodAnnotations)
 	c.errs = slices.Concat(c.errs,
-		metav1validation.ValidateLabels(m.PodLabels, labels),
-		apivalidation.ValidateAnnotations(m.PodAnnotations, annotations))
-}
-
-func (c *check) podKeys(path *field.Path, values map[string]string) {
-	c.count(path, len(values), 0, 32)
-	for _, key := range slices.Sorted(maps.Keys(values)) {
-		if v1alpha1.ReservedPodKey(key) {
-			c.invalid(path, key, "must not have a key that the operator or Kubernetes sets: app.kubernetes.io/name, /instance, /component and /managed-by, "+
-				"pod-template-hash, job-name, controller-uid, and all of batch.kubernetes.io and c5c3.io")
-		}
-	}
+		metav1validation.ValidateLabels(m.PodLabels, path.Child("podLabels")),
+		apivalidation.ValidateAnnotations(m.PodAnnotations, path.Child("podAnnotations")))
 }
 
 func (c *check) imageConversion(path *field.Path, v *v1alpha1.ImageConversionSpec) {
-	if v == nil {
-		return
+	if v != nil && v.Size.Cmp(resource.MustParse("1Gi")) < 0 {
+		c.warn("%s: %s is less than 1Gi, which is too small for most images; write the size with its unit, such as 200Gi", path.Child("size"), v.Size.String())
 	}
-	switch at := path.Child("size"); {
-	case v.Size.Sign() <= 0:
-		c.invalid(at, v.Size.String(), "must be a size above zero with its unit, such as 200Gi")
-	case v.Size.Cmp(resource.MustParse("1Gi")) < 0:
-		c.warn("%s: %s is less than 1Gi, which is too small for most images; write the size with its unit, such as 200Gi", at, v.Size.String())
-	}
-	c.optional(path.Child("storageClassName"), v.StorageClassName, maxNameLength, patternOptionalName)
 }

@@ -42,7 +42,7 @@ func TestUpdate_NeverBlocksADeletion(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			old := newCinder()
 			old.Finalizers = []string{"a", "b"}
-			old.Spec.Image.Tag = ""
+			old.Spec.GlanceEndpoint = "https://"
 			old.Spec.API = &v1alpha1.APISpec{Deployment: &v1alpha1.DeploymentSpec{PriorityClassName: "gone"}}
 			obj := old.DeepCopy()
 			tc.change(old, obj)

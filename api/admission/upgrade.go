@@ -12,9 +12,6 @@ import (
 // users may change the release and the image in two steps, and must be able to undo each.
 func (c *check) upgrade(obj, old *v1alpha1.Cinder, backends []v1alpha1.CinderBackend) {
 	wanted := obj.Spec.OpenStackRelease
-	if !patternRelease.MatchString(wanted) {
-		return
-	}
 	if message := obj.Spec.Image.ReleaseMismatch(wanted); message != "" {
 		c.warn("%s. Until then the operator rolls out no change", message)
 	}

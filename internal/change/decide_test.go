@@ -12,6 +12,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/render/rendertest"
 )
 
 const (
@@ -396,6 +397,12 @@ func TestProof_Trusts(t *testing.T) {
 	applied := s.Wanted
 	edited, wanted, invalid := applied, applied, applied
 	edited.Cinder.ServiceAccountName, wanted.Cinder.Region, invalid.Cinder.OpenStackRelease = "other", "two", "none"
+	byWebhook, backend, target := applied, applied, applied
+	byWebhook.Cinder.Region = "one\n[database]"
+	backend.Backends = map[string]v1alpha1.CinderBackendSpec{"a": {CinderRef: v1alpha1.CinderRefSpec{Name: s.Cinder.Name}, Type: v1alpha1.CinderBackendTypeNFS}}
+	s3 := rendertest.S3Backup("s3").Spec
+	s3.S3.Bucket = "two words"
+	target.BackupBackends = map[string]v1alpha1.CinderBackupBackendSpec{"s3": s3}
 	status, label := Proof{Revision: applied.Revision(), Digest: applied.Digest()}, Proof{HasScheduler: true, Label: Proof{}.LabelFor(applied.Digest())}
 	announced := Proof{Revision: applied.Revision(), Digest: edited.Digest()}
 	for name, c := range map[string]struct {
@@ -414,6 +421,9 @@ func TestProof_Trusts(t *testing.T) {
 		"a rebuilt hub finds the label":              {label, applied, true},
 		"a rebuilt hub finds another label":          {label, edited, false},
 		"a rebuilt hub finds no label":               {Proof{HasScheduler: true}, edited, true},
+		"no label, and a webhook refuses the specs":  {Proof{HasScheduler: true}, byWebhook, false},
+		"no label, and a schema refuses a backend":   {Proof{HasScheduler: true}, backend, false},
+		"no label, and a schema refuses a target":    {Proof{HasScheduler: true}, target, false},
 		"no label, and invalid specs":                {Proof{HasScheduler: true}, invalid, false},
 		"a record for a Cinder that has never run":   {Proof{}, edited, false},
 	} {

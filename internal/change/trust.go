@@ -4,10 +4,14 @@
 package change
 
 import (
+	"context"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/crdschema"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
@@ -55,17 +59,25 @@ func (p Proof) Trusts(digest string, recorded, wanted Specs, c *v1alpha1.Cinder)
 	return !p.exists() && p.HasScheduler && valid(recorded.WithImmediate(&c.Spec).Objects(c))
 }
 
+// valid reports whether a hub would admit the specs: by their schemas, and by the rules of the webhooks.
 func valid(s admission.Specs) bool {
+	inSchema := func(kind, name string, spec any) bool {
+		return crdschema.Check(context.Background(), kind, types.NamespacedName{Namespace: s.Cinder.Namespace, Name: name}, spec) == nil
+	}
+	for _, b := range s.Backends {
+		_, errs := admission.ValidateCinderBackend(&b, nil, admission.CinderBackendFacts{})
+		if len(errs) > 0 || !inSchema(v1alpha1.KindCinderBackend, b.Name, b.Spec) {
+			return false
+		}
+	}
+	for _, b := range s.BackupBackends {
+		_, errs := admission.ValidateCinderBackupBackend(&b, nil, admission.CinderBackupBackendFacts{})
+		if len(errs) > 0 || !inSchema(v1alpha1.KindCinderBackupBackend, b.Name, b.Spec) {
+			return false
+		}
+	}
 	_, errs := admission.ValidateCinder(s.Cinder, nil, admission.CinderFacts{})
-	for i := range s.Backends {
-		_, more := admission.ValidateCinderBackend(&s.Backends[i], nil, admission.CinderBackendFacts{})
-		errs = append(errs, more...)
-	}
-	for i := range s.BackupBackends {
-		_, more := admission.ValidateCinderBackupBackend(&s.BackupBackends[i], nil, admission.CinderBackupBackendFacts{})
-		errs = append(errs, more...)
-	}
-	return len(errs) == 0
+	return len(errs) == 0 && inSchema(v1alpha1.KindCinder, s.Cinder.Name, s.Cinder.Spec)
 }
 
 // RecordFromStatus returns what the status knows of a record that is lost: the changes of the specs that have begun.

@@ -20,8 +20,12 @@ import (
 	"c5c3.io/cinder-operator/api/admission/webhooks"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/advice"
+	"c5c3.io/cinder-operator/internal/crdschema"
 	"c5c3.io/cinder-operator/internal/redact"
 )
+
+// kinds are the kinds that users write, in the order in which they are applied.
+var kinds = []string{v1alpha1.KindCinderRollout, v1alpha1.KindCinder, v1alpha1.KindCinderBackend, v1alpha1.KindCinderBackupBackend}
 
 // answer is the response to a manifest, or to a deletion.
 type answer struct {
@@ -81,14 +85,14 @@ func isServed(u *unstructured.Unstructured) bool {
 
 // asStored returns an old object as the hub has it. It may be invalid, because an earlier version may have accepted it.
 func (n *namespace) asStored(ctx context.Context, u *unstructured.Unstructured) (*object, error) {
-	s, err := schemas[u.GetKind()]()
+	s, err := crdschema.Of(u.GetKind())
 	if err != nil {
 		return nil, err
 	}
-	if _, err := s.decode(u); err != nil {
+	if _, err := s.Decode(u); err != nil {
 		// The hub has refused this metadata, and the commit may be the repair.
 		u.Object["metadata"] = map[string]any{"name": u.GetName(), "namespace": u.GetNamespace()}
-		if _, err := s.decode(u); err != nil {
+		if _, err := s.Decode(u); err != nil {
 			return nil, err
 		}
 	}
@@ -115,7 +119,7 @@ func newObject(u *unstructured.Unstructured) (*object, error) {
 }
 
 // mutate runs the mutating webhook. The API server sets the defaults of the schema again after it.
-func mutate(ctx context.Context, s *schema, u, old *unstructured.Unstructured) error {
+func mutate(ctx context.Context, s *crdschema.Schema, u, old *unstructured.Unstructured) error {
 	text, err := json.Marshal(u.Object)
 	var oldText []byte
 	if old != nil && err == nil {
@@ -131,7 +135,7 @@ func mutate(ctx context.Context, s *schema, u, old *unstructured.Unstructured) e
 	if err := json.Unmarshal(text, &u.Object); err != nil {
 		return err
 	}
-	_, err = s.decode(u)
+	_, err = s.Decode(u)
 	return err
 }
 
@@ -142,12 +146,12 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 			u.GetKind(), u.GetAPIVersion(), v1alpha1.GroupVersion, strings.Join(kinds, ", "))
 		return nil, nil
 	}
-	s, err := schemas[u.GetKind()]()
+	s, err := crdschema.Of(u.GetKind())
 	if err != nil {
 		return nil, err
 	}
 	delete(u.Object, "status")
-	unknown, err := s.decode(u)
+	unknown, err := s.Decode(u)
 	if err != nil {
 		a.refuse("metadata", "%v", err)
 	}
@@ -168,7 +172,7 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 	if old != nil && !reflect.DeepEqual(u.Object["spec"], old.Object["spec"]) {
 		u.SetGeneration(old.GetGeneration() + 1)
 	}
-	for _, e := range s.validate(ctx, u, old) {
+	for _, e := range s.Validate(ctx, u, old) {
 		a.refuse(strings.TrimPrefix(e.Field, "<nil>"), "%s", e.ErrorBody())
 	}
 	if len(a.refusals) > 0 {

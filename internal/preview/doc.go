@@ -5,7 +5,7 @@
 //
 // It has no rules of its own. Of takes these steps:
 //
-//  1. Each manifest passes the stages of an API server: the schema of its CRD (schema.go), and the webhooks (admit.go).
+//  1. Each manifest passes the stages of an API server: the schema of its CRD (package crdschema), and the webhooks (admit.go).
 //     The webhooks read the other objects from memory (namespace.go).
 //  2. Package change predicts what the accepted objects do to each Cinder (cinder.go), and package placement finds its
 //     wave (rollouts.go).

@@ -87,9 +87,10 @@ var rooms = []room{
 
 	{folder: "internal/render/restarts", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: multicluster, helper: true},
 	{folder: "internal/advice", may: join(api, []string{"internal/render", "internal/storage"}), mayNot: join(clients, multicluster), helper: true},
-	{folder: "internal/change", may: join(api, []string{"internal/render", "internal/render/restarts", "internal/report"}), mayNot: multicluster, helper: true},
+	{folder: "internal/crdschema", may: []string{"api/v1alpha1", "config"}, mayNot: multicluster},
+	{folder: "internal/change", may: join(api, []string{"internal/crdschema", "internal/render", "internal/render/restarts", "internal/report"}), mayNot: multicluster, helper: true},
 	{folder: "internal/placement", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster)},
-	{folder: "internal/preview", may: join(api, []string{"config", "internal/advice", "internal/change", "internal/placement", "internal/redact"}), mayNot: multicluster, helper: true},
+	{folder: "internal/preview", may: join(api, []string{"internal/advice", "internal/change", "internal/crdschema", "internal/placement", "internal/redact"}), mayNot: multicluster, helper: true},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/v1alpha1", "api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},

@@ -82,6 +82,9 @@ func FuzzExtraConfig(f *testing.F) {
 		if len(section)+len(key)+len(value)+len(other) > 1<<14 {
 			return // the line is too long for the reader
 		}
+		if _, valid := v1alpha1.NextRelease(release); !valid {
+			return // the schema refuses it
+		}
 		c := rendertest.KeystoneCinder()
 		c.Spec.OpenStackRelease = release
 		c.Spec.ExtraConfig = map[string]map[string]string{section: {key: value, "debug": other}}

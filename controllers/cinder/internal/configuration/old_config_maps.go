@@ -37,7 +37,7 @@ func DeleteOldConfigMaps(ctx context.Context, p *pass.Pass) error {
 		case use.canDelete(m):
 			errs = append(errs, p.DeleteChild(ctx, &corev1.ConfigMap{Name: m.Name}))
 		case hasOldScripts(p, m) && use.configMaps.Has(m.Name):
-			// Its pods must learn which backends are being detached.
+			// Its pods must learn which backends are being detached. Without the label, 0.5.0 discards the record after a rollback.
 			next := scripts.Revision(p.Cinder, m.Name, m.Data, detachingHosts(p)...)
 			next.Labels[projection.LabelRevisionBase] = render.OldScriptsName(p.Cinder.Name)
 			_, err := pass.Apply(ctx, p, next)

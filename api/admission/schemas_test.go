@@ -67,46 +67,23 @@ func schemaNodes(t *testing.T) []schemaNode {
 	return nodes
 }
 
-// The API server checks the schema before it calls the webhook, so the words of a copied pattern must be in both.
-func TestPatterns_AreSaidInTheSameWordsBySchemasAndWebhooks(t *testing.T) {
-	unused := map[string]bool{}
-	words := map[string]string{}
-	for _, p := range []*pattern{
-		patternRelease, patternRepository, patternTag, patternDigest, patternSubdomain, patternOptionalName, patternDataKey,
-		patternHost, patternDatabase, patternStorageSize, patternOneLine, patternEndpoint, patternNFSServer, patternNFSPath,
-		patternMountOptions, patternCephName, patternCephCluster, patternMonitor, patternCIDR, patternUUID, patternServerURL,
-		patternCorrection,
-	} {
-		words[p.String()], unused[p.String()] = p.words, true
-		if !strings.HasPrefix(p.words, "must ") || strings.ContainsAny(p.words, `^$\`) {
-			t.Errorf("the message %q does not say in words what to write", p.words)
-		}
-	}
-	monitorRule := apiextensionsv1.ValidationRule{Rule: "self.matches(r'" + patternMonitor.String() + "')", Message: patternMonitor.words}
+// The API server answers a missed pattern only with the expression.
+func TestSchemas_SayEachPatternInWords(t *testing.T) {
 	for _, node := range schemaNodes(t) {
 		explains := func(rule apiextensionsv1.ValidationRule) bool {
 			if node.XIntOrString {
-				// A webhook cannot decode an invalid quantity, so it has no message for it.
 				isQuantity := strings.Contains(rule.Rule, "isQuantity(") && strings.Contains(rule.Message, "such as")
 				// Kubernetes 1.31 to 1.33 refuse a rule that repeats the pattern of a percentage, for its cost.
 				isPercentage := strings.HasSuffix(node.Pattern, "%$") && strings.HasPrefix(rule.Message, "must ")
 				return isQuantity || isPercentage
 			}
-			copied, hasCopy := words[node.Pattern]
-			return rule.Rule == "self.matches(r'"+node.Pattern+"')" && strings.HasPrefix(rule.Message, "must ") && (!hasCopy || rule.Message == copied)
+			return rule.Rule == "self.matches(r'"+node.Pattern+"')" && strings.HasPrefix(rule.Message, "must ")
 		}
 		// Only the operator writes times and capacities.
 		generated := node.Format == "date-time" || strings.HasSuffix(node.path, ".capacity.size")
 		if node.Pattern != "" && !generated && !slices.ContainsFunc(node.rules, explains) {
-			t.Errorf("%s has the pattern %s, but no CEL rule that repeats it with a message that begins with \"must\", and equals that of patterns.go if it has a copy", node.path, node.Pattern)
+			t.Errorf("%s has the pattern %s, but no CEL rule that repeats it with a message that begins with \"must\"", node.path, node.Pattern)
 		}
-		delete(unused, node.Pattern)
-		if slices.Contains(node.rules, monitorRule) {
-			delete(unused, patternMonitor.String())
-		}
-	}
-	for expression := range unused {
-		t.Errorf("no schema has the pattern %s", expression)
 	}
 }
 

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: The cinder-operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package preview
+package crdschema
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,6 +23,7 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 	"k8s.io/apiserver/pkg/cel/common"
@@ -31,27 +33,47 @@ import (
 	"c5c3.io/cinder-operator/config"
 )
 
-// schema is the CustomResourceDefinition of one kind. It runs the stages of the API server in their order. The
+// Schema is the CustomResourceDefinition of one kind. It runs the stages of the API server in their order. The
 // server's own strategy cannot be used, because its package needs the storage layer and the client of etcd.
-type schema struct {
+type Schema struct {
 	structure *structural.Structural
 	openAPI   validation.SchemaValidator
 	rules     *cel.Validator
 }
 
-// schemas has the kinds that users write, in the order in which they are applied.
-var (
-	kinds   = []string{v1alpha1.KindCinderRollout, v1alpha1.KindCinder, v1alpha1.KindCinderBackend, v1alpha1.KindCinderBackupBackend}
-	schemas = func() map[string]func() (*schema, error) {
-		all := map[string]func() (*schema, error){}
-		for _, kind := range kinds {
-			all[kind] = sync.OnceValues(func() (*schema, error) { return loadSchema(kind) })
-		}
-		return all
-	}()
-)
+// loaded has a function for each kind that was asked for. A schema takes memory, so it is compiled at its first use.
+var loaded sync.Map
 
-func loadSchema(kind string) (*schema, error) {
+// Of returns the schema of a kind.
+func Of(kind string) (*Schema, error) {
+	once, _ := loaded.LoadOrStore(kind, sync.OnceValues(func() (*Schema, error) { return load(kind) }))
+	return once.(func() (*Schema, error))()
+}
+
+// Check returns an error unless the schema of a kind accepts a new object with this spec.
+func Check(ctx context.Context, kind string, name types.NamespacedName, spec any) error {
+	s, err := Of(kind)
+	if err != nil {
+		return err
+	}
+	text, err := json.Marshal(map[string]any{
+		"apiVersion": v1alpha1.GroupVersion.String(), "kind": kind, "spec": spec,
+		"metadata": map[string]string{"namespace": name.Namespace, "name": name.Name},
+	})
+	if err != nil {
+		return err
+	}
+	u := &unstructured.Unstructured{}
+	if err := u.UnmarshalJSON(text); err != nil {
+		return err
+	}
+	if _, err := s.Decode(u); err != nil {
+		return err
+	}
+	return s.Validate(ctx, u, nil).ToAggregate()
+}
+
+func load(kind string) (*Schema, error) {
 	text, err := config.CRDs.ReadFile("crd/" + v1alpha1.GroupName + "_" + strings.ToLower(kind) + "s.yaml")
 	if err != nil {
 		return nil, err
@@ -60,7 +82,7 @@ func loadSchema(kind string) (*schema, error) {
 	if err := yaml.Unmarshal(text, &crd); err != nil {
 		return nil, err
 	}
-	props, s := &apiextensions.JSONSchemaProps{}, &schema{}
+	props, s := &apiextensions.JSONSchemaProps{}, &Schema{}
 	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(crd.Spec.Versions[0].Schema.OpenAPIV3Schema, props, nil); err != nil {
 		return nil, err
 	}
@@ -72,8 +94,8 @@ func loadSchema(kind string) (*schema, error) {
 	return s, err
 }
 
-// decode prunes an object and sets its defaults. It returns the paths of the unknown fields.
-func (s *schema) decode(u *unstructured.Unstructured) (unknown []string, err error) {
+// Decode prunes an object and sets its defaults. It returns the paths of the unknown fields.
+func (s *Schema) Decode(u *unstructured.Unstructured) (unknown []string, err error) {
 	meta, _, unknown, err := objectmeta.GetObjectMetaWithOptions(u.Object, objectmeta.ObjectMetaOptions{ReturnUnknownFieldPaths: true})
 	if err != nil {
 		return nil, fmt.Errorf("%w; write the values of labels and annotations in quotes", err)
@@ -84,8 +106,8 @@ func (s *schema) decode(u *unstructured.Unstructured) (unknown []string, err err
 	return unknown, objectmeta.SetObjectMeta(u.Object, meta)
 }
 
-// validate checks a new object, or an update of old. An update may keep a value that is invalid.
-func (s *schema) validate(ctx context.Context, u, old *unstructured.Unstructured) field.ErrorList {
+// Validate checks a new object, or an update of old. An update may keep a value that is invalid.
+func (s *Schema) Validate(ctx context.Context, u, old *unstructured.Unstructured) field.ErrorList {
 	errs := apivalidation.ValidateObjectMetaAccessor(u, true, apivalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
 	var stored any
 	var options []cel.Option
