@@ -60,8 +60,23 @@ only_decodable_values() {
     { print }'
 }
 
+# The API server drops a key without a value, so "tls:" would switch TLS off. Such a field is nullable, which keeps the
+# null, and its type has the rule noEmptyKey(). CEL takes a null for an absent field, but size counts it. So the real
+# rule must name every field of the type, and this function writes it.
+with_rules_for_empty_keys() {
+  awk '
+    { depth = match($0, /[^ ]/) }
+    (depth - 2) in listing { fields[depth - 2] = fields[depth - 2] ", has(self." substr($1, 1, length($1) - 1) ")" }
+    depth { delete listing[depth] }
+    /^ *properties:$/ { listing[depth]; fields[depth] = "" }
+    /^ *rule: noEmptyKey\(\)$/ {
+      sub(/noEmptyKey\(\)/, "size(dyn(self)) == [" substr(fields[depth - 2], 3) "].filter(present, present).size()")
+    }
+    { print }'
+}
+
 # controller-gen heads Go files with a licence, and manifests with none.
 for manifest in "$out"/config/crd/*.yaml; do
-  { sed 's|^//|#|' hack/boilerplate.go.txt; without_inner_descriptions "$manifest" | only_decodable_values; } > "$manifest.tmp"
+  { sed 's|^//|#|' hack/boilerplate.go.txt; without_inner_descriptions "$manifest" | only_decodable_values | with_rules_for_empty_keys; } > "$manifest.tmp"
   mv "$manifest.tmp" "$manifest"
 done

@@ -6,6 +6,7 @@ package v1alpha1
 // APISpec configures the API service.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.deployment) || (has(self.deployment.preStopSleepSeconds) ? self.deployment.preStopSleepSeconds : 5) < (has(self.deployment.terminationGracePeriodSeconds) ? self.deployment.terminationGracePeriodSeconds : 30)",message="preStopSleepSeconds must be strictly less than terminationGracePeriodSeconds",fieldPath=".deployment"
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has tls without a value; write its fields, or remove the key"
 type APISpec struct {
 	// deployment configures the Deployment.
 	// +optional
@@ -33,7 +34,8 @@ type APISpec struct {
 
 	// tls makes the API pods serve HTTPS instead of HTTP, on the same port.
 	// +optional
-	TLS *APITLSSpec `json:"tls,omitempty"`
+	// +nullable
+	TLS *APITLSSpec `json:"tls,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// auditLog writes a CADF event for each request with a valid token, and for its
 	// response. Log is the log of the API pods, and Notifications is the bus of

@@ -27,6 +27,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:XValidation:rule="!self.?api.?auditLog.hasValue() || self.api.auditLog == 'Log' || has(self.notifications)",message="Notifications requires spec.notifications",fieldPath=".api.auditLog"
 // +kubebuilder:validation:XValidation:rule="has(self.coordination) || self.?backup.?deployment.?replicas.orValue(1) == 1",message="volume/backup deployments run exactly one replica (the NFS drivers refuse active/active); several backup pods need spec.coordination",fieldPath=".backup.deployment.replicas"
 // +kubebuilder:validation:XValidation:rule="!has(self.coordination) || self.?reporter.?enabled.orValue(true)",message="requires the reporter, which watches the lock server and the replicas",fieldPath=".coordination"
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has networkPolicy, dbBackup or successor without a value; write its fields, or remove the key"
 type CinderSpec struct {
 	// openStackRelease is the OpenStack release of the image, such as 2026.1. To start
 	// an upgrade, set the next release here and change the image. The operator needs
@@ -207,7 +208,8 @@ type CinderSpec struct {
 	// it migrates without a backup. The first migration of a database, as in a takeover
 	// or a move, never has one.
 	// +optional
-	DBBackup *DBBackupSpec `json:"dbBackup,omitempty"`
+	// +nullable
+	DBBackup *DBBackupSpec `json:"dbBackup,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// volumeTest regularly creates and deletes a volume of 1 GiB on each backend. The
 	// condition VolumeTestPassed has the result. The service user needs the role admin.
@@ -229,7 +231,8 @@ type CinderSpec struct {
 	// connections are allowed. If a change of the spec removes a port, the port stays
 	// open until all pods that may use it are gone.
 	// +optional
-	NetworkPolicy *NetworkPolicySpec `json:"networkPolicy,omitempty"`
+	// +nullable
+	NetworkPolicy *NetworkPolicySpec `json:"networkPolicy,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// autoscaling lets a HorizontalPodAutoscaler choose the number of API pods.
 	// +optional
@@ -297,7 +300,8 @@ type CinderSpec struct {
 	// nothing on the target cluster, and a deleted backend is not detached. If it names this
 	// Cinder itself, it only keeps the children at a deletion. It requires targetClusterRef.
 	// +optional
-	Successor *SuccessorSpec `json:"successor,omitempty"`
+	// +nullable
+	Successor *SuccessorSpec `json:"successor,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// targetClusterRef names the registered cluster that this Cinder runs on. The
 	// Secrets and other objects that the spec refers to must exist on that cluster.

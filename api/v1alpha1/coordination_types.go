@@ -14,6 +14,8 @@ import (
 const MaxReplicas = 5
 
 // CoordinationSpec names a lock server of the site.
+//
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has tls without a value; write its fields, or remove the key"
 type CoordinationSpec struct {
 	// secretRef names the Secret with the URL, such as etcd3+https://host:2379 for etcd, or
 	// redis://:password@host:6379 for Valkey. The key defaults to backend_url.
@@ -22,7 +24,8 @@ type CoordinationSpec struct {
 
 	// tls has the certificates for this connection, and enables TLS for Valkey.
 	// +optional
-	TLS *CoordinationTLSSpec `json:"tls,omitempty"`
+	// +nullable
+	TLS *CoordinationTLSSpec `json:"tls,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 }
 
 // CoordinationTLSSpec configures TLS for the lock server. Its certificate must name its host.

@@ -42,6 +42,8 @@ const (
 )
 
 // NotificationsSpec configures the message bus for notifications.
+//
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has tls without a value; write its fields, or remove the key"
 type NotificationsSpec struct {
 	// secretRef names the Secret with the whole transport URL, such as
 	// rabbit://user:password@host:5672/billing. The key defaults to transport_url.
@@ -51,7 +53,8 @@ type NotificationsSpec struct {
 	// tls enables TLS for this connection. By default it is not encrypted, whatever
 	// spec.messaging says.
 	// +optional
-	TLS *MessagingTLSSpec `json:"tls,omitempty"`
+	// +nullable
+	TLS *MessagingTLSSpec `json:"tls,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// queueType must be the type that the other users of the virtual host give the queue
 	// notifications.info. Defaults to Quorum.

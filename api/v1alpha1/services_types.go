@@ -47,6 +47,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="has(self.clusterRef) != has(self.host)",message="exactly one of clusterRef or host must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.credentialsMode) || self.credentialsMode != 'Dynamic' || has(self.clusterRef)",message="credentialsMode Dynamic requires clusterRef (managed mode)"
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has tls without a value; write its fields, or remove the key"
 type DatabaseSpec struct {
 	// clusterRef names a MariaDB resource. The operator waits until it is ready, and
 	// creates the database, its user and its grants there.
@@ -91,7 +92,8 @@ type DatabaseSpec struct {
 
 	// tls configures TLS for the connection. By default it is not encrypted.
 	// +optional
-	TLS *DatabaseTLSSpec `json:"tls,omitempty"`
+	// +nullable
+	TLS *DatabaseTLSSpec `json:"tls,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// burstConnections is the number of connections that the managed account may open
 	// in addition to those that the services need when idle. With 0, many simultaneous
@@ -126,6 +128,8 @@ type DatabaseSpec struct {
 
 // DatabaseTLSSpec says how a connection to the database is encrypted and
 // verified.
+//
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has caBundleSecretRef without a value; write its fields, or remove the key"
 type DatabaseTLSSpec struct {
 	// mode is disabled, prefer, require, verify-ca (the server's certificate must be
 	// signed by the given authority) or verify-full (it must also name the host).
@@ -136,7 +140,8 @@ type DatabaseTLSSpec struct {
 	// caBundleSecretRef names the Secret with the certificate authority. The key
 	// defaults to ca.crt.
 	// +optional
-	CABundleSecretRef *SecretRefSpec `json:"caBundleSecretRef,omitempty"`
+	// +nullable
+	CABundleSecretRef *SecretRefSpec `json:"caBundleSecretRef,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// clientCertSecretRef names the Secret with the client's certificate and key,
 	// under tls.crt and tls.key.
@@ -183,6 +188,7 @@ type CacheSpec struct {
 // requests.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.clusterRef) != has(self.secretRef)",message="exactly one of clusterRef or secretRef must be set"
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has tls without a value; write its fields, or remove the key"
 type MessagingSpec struct {
 	// clusterRef names a RabbitmqCluster. The operator builds the transport URL from
 	// the Secret of its default user.
@@ -197,7 +203,8 @@ type MessagingSpec struct {
 	// tls enables TLS for the connection to the broker. By default it is not
 	// encrypted.
 	// +optional
-	TLS *MessagingTLSSpec `json:"tls,omitempty"`
+	// +nullable
+	TLS *MessagingTLSSpec `json:"tls,omitempty"` //nolint:kubeapilinter // a rule refuses the null
 
 	// replicas is accepted for compatibility and ignored: this operator creates no
 	// message broker.

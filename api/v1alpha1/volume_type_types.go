@@ -10,16 +10,14 @@ package v1alpha1
 // +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^\pZ\pC](\PC*[^\pZ\pC])?$')`,message="must not be empty, have white space at its ends, or contain an invisible character"
 type OpenStackName string
 
-// The API server drops a null unless the field is nullable, and "access:" would then give a public type. CEL takes a null
-// for an absent field, but size counts it. So the rule that refuses it must list every field of VolumeTypeSpec. The
-// two fields are atomic, because server-side apply would turn {} into a null when it removes their last key.
+// Encryption and Access are atomic, because server-side apply would turn {} into a null when it removes their last key.
 
 // VolumeTypeSpec is the whole desired state of a volume type. The operator removes extra
 // specs, limits and projects that it does not name. It never makes a private type public,
 // and never removes an encryption.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.backend) || !has(self.extraSpecs) || !('volume_backend_name' in self.extraSpecs)",message="conflicts with volume_backend_name in extraSpecs; remove one of them",fieldPath=".backend"
-// +kubebuilder:validation:XValidation:rule="size(dyn(self)) == [has(self.name), has(self.description), has(self.backend), has(self.extraSpecs), has(self.qos), has(self.encryption), has(self.access)].filter(present, present).size()",message="has access or encryption without a value; write {} for a private or an encrypted type, or remove the key"
+// +kubebuilder:validation:XValidation:rule="noEmptyKey()",message="has access or encryption without a value; write {} for a private or an encrypted type, or remove the key"
 type VolumeTypeSpec struct {
 	// name is the name of the type in Cinder. The operator adopts an existing type with
 	// this name.

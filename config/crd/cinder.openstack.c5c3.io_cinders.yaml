@@ -926,6 +926,7 @@ spec:
                   tls:
                     description: tls makes the API pods serve HTTPS instead of HTTP,
                       on the same port.
+                    nullable: true
                     properties:
                       secretRef:
                         description: |-
@@ -1008,6 +1009,9 @@ spec:
                   rule: '!has(self.deployment) || (has(self.deployment.preStopSleepSeconds)
                     ? self.deployment.preStopSleepSeconds : 5) < (has(self.deployment.terminationGracePeriodSeconds)
                     ? self.deployment.terminationGracePeriodSeconds : 30)'
+                - message: has tls without a value; write its fields, or remove the
+                    key
+                  rule: size(dyn(self)) == [has(self.allowUnauthenticated), has(self.auditLog), has(self.deployment), has(self.service), has(self.serviceTokenRolesRequired), has(self.tls), has(self.uwsgi)].filter(present, present).size()
               autoscaling:
                 description: autoscaling lets a HorizontalPodAutoscaler choose the
                   number of API pods.
@@ -2084,6 +2088,7 @@ spec:
                   tls:
                     description: tls has the certificates for this connection, and
                       enables TLS for Valkey.
+                    nullable: true
                     properties:
                       caBundleSecretRef:
                         description: |-
@@ -2133,6 +2138,10 @@ spec:
                 required:
                 - secretRef
                 type: object
+                x-kubernetes-validations:
+                - message: has tls without a value; write its fields, or remove the
+                    key
+                  rule: size(dyn(self)) == [has(self.secretRef), has(self.tls)].filter(present, present).size()
               corrections:
                 description: |-
                   corrections switches off changes that the operator makes to Cinder's code in
@@ -2279,11 +2288,13 @@ spec:
                   tls:
                     description: tls configures TLS for the connection. By default
                       it is not encrypted.
+                    nullable: true
                     properties:
                       caBundleSecretRef:
                         description: |-
                           caBundleSecretRef names the Secret with the certificate authority. The key
                           defaults to ca.crt.
+                        nullable: true
                         properties:
                           key:
                             description: key is the data key to read. See the parent
@@ -2339,6 +2350,10 @@ spec:
                         - verify-full
                         type: string
                     type: object
+                    x-kubernetes-validations:
+                    - message: has caBundleSecretRef without a value; write its fields,
+                        or remove the key
+                      rule: size(dyn(self)) == [has(self.caBundleSecretRef), has(self.clientCertSecretRef), has(self.mode)].filter(present, present).size()
                 required:
                 - database
                 - secretRef
@@ -2349,12 +2364,16 @@ spec:
                 - message: credentialsMode Dynamic requires clusterRef (managed mode)
                   rule: '!has(self.credentialsMode) || self.credentialsMode != ''Dynamic''
                     || has(self.clusterRef)'
+                - message: has tls without a value; write its fields, or remove the
+                    key
+                  rule: size(dyn(self)) == [has(self.burstConnections), has(self.clusterRef), has(self.credentialsMode), has(self.database), has(self.deletionPolicy), has(self.host), has(self.port), has(self.replicas), has(self.secretRef), has(self.storageSize), has(self.tls)].filter(present, present).size()
               dbBackup:
                 description: |-
                   dbBackup names your CronJob that backs up the database. The operator runs it
                   before it changes the schema, and reports the age of the last backup. By default
                   it migrates without a backup. The first migration of a database, as in a takeover
                   or a move, never has one.
+                nullable: true
                 properties:
                   cronJobName:
                     description: |-
@@ -3377,6 +3396,7 @@ spec:
                     description: |-
                       tls enables TLS for the connection to the broker. By default it is not
                       encrypted.
+                    nullable: true
                     properties:
                       caBundleSecretRef:
                         description: |-
@@ -3408,6 +3428,9 @@ spec:
                 x-kubernetes-validations:
                 - message: exactly one of clusterRef or secretRef must be set
                   rule: has(self.clusterRef) != has(self.secretRef)
+                - message: has tls without a value; write its fields, or remove the
+                    key
+                  rule: size(dyn(self)) == [has(self.clusterRef), has(self.replicas), has(self.secretRef), has(self.tls)].filter(present, present).size()
               nameTemplates:
                 description: |-
                   nameTemplates say how Cinder names volumes and snapshots on the storage. Set them
@@ -3439,6 +3462,7 @@ spec:
                   networkPolicy limits the connections to and from the pods. By default all
                   connections are allowed. If a change of the spec removes a port, the port stays
                   open until all pods that may use it are gone.
+                nullable: true
                 properties:
                   additionalEgress:
                     description: |-
@@ -3653,6 +3677,7 @@ spec:
                     description: |-
                       tls enables TLS for this connection. By default it is not encrypted, whatever
                       spec.messaging says.
+                    nullable: true
                     properties:
                       caBundleSecretRef:
                         description: |-
@@ -3692,6 +3717,10 @@ spec:
                 required:
                 - secretRef
                 type: object
+                x-kubernetes-validations:
+                - message: has tls without a value; write its fields, or remove the
+                    key
+                  rule: size(dyn(self)) == [has(self.queueType), has(self.secretRef), has(self.tls), has(self.usageAudit)].filter(present, present).size()
               openStackRelease:
                 description: |-
                   openStackRelease is the OpenStack release of the image, such as 2026.1. To start
@@ -4819,6 +4848,7 @@ spec:
                   and the database without a restart. While it is set, deleting this Cinder deletes
                   nothing on the target cluster, and a deleted backend is not detached. If it names this
                   Cinder itself, it only keeps the children at a deletion. It requires targetClusterRef.
+                nullable: true
                 properties:
                   hubID:
                     description: |-
@@ -5897,9 +5927,7 @@ spec:
                       in self.extraSpecs)'
                   - message: has access or encryption without a value; write {} for
                       a private or an encrypted type, or remove the key
-                    rule: size(dyn(self)) == [has(self.name), has(self.description),
-                      has(self.backend), has(self.extraSpecs), has(self.qos), has(self.encryption),
-                      has(self.access)].filter(present, present).size()
+                    rule: size(dyn(self)) == [has(self.access), has(self.backend), has(self.description), has(self.encryption), has(self.extraSpecs), has(self.name), has(self.qos)].filter(present, present).size()
                 maxItems: 32
                 type: array
                 x-kubernetes-list-map-keys:
@@ -6005,6 +6033,9 @@ spec:
               message: requires the reporter, which watches the lock server and the
                 replicas
               rule: '!has(self.coordination) || self.?reporter.?enabled.orValue(true)'
+            - message: has networkPolicy, dbBackup or successor without a value; write
+                its fields, or remove the key
+              rule: size(dyn(self)) == [has(self.api), has(self.autoscaling), has(self.availabilityZone), has(self.backup), has(self.caBundle), has(self.cache), has(self.coordination), has(self.corrections), has(self.database), has(self.dbBackup), has(self.dbPurge), has(self.defaultVolumeType), has(self.deletionProtection), has(self.extraConfig), has(self.gateway), has(self.glanceEndpoint), has(self.image), has(self.imagePullSecrets), has(self.internalTenant), has(self.jobs), has(self.keyManager), has(self.keystoneEndpoint), has(self.keystonePublicEndpoint), has(self.logging), has(self.maintenance), has(self.messaging), has(self.nameTemplates), has(self.networkPolicy), has(self.notifications), has(self.openStackRelease), has(self.podAnnotations), has(self.podDisruptionBudget), has(self.podLabels), has(self.policyOverrides), has(self.region), has(self.registration), has(self.reporter), has(self.scheduler), has(self.secretConfig), has(self.secretStoreRef), has(self.serviceAccountName), has(self.serviceUser), has(self.stopped), has(self.successor), has(self.supplementalGroups), has(self.targetClusterRef), has(self.targetNamespace), has(self.userAndGroupIDs), has(self.volume), has(self.volumeTest), has(self.volumeTypes)].filter(present, present).size()
           status:
             default:
               observedGeneration: -1

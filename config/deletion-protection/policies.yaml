@@ -109,8 +109,8 @@ spec:
       variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(access|encryption)":null')
     message: 'spec.volumeTypes: an entry has access or encryption without a value; write {} for a private or an encrypted type, or remove the key'
   - expression: >-
-      variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(tls|networkPolicy)":null')
-    message: 'spec: tls or networkPolicy has no value, which switches it off; give it its fields, or remove the key'
+      variables.manifest == variables.stored || !variables.manifest.matches('[{,]"(tls|caBundleSecretRef|networkPolicy|dbBackup|successor)":null')
+    message: 'spec: tls, caBundleSecretRef, networkPolicy, dbBackup or successor has no value, which switches it off; give it its fields, or remove the key'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

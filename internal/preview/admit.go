@@ -96,7 +96,7 @@ func (n *namespace) asStored(ctx context.Context, u *unstructured.Unstructured) 
 			return nil, err
 		}
 	}
-	dropEmptyKeys(u)
+	dropEmptyKeys(u.Object["spec"])
 	if n.in.Hub != nil {
 		return newObject(u)
 	}

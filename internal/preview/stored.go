@@ -39,14 +39,19 @@ func assumeInstalled(u *unstructured.Unstructured) (*object, error) {
 	return newObject(u)
 }
 
-// dropEmptyKeys removes the keys without a value from the volume types of an old manifest. No hub stores them, so an
+// dropEmptyKeys removes the keys without a value from the spec of an old manifest. No hub stores them, so an
 // update cannot keep them as it may keep another invalid value.
-func dropEmptyKeys(u *unstructured.Unstructured) {
-	types, _, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "volumeTypes")
-	entries, _ := types.([]any)
-	for _, entry := range entries {
-		fields, _ := entry.(map[string]any)
-		maps.DeleteFunc(fields, func(_ string, value any) bool { return value == nil })
+func dropEmptyKeys(value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		maps.DeleteFunc(value, func(_ string, field any) bool { return field == nil })
+		for _, field := range value {
+			dropEmptyKeys(field)
+		}
+	case []any:
+		for _, entry := range value {
+			dropEmptyKeys(entry)
+		}
 	}
 }
 

@@ -4,35 +4,51 @@
 package corpus
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
 
+	jsonpatch "github.com/evanphx/json-patch/v5"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// Each way to send a manifest has its own rules for a key without a value, so this test runs kubectl.
-func TestVolumeTypes_AKeyWithoutAValueIsRefusedWithoutWebhooks(t *testing.T) {
-	const refusal = "has access or encryption without a value"
-	home, namespace := t.TempDir(), newNamespace(t, schemaOnly)
-	base, errBase := os.ReadFile(filepath.Join("invalid-cinder-schema", "base.yaml"))
-	policies, errPolicies := os.ReadFile(config("deletion-protection", "policies.yaml"))
-	if err := errors.Join(errBase, errPolicies, os.WriteFile(filepath.Join(home, "kubeconfig"), kubeconfig, 0o600)); err != nil {
+// kubectlIn returns a function that runs kubectl. Each way to send a manifest has its own rules for a key without a value.
+func kubectlIn(t *testing.T, namespace string) func(command, input string) error {
+	t.Helper()
+	home := t.TempDir()
+	if err := os.WriteFile(filepath.Join(home, "kubeconfig"), kubeconfig, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	kubectl := func(command, input string) error {
+	return func(command, input string) error {
 		cmd := exec.Command(filepath.Join(os.Getenv("KUBEBUILDER_ASSETS"), "kubectl"), append(strings.Fields(command), "-n", namespace, "--request-timeout=1m")...)
 		cmd.Env, cmd.Stdin = []string{"HOME=" + home, "KUBECONFIG=" + filepath.Join(home, "kubeconfig")}, strings.NewReader(input)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("kubectl %s: %w: %s", command, err, out)
 		}
 		return nil
+	}
+}
+
+func TestVolumeTypes_AKeyWithoutAValueIsRefusedWithoutWebhooks(t *testing.T) {
+	const refusal = "has access or encryption without a value"
+	kubectl := kubectlIn(t, newNamespace(t, schemaOnly))
+	base, errBase := os.ReadFile(filepath.Join("invalid-cinder-schema", "base.yaml"))
+	policies, errPolicies := os.ReadFile(config("deletion-protection", "policies.yaml"))
+	if err := errors.Join(errBase, errPolicies); err != nil {
+		t.Fatal(err)
 	}
 	must := func(err error) {
 		t.Helper()
@@ -60,8 +76,8 @@ func TestVolumeTypes_AKeyWithoutAValueIsRefusedWithoutWebhooks(t *testing.T) {
 		return nil
 	})
 	must(kubectl("label cinder older an=update", ""))
-	for _, key := range []string{"networkPolicy:", "api: {tls: null}"} {
-		if err := kubectl("apply -f -", string(base)+"  "+key+"\n"); !isRefusal(err, "tls or networkPolicy has no value") {
+	for _, key := range []string{"networkPolicy:", "api: {tls: null}", "dbBackup:", "successor:"} {
+		if err := kubectl("apply -f -", string(base)+"  "+key+"\n"); !isRefusal(err, "has no value, which switches it off") {
 			t.Errorf("kubectl apply with %q returns %v", key, err)
 		}
 	}
@@ -77,5 +93,73 @@ func TestVolumeTypes_AKeyWithoutAValueIsRefusedWithoutWebhooks(t *testing.T) {
 		must(kubectl(command, cinder(name, "access: {projects: [{id: a}]}")))
 		refused("access:")
 		must(kubectl(command, cinder(name, "access: {}")))
+	}
+}
+
+// A client-side apply drops the key, so the test above has the policy for it.
+func TestProtections_AKeyWithoutAValueIsRefusedAndAPatchRemovesIt(t *testing.T) {
+	base := Load(t, "invalid-cinder-schema/base.yaml")[0].Object
+	const ca = `{"caBundleSecretRef":{"name":"ca"}}`
+	blocks := []struct{ spec, value string }{
+		{`{"networkPolicy":%s}`, `{"ingress":[{"namespaceSelector":{}}]}`},
+		{`{"dbBackup":%s}`, `{"cronJobName":"dump"}`},
+		{`{"targetClusterRef":{"name":"a"},"successor":%s}`, `{"namespace":"next"}`},
+		{`{"api":{"uwsgi":{"threads":2},"tls":%s}}`, `{"secretRef":{"name":"api"}}`},
+		{`{"database":{"tls":%s}}`, ca},
+		{`{"database":{"tls":{"mode":"require","caBundleSecretRef":%s}}}`, `{"name":"ca"}`},
+		{`{"messaging":{"tls":%s}}`, ca},
+		{`{"notifications":{"secretRef":{"name":"bus"},"tls":%s}}`, ca},
+		{`{"coordination":{"secretRef":{"name":"locks"},"tls":%s}}`, ca},
+	}
+	for _, checks := range []checks{schemaOnly, withWebhooks} {
+		namespace := newNamespace(t, checks)
+		for i, block := range blocks {
+			t.Run(string(checks)+"/"+block.spec, func(t *testing.T) {
+				patch := func(value string) []byte { return fmt.Appendf(nil, `{"spec":`+block.spec+`}`, value) }
+				// with returns the manifest with this value of the block. Without a value, it lacks the key.
+				with := func(value string) *unstructured.Unstructured {
+					const null = `"a null"` // a merge patch would drop a real one
+					u := base.DeepCopy()
+					u.SetNamespace(namespace)
+					u.SetName(fmt.Sprint("cinder-", i))
+					document, errBase := u.MarshalJSON()
+					merged, errMerge := jsonpatch.MergePatch(document, patch(cmp.Or(strings.Replace(value, "null", null, 1), "null")))
+					if err := errors.Join(errBase, errMerge, u.UnmarshalJSON(bytes.Replace(merged, []byte(null), []byte("null"), 1))); err != nil {
+						t.Fatal(err)
+					}
+					return u
+				}
+				apply := func(u *unstructured.Unstructured) error {
+					return hub.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("test"), client.ForceOwnership)
+				}
+				refused := func(request string, err error) {
+					t.Helper()
+					if !isRefusal(err, "without a value") {
+						t.Errorf("%s with an empty key returns %v", request, err)
+					}
+				}
+				refused("a create", hub.Client.Create(t.Context(), with("null"), client.DryRunAll))
+				refused("the first apply", apply(with("null")))
+				without := with("")
+				if err := apply(without); err != nil {
+					t.Fatal(err)
+				}
+				for request, remove := range map[string]func(*unstructured.Unstructured) error{
+					"an apply without the key": apply,
+					"a merge patch with null": func(u *unstructured.Unstructured) error {
+						return hub.Client.Patch(t.Context(), u, client.RawPatch(types.MergePatchType, patch("null")))
+					},
+				} {
+					if err := apply(with(block.value)); err != nil {
+						t.Fatal(err)
+					}
+					refused("a later apply", apply(with("null")))
+					u := with("")
+					if err := remove(u); err != nil || !reflect.DeepEqual(u.Object["spec"], without.Object["spec"]) {
+						t.Errorf("%s returns %v, and leaves %v", request, err, u.Object["spec"])
+					}
+				}
+			})
+		}
 	}
 }

@@ -119,6 +119,7 @@ func TestPlan(t *testing.T) {
 		{"a protected backend", protected, edit(t, protected, part(1), ""), 5, "BackendDeleted refused:CinderBackend/rbd-a"},
 		{"an unknown field", region, with("loging: {}"), 5, "refused:spec.loging"},
 		{"a type keeps its empty key", emptyKey, debug(emptyKey), 5, "refused:spec.volumeTypes[0]"},
+		{"a Cinder keeps its empty tls", with("api: {tls: null}"), with("api: {tls: null}"), 5, "refused:spec.api"},
 		{"an immutable field", region, edit(t, region, "targetClusterRef: {name: region-1}", "targetClusterRef: {name: other}"), 5, "refused:spec.targetClusterRef"},
 		{"a release without quotes", region, edit(t, region, `openStackRelease: "2026.1"`, "openStackRelease: 2026.1"), 5, "refused:spec.openStackRelease"},
 		{"a misspelled kind", "", edit(t, part(1), "kind: CinderBackend", "kind: Cinderbackend"), 5, "refused:"},
