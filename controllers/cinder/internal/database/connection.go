@@ -90,7 +90,7 @@ func (s *Steps) keepConnection(ctx context.Context, p *pass.Pass, live *corev1.S
 // claimDatabase notes which other Cinders use the database of the next spec. If it is new to this one, Migrate waits for them.
 func (s *Steps) claimDatabase(ctx context.Context, p, next *pass.Pass) (err error) {
 	digest := databaseDigest(next)
-	if usesNewDatabase(next.Cinder) {
+	if upgrade.UsesNewDatabase(next.Cinder) {
 		if s.databaseHold, err = sharing.Database.Hold(ctx, p, digest); err != nil || s.databaseHold != "" {
 			return err
 		}

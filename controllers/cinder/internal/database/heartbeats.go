@@ -26,12 +26,10 @@ import (
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-func usesNewDatabase(cr *v1alpha1.Cinder) bool { return upgrade.UsesNewDatabase(cr) }
-
 // syncJob renders the db-sync Job. On a new database, the Job first looks for the heartbeats of other
 // services. If it finds some, another Job replaces it after a pause.
 func syncJob(ctx context.Context, p *pass.Pass) (*batchv1.Job, error) {
-	if !usesNewDatabase(p.Cinder) {
+	if !upgrade.UsesNewDatabase(p.Cinder) {
 		return workload.DBSync(p.Cinder, p.Facts.Facts, migratableSchemas(p.Cinder)...), nil
 	}
 	last, err := jobs.Get(ctx, p, render.DBSyncName(p.Cinder.Name))

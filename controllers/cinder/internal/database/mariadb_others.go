@@ -39,7 +39,7 @@ func otherObjectFor(ctx context.Context, p *pass.Pass, gvk schema.GroupVersionKi
 // awaitOwnAccount holds the first creation of the User while somebody else describes its account. mariadb-operator would change
 // the password of that account, and drop it with the Cinder.
 func awaitOwnAccount(ctx context.Context, p *pass.Pass, server *unstructured.Unstructured) (waiting []string, _ error) {
-	if !usesNewDatabase(p.Cinder) {
+	if !upgrade.UsesNewDatabase(p.Cinder) {
 		return nil, nil
 	}
 	if err := p.Scope.Get(ctx, p.Cinder.Name, mariaDBObject(p.Cinder, projection.MariaDBUser)); !apierrors.IsNotFound(err) {

@@ -34,7 +34,7 @@ func retainedName(cr *v1alpha1.Cinder) string {
 // the MariaDB, and goes with it.
 func leaveRelease(ctx context.Context, p *pass.Pass) error {
 	cr := p.Cinder
-	if !cr.Spec.Database.Managed() || !cr.Spec.Database.Retained() || usesNewDatabase(cr) {
+	if !cr.Spec.Database.Managed() || !cr.Spec.Database.Retained() || upgrade.UsesNewDatabase(cr) {
 		return nil
 	}
 	server, _, err := getMariaDB(ctx, p)
@@ -60,7 +60,7 @@ func leaveRelease(ctx context.Context, p *pass.Pass) error {
 // upgrade without its checks and phases, or a downgrade.
 func awaitRetainedRelease(ctx context.Context, p *pass.Pass) (waits bool, _ error) {
 	cr := p.Cinder
-	if !cr.Spec.Database.Managed() || !usesNewDatabase(cr) {
+	if !cr.Spec.Database.Managed() || !upgrade.UsesNewDatabase(cr) {
 		return false, nil
 	}
 	var record corev1.ConfigMap

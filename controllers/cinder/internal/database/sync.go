@@ -78,7 +78,7 @@ func (s *Steps) runSyncJob(ctx context.Context, p *pass.Pass, move string) (ctrl
 		return ctrl.Result{}, err
 	}
 	switch state := refusedSchema(ctx, p, result.Job); {
-	case usesNewDatabase(p.Cinder) && reportHeartbeats(ctx, p, result.Job):
+	case upgrade.UsesNewDatabase(p.Cinder) && reportHeartbeats(ctx, p, result.Job):
 		return wait, nil
 	case result.Job == nil:
 		setWaiting(p, inProgress, jobs.Description{Message: "Job " + result.Name + " still runs for an earlier image, database or configuration; the next migration begins when it has ended" + move})
@@ -106,7 +106,7 @@ func (s *Steps) runSyncJob(ctx context.Context, p *pass.Pass, move string) (ctrl
 			"; it runs again once spec.database, its credentials or the configuration change, or once you delete it"+move))
 		return wait, nil
 	}
-	if usesNewDatabase(p.Cinder) {
+	if upgrade.UsesNewDatabase(p.Cinder) {
 		if err := forgetRetainedRelease(ctx, p); err != nil {
 			return ctrl.Result{}, err
 		}
