@@ -72,3 +72,20 @@ func TestProbe_ReadsTheVersionWhereReadyzIsForbidden(t *testing.T) {
 		})
 	}
 }
+
+func TestProbe_MeasuresTheClockOfTheCluster(t *testing.T) {
+	t.Parallel()
+	s := newStage(t, targetConfig, func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path == "/readyz" || r.URL.Path == "/version" {
+			w.Header().Set("Date", time.Now().Add(-time.Hour).UTC().Format(http.TimeFormat))
+			_, _ = w.Write([]byte("{}"))
+			return true
+		}
+		return false
+	})
+	f := newFleet(t, func(o *Options) { o.ProbeTimeout, o.CallTimeout = 5*time.Second, 5*time.Second })
+	f.register("edge", s.kubeconfig(t))
+	if offset := f.connected("edge").ClockOffset(); offset.Round(time.Minute) != -time.Hour {
+		t.Errorf("the offset is %s", offset)
+	}
+}

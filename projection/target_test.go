@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -63,6 +64,8 @@ func (t *testTarget) APIServerCIDRs(context.Context) ([]string, error) { return 
 func (t *testTarget) CheckIdentity(context.Context) error { return nil }
 
 func (t *testTarget) CheckSpace(string) error { return t.full }
+
+func (t *testTarget) ClockOffset() time.Duration { return 0 }
 
 func (t *testTarget) String() string {
 	if t.hub {

@@ -9,6 +9,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -50,6 +51,9 @@ type Target interface {
 	// CheckSpace returns an UnavailableError if the operator must not create or enlarge children in
 	// the namespace. Otherwise one namespace could get the cluster disconnected for all others.
 	CheckSpace(namespace string) error
+	// ClockOffset returns how far the clock of the cluster is ahead of the operator's, to a few seconds. It is
+	// negative for a late clock, and zero for the hub.
+	ClockOffset() time.Duration
 }
 
 // Inputs reads objects that users own. An object comes from memory if a watch shows that it has not

@@ -33,7 +33,8 @@ func (f *fixture) failJob(name, reason, message string, at time.Time) *batchv1.J
 	f.awaitChild(&job, name)
 	f.pod("pod-of-"+string(job.UID), job.UID, corev1.PodFailed, message)
 	now := metav1.NewTime(at)
-	job.Status.StartTime, job.Status.Failed = &now, 1
+	f.backdate(&job, now)
+	job.Status.StartTime, job.Status.Failed = startOf(&job, now), 1
 	for _, typ := range []batchv1.JobConditionType{batchv1.JobFailureTarget, batchv1.JobFailed} {
 		job.Status.Conditions = append(job.Status.Conditions, batchv1.JobCondition{
 			Type: typ, Status: corev1.ConditionTrue, LastTransitionTime: now, Reason: reason, Message: "by the test",

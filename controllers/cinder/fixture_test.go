@@ -315,6 +315,7 @@ func (f *fixture) endJobAt(name string, ok bool, now metav1.Time) *batchv1.Job {
 	f.Helper()
 	var job batchv1.Job
 	f.awaitChild(&job, name)
+	f.backdate(&job, now)
 	if err := f.writeJobEnd(&job, ok, now); err != nil {
 		f.Fatalf("end Job %s: %v", name, err)
 	}
@@ -327,7 +328,7 @@ func (f *fixture) writeJobEnd(job *batchv1.Job, ok bool, now metav1.Time) error 
 
 func withEnd(job *batchv1.Job, ok bool, now metav1.Time) *batchv1.Job {
 	if job.Status.StartTime == nil {
-		job.Status.StartTime = &now
+		job.Status.StartTime = startOf(job, now)
 	}
 	job.Status.Active, job.Status.Ready = 0, nil
 	if ok {

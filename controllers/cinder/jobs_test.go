@@ -6,6 +6,7 @@ package cinder_test
 import (
 	"context"
 	"testing"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -40,6 +41,7 @@ func (l lagging) String() string           { return "the hub" }
 
 func (l lagging) CheckIdentity(context.Context) error { return nil }
 func (l lagging) CheckSpace(string) error             { return nil }
+func (l lagging) ClockOffset() time.Duration          { return 0 }
 
 func (l lagging) Inputs() clusters.Inputs { return laggingInputs{cached: l.cached} }
 
@@ -174,7 +176,7 @@ func (f *fixture) passOver(cached client.Client) *pass.Pass {
 	if err != nil {
 		f.Fatal(err)
 	}
-	return &pass.Pass{Cinder: cr, Target: target, Scope: scope}
+	return &pass.Pass{Env: &pass.Env{Now: time.Now}, Cinder: cr, Target: target, Scope: scope}
 }
 
 // unaware reads from a cache that contains no Jobs.

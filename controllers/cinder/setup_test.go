@@ -103,6 +103,7 @@ func TestDefaultVolumeType_ChangesOnlyWhenTheTypeExists(t *testing.T) {
 
 func TestVolumeTypes_WaitForTheWindowButNotForARepair(t *testing.T) {
 	f, job := withVolumeType(t)
+	f.awaitChild(job, typesJob) // the operator has applied it again after backdate
 	before := f.generations()
 	f.update(func(cr *v1alpha1.Cinder) {
 		closedWindow(cr)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -67,6 +68,8 @@ func (t *target) Reference(context.Context, schema.GroupVersionKind, types.Names
 func (t *target) CheckIdentity(context.Context) error { return nil }
 
 func (t *target) CheckSpace(string) error { return nil }
+
+func (t *target) ClockOffset() time.Duration { return 0 }
 
 func (t *target) APIServerCIDRs(context.Context) ([]string, error) {
 	return nil, errors.New("a satellite writes no network policy")

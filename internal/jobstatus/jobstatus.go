@@ -38,7 +38,7 @@ func Succeeding(job *batchv1.Job) bool { return condition(job, batchv1.JobSucces
 // Ended reports whether a Job exists and has ended.
 func Ended(job *batchv1.Job) bool { return Succeeded(job) || Failed(job) }
 
-// EndTime returns when a Job has ended, or the zero time.
+// EndTime returns when a Job has ended by the clock of its cluster, or the zero time.
 func EndTime(job *batchv1.Job) time.Time {
 	if Succeeded(job) && job.Status.CompletionTime != nil {
 		return job.Status.CompletionTime.Time

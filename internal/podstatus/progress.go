@@ -24,7 +24,7 @@ type Progress struct {
 }
 
 // ProgressOf returns the progress of a Deployment. It ignores a status that is older than the
-// spec.
+// spec. now is the time by the clock of its cluster.
 func ProgressOf(d *appsv1.Deployment, now time.Time) Progress {
 	if !Observed(d) {
 		return Progress{Message: fmt.Sprintf("Deployment %s has changed, and Kubernetes has not started its rollout yet", d.Name)}

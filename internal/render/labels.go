@@ -56,6 +56,8 @@ const (
 
 	// AnnotationJobHash is the digest of the pod template and the other annotations of a Job.
 	AnnotationJobHash = "cinder.c5c3.io/job-spec-hash"
+	// AnnotationCreatedAt is the time at which the operator has created a Job, by its own clock. It is not part of the digest.
+	AnnotationCreatedAt = "cinder.c5c3.io/created-at"
 	// AnnotationRerunKey is the reason for which a Job runs. A Job that succeeded runs again when
 	// the value changes.
 	AnnotationRerunKey = "cinder.c5c3.io/rerun-key"

@@ -93,6 +93,7 @@ type Options struct {
 // or when a connection setting other than the token changes.
 type Connection struct {
 	*informers.Cache
+	clock
 	opts *Options
 	reg  *registration.Registration
 	log  logr.Logger
@@ -366,7 +367,11 @@ func (c *Connection) readVersion(ctx context.Context) (string, error) {
 }
 
 func (c *Connection) get(ctx context.Context, path string) ([]byte, error) {
-	code, _, body, err := transport.Get(ctx, c.httpClient, c.reg.Server.JoinPath(path), nil, probeBodyLimit)
+	sent := time.Now()
+	code, header, body, err := transport.Get(ctx, c.httpClient, c.reg.Server.JoinPath(path), nil, probeBodyLimit)
+	if code == http.StatusOK { // an error may come from a proxy
+		c.observeDate(header, sent, time.Now())
+	}
 	if err == nil && code != http.StatusOK {
 		err = &transport.StatusError{Path: path, Code: code}
 	}

@@ -63,6 +63,7 @@ func normalize(o client.Object) (string, error) {
 		unstructured.RemoveNestedField(u, "metadata", field)
 	}
 	unstructured.RemoveNestedField(u, "metadata", "annotations", "deployment.kubernetes.io/revision")
+	unstructured.RemoveNestedField(u, "metadata", "annotations", render.AnnotationCreatedAt)
 	// On the hub, the hash includes the UID of the owner, which differs between runs. The dump contains
 	// the other inputs of the hash.
 	unstructured.RemoveNestedField(u, "metadata", "annotations", projection.AnnotationIntentHash)

@@ -140,7 +140,7 @@ func stopService(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) (
 		if !gone {
 			pods, err := livepods.OfDeployment(ctx, p, d.Name, render.SelectorLabels(p.Cinder.Name, replica.Component()))
 			pass.LogUnread(ctx, err)
-			stopping = append(stopping, podstatus.TerminatingPod(pods, p.Now()).After("Deployment "+d.Name+" is being deleted").Message)
+			stopping = append(stopping, podstatus.TerminatingPod(pods, p.TargetNow()).After("Deployment "+d.Name+" is being deleted").Message)
 		}
 	}
 	if len(stopping) > 0 {

@@ -98,7 +98,7 @@ func (r *replicaRun) states(ctx context.Context) []replicaState {
 		states[i].wanted = i == 0 || inCluster
 		if d != nil {
 			states[i].exists = true
-			states[i].available = d.DeletionTimestamp.IsZero() && podstatus.ProgressOf(d, r.p.Now()).Available
+			states[i].available = d.DeletionTimestamp.IsZero() && podstatus.ProgressOf(d, r.p.TargetNow()).Available
 			states[i].otherLocks = workload.LockServer(d) != r.lockServer
 			states[i].lost = states[i].otherLocks && deployments.Availability(ctx, r.p, d).Kind == podstatus.NodeNotReady
 		}

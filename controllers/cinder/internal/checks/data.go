@@ -164,7 +164,7 @@ func (r *Run) needData(ctx context.Context, j dataJob, m move, s step) *task {
 // while the pods get it. That of a database is as old as it was at the end of the migration. But if the services have run during
 // the migration, the two databases are compared again: the former one may take writes by now that the new one lacks.
 func (r *Run) age(ctx context.Context, j dataJob, t *task) time.Duration {
-	end := jobstatus.EndTime(t.Job)
+	end := jobs.EndTime(r.p, t.Job)
 	switch {
 	case !t.begun:
 		return r.p.Now().Sub(end)
@@ -179,7 +179,7 @@ func (r *Run) age(ctx context.Context, j dataJob, t *task) time.Duration {
 		}
 		return 0
 	}
-	age := jobstatus.EndTime(migration).Sub(end)
+	age := jobstatus.EndTime(migration).Sub(jobstatus.EndTime(t.Job)) // both by the clock of the cluster
 	if age > 0 && again {
 		age += maxAge // too old, however short the migration was
 	}

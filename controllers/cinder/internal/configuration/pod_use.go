@@ -74,7 +74,7 @@ func useOf(p *pass.Pass, list func(client.ObjectList) error) (podUse, error) {
 	for _, d := range deployments.Items {
 		add(d.Spec.Template)
 		use.replaced = use.replaced && podstatus.Observed(&d) && podstatus.OldPods(&d) <= 0
-		use.complete = use.complete && podstatus.ProgressOf(&d, p.Now()).Complete
+		use.complete = use.complete && podstatus.ProgressOf(&d, p.TargetNow()).Complete
 	}
 	for _, cronJob := range cronJobs.Items {
 		add(cronJob.Spec.JobTemplate.Spec.Template)

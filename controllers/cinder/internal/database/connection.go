@@ -21,6 +21,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/urls"
 	"c5c3.io/cinder-operator/internal/render/workload"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
 // Connect renders the connection URL of the database into a Secret. While the schema of a new database is migrated, the

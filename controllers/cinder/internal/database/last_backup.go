@@ -50,7 +50,7 @@ func ReportLastBackup(ctx context.Context, p *pass.Pass) {
 	}
 	maxAge, name := cr.Spec.DBBackup.MaxAge.Or(v1alpha1.DefaultDBBackupMaxAge), fmt.Sprintf("CronJob %s/%s on %s", cr.TargetNamespace(), cron.Name, p.Target)
 	switch {
-	case p.Now().Sub(since.Time) > maxAge:
+	case p.TargetNow().Sub(since.Time) > maxAge:
 		p.SetFalse(typ, v1alpha1.ReasonDBBackupOverdue, "%s has made no backup since %s, which is longer than spec.dbBackup.maxAge; look at its schedule and its Jobs",
 			name, since.UTC().Format(time.RFC3339))
 	case last == nil:

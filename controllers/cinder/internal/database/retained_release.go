@@ -17,6 +17,7 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
 // The keys of the ConfigMap that a deleted Cinder leaves beside its retained database.

@@ -33,7 +33,7 @@ func Track(ctx context.Context, p *pass.Pass, live *appsv1.Deployment) podstatus
 	if p.Facts.Updated == nil {
 		p.Facts.Updated = map[string]bool{}
 	}
-	p.Facts.Updated[live.Name] = !p.Facts.Waits && live.DeletionTimestamp.IsZero() && podstatus.ProgressOf(live, p.Now()).Complete
+	p.Facts.Updated[live.Name] = !p.Facts.Waits && live.DeletionTimestamp.IsZero() && podstatus.ProgressOf(live, p.TargetNow()).Complete
 	cause := WaitsFor(ctx, p, live)
 	p.Facts.Fault = p.Facts.Fault || cause.Kind.IsFault()
 	return cause
@@ -61,7 +61,7 @@ func WaitsFor(ctx context.Context, p *pass.Pass, live *appsv1.Deployment) podsta
 	case !has:
 		return podstatus.Cause{Message: fmt.Sprintf("Deployment %s still uses an earlier image", live.Name)}
 	}
-	if state := podstatus.ProgressOf(live, p.Now()); state.Available && !state.Complete {
+	if state := podstatus.ProgressOf(live, p.TargetNow()); state.Available && !state.Complete {
 		return deploymentCause(ctx, p, live).After(state.Message)
 	}
 	return Availability(ctx, p, live)
@@ -70,7 +70,7 @@ func WaitsFor(ctx context.Context, p *pass.Pass, live *appsv1.Deployment) podsta
 // Availability says why a Deployment is not available; the message is empty if it is. The spec never
 // asks for zero pods, but somebody may have scaled a Deployment that the operator only reads.
 func Availability(ctx context.Context, p *pass.Pass, d *appsv1.Deployment) podstatus.Cause {
-	switch state := podstatus.ProgressOf(d, p.Now()); {
+	switch state := podstatus.ProgressOf(d, p.TargetNow()); {
 	case !d.DeletionTimestamp.IsZero():
 		return podstatus.Cause{Kind: podstatus.Terminating, Message: fmt.Sprintf("Deployment %s is being deleted", d.Name)}
 	case ptr.Deref(d.Spec.Replicas, 1) == 0:
@@ -87,7 +87,7 @@ func deploymentCause(ctx context.Context, p *pass.Pass, d *appsv1.Deployment) po
 		return podstatus.Cause{}
 	}
 	var pods []corev1.Pod
-	if d.Spec.Selector != nil && !p.Now().Before(podstatus.LastProgress(d).Add(p.Intervals.PodReadDelay)) {
+	if d.Spec.Selector != nil && !p.TargetNow().Before(podstatus.LastProgress(d).Add(p.Intervals.PodReadDelay)) {
 		var err error
 		pods, err = livepods.OfDeployment(ctx, p, d.Name, d.Spec.Selector.MatchLabels)
 		pass.LogUnread(ctx, err)

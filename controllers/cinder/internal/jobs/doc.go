@@ -9,4 +9,5 @@
 //  4. Due says when an ended Job may run again.
 //
 // Read and delete a Job with Get and Delete, because the cluster may have removed it: see removed.go.
+// Compare only EndTime with the operator's clock, because the cluster has its own: see clock.go.
 package jobs

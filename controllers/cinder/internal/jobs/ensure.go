@@ -123,7 +123,10 @@ func reapply(ctx context.Context, p *pass.Pass, intent, live *batchv1.Job) (*bat
 // applyJob applies a Job. It returns nil if an earlier Job of the same name is being deleted and
 // the cache did not show that.
 func applyJob(ctx context.Context, p *pass.Pass, intent *batchv1.Job) (*batchv1.Job, error) {
-	job, err := pass.Apply(ctx, p, intent)
+	if p.Cinder.Paused() {
+		return intent, nil
+	}
+	job, err := pass.ApplyFrom(ctx, p, func(live *batchv1.Job) *batchv1.Job { return withCreationTime(intent, live, p.Now()) })
 	if errors.Is(err, projection.ErrTerminating) {
 		return nil, nil
 	}

@@ -23,7 +23,7 @@ const renewalAge = time.Minute
 
 // needsRenewal reports whether a Job should be replaced by an equal one.
 func needsRenewal(ctx context.Context, p *pass.Pass, job *batchv1.Job) bool {
-	return hasNoResult(job) && p.Now().Sub(job.Status.StartTime.Time) >= renewalAge && wasEvicted(ctx, p, job)
+	return hasNoResult(job) && p.TargetNow().Sub(job.Status.StartTime.Time) >= renewalAge && wasEvicted(ctx, p, job)
 }
 
 // hasNoResult reports whether a Job has started, has no pod, and has counted none.

@@ -35,9 +35,7 @@ import (
 
 const (
 	forever int32 = math.MaxInt32
-	// clockSkew is how far the clock of the hub may be behind that of the cluster.
-	clockSkew = time.Minute
-	keyJob    = "job.json"
+	keyJob        = "job.json"
 
 	// These annotations of a copy have what only the pods of the Job could tell.
 	annotationOutput  = "cinder.c5c3.io/output"
@@ -59,7 +57,7 @@ func hasExpired(p *pass.Pass, job *batchv1.Job) bool {
 		return false
 	}
 	lifetime := time.Duration(*job.Spec.TTLSecondsAfterFinished) * time.Second
-	return !p.Now().Add(clockSkew).Before(jobstatus.EndTime(job).Add(lifetime))
+	return !p.Now().Add(EndTimePrecision).Before(EndTime(p, job).Add(lifetime))
 }
 
 // ExtendLife tries to keep a Job after its end. It writes only while the Job runs, because a policy may undo the write.
@@ -203,8 +201,9 @@ func writeCopy(ctx context.Context, p *pass.Pass, job *batchv1.Job) error {
 	}
 	saved := &batchv1.Job{
 		Name: job.Name, Namespace: job.Namespace, UID: job.UID, Labels: job.Labels, Annotations: maps.Clone(job.Annotations),
-		Spec:   batchv1.JobSpec{TTLSecondsAfterFinished: job.Spec.TTLSecondsAfterFinished},
-		Status: job.Status,
+		CreationTimestamp: job.CreationTimestamp,
+		Spec:              batchv1.JobSpec{TTLSecondsAfterFinished: job.Spec.TTLSecondsAfterFinished},
+		Status:            job.Status,
 	}
 	if jobstatus.Failed(job) {
 		failure := Failure(ctx, p, job)

@@ -18,7 +18,7 @@ func Due(p *pass.Pass, job *batchv1.Job, pause time.Duration) bool {
 	if !jobstatus.Ended(job) {
 		return false
 	}
-	wait := jobstatus.EndTime(job).Add(pause).Sub(p.Now())
+	wait := EndTime(p, job).Add(pause).Sub(p.Now())
 	if wait > 0 {
 		p.PollAfter(wait)
 	}

@@ -53,7 +53,8 @@ func hasPod(job *batchv1.Job) bool {
 
 // isNew reports whether a Job is so new that it may lack a pod.
 func isNew(e *pass.Env, job *batchv1.Job) bool {
-	return e.Now().Before(job.CreationTimestamp.Add(e.Intervals.PodReadDelay))
+	created, _ := createdAt(job)
+	return e.Now().Before(created.Add(e.Intervals.PodReadDelay))
 }
 
 // Description is a text about a Job, and its cause for the status.
@@ -152,7 +153,7 @@ func StuckSidecar(ctx context.Context, p *pass.Pass, job *batchv1.Job, grace tim
 		return "", nil
 	}
 	pods, err := livepods.List(ctx, p, podLabels(job))
-	return rememberSidecar(p, job, podstatus.Sidecar(pods, p.Now().Add(-grace))).Message, err
+	return rememberSidecar(p, job, podstatus.Sidecar(pods, p.TargetNow().Add(-grace))).Message, err
 }
 
 // rememberSidecar keeps a cause for Failure: at its deadline, the Job deletes the pod.

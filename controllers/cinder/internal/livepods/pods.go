@@ -83,7 +83,7 @@ func Events(ctx context.Context, p *pass.Pass, about types.UID) ([]corev1.Event,
 // lacks that detail.
 func Explain(ctx context.Context, p *pass.Pass, pods []corev1.Pod, oneAtATime bool) podstatus.Cause {
 	var err error
-	cause := podstatus.Explain(pods, oneAtATime, p.Now(), func(pod *corev1.Pod) (events []corev1.Event) {
+	cause := podstatus.Explain(pods, oneAtATime, p.TargetNow(), func(pod *corev1.Pod) (events []corev1.Event) {
 		if err == nil {
 			events, err = Events(ctx, p, pod.UID)
 			pass.LogUnread(ctx, err)

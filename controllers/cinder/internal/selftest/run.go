@@ -121,7 +121,7 @@ func (t *Test) isDue(job *batchv1.Job) bool {
 	if jobstatus.Failed(job) {
 		var age time.Duration
 		if c := t.condition(); c != nil && c.Status == metav1.ConditionFalse {
-			age = jobstatus.EndTime(job).Sub(c.LastTransitionTime.Time)
+			age = jobs.EndTime(t.p, job).Sub(c.LastTransitionTime.Time)
 		}
 		pauses = append(pauses, min(max(age, minRetry), maxRetry))
 	}

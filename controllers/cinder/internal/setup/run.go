@@ -189,13 +189,13 @@ func isDue(p *pass.Pass, t task, job *batchv1.Job) bool {
 	if jobstatus.Failed(job) {
 		// The Job may have lacked the service user.
 		c := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionRegistered)
-		if c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(jobstatus.EndTime(job)) {
+		if c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(jobs.EndTime(p, job)) {
 			return true
 		}
 		interval = retryInterval
 		// The pause grows with the age of the failure, because Keystone counts refused logins.
 		if c := meta.FindStatusCondition(p.Stored, t.condition); c != nil && c.Status == metav1.ConditionFalse {
-			interval = min(max(interval, jobstatus.EndTime(job).Sub(c.LastTransitionTime.Time)), checkInterval)
+			interval = min(max(interval, jobs.EndTime(p, job).Sub(c.LastTransitionTime.Time)), checkInterval)
 		}
 	}
 	return interval > 0 && jobs.Due(p, job, interval)

@@ -8,20 +8,16 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/advice"
-	"c5c3.io/cinder-operator/internal/jobstatus"
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/report"
 )
-
-// reportMargin is how much newer than the end of a Job a report must be. It allows for the clocks of two clusters.
-const reportMargin = 10 * time.Second
 
 // typeFacts is all that is known of the volume types. Its methods are pure.
 type typeFacts struct {
@@ -40,7 +36,7 @@ func (r *Reconciler) typeFactsOf(p *pass.Pass, names []v1alpha1.OpenStackName, o
 		return facts
 	}
 	counts := func(part report.Part) bool {
-		return part.Fresh(p.Now()) && part.ReadAt.After(jobstatus.EndTime(of.job).Add(reportMargin))
+		return part.Fresh(p.Now()) && part.ReadAt.After(jobs.EndTime(p, of.job).Add(jobs.EndTimePrecision))
 	}
 	if counts(last.TypeDigests.Part) {
 		facts.digests = last.TypeDigests.Items

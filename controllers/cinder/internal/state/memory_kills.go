@@ -40,7 +40,7 @@ func (r *Steps) updateMemoryKills(ctx context.Context, p *pass.Pass) {
 			})
 		}
 	}
-	cr.Status.MemoryKills = mergeKills(cr.Status.MemoryKills, found, p.Now())
+	cr.Status.MemoryKills = mergeKills(cr.Status.MemoryKills, found, p.TargetNow())
 	p.KeepWarnings(v1alpha1.EventOutOfMemory, func(workload string) bool { return indexOfKill(cr.Status.MemoryKills, workload) >= 0 })
 	for _, kill := range cr.Status.MemoryKills {
 		p.Warn(pass.Warning{Reason: v1alpha1.EventOutOfMemory, Subject: kill.Workload, Note: kill.Message, Related: &corev1.ObjectReference{

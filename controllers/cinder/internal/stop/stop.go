@@ -159,7 +159,7 @@ func scaleToZero(ctx context.Context, p *pass.Pass, stage []*appsv1.Deployment) 
 		})
 		scaledDown := !wantsPods(d) && podstatus.Observed(d) && d.Status.Replicas == 0
 		if !scaledDown || len(pods) > 0 {
-			return podstatus.TerminatingPod(pods, p.Now()).After("Deployment " + d.Name + " still has pods").Message, nil
+			return podstatus.TerminatingPod(pods, p.TargetNow()).After("Deployment " + d.Name + " still has pods").Message, nil
 		}
 	}
 	return "", nil
