@@ -96,6 +96,33 @@ func TestConfig_CredentialsStayInSecrets(t *testing.T) {
 	f.awaitSecretConf("hmac_keys = made-up-2\n")
 }
 
+func TestConfig_RefusesAnotherNameTemplateFromASecret(t *testing.T) {
+	t.Parallel()
+	const typ, option = v1alpha1.ConditionSecretsReady, v1alpha1.OptionVolumeNameTemplate
+	f := onHub(t)
+	f.secrets()
+	f.secret("options", map[string]string{option: "old-%s", "hmac_keys": "made-up-1"})
+	f.cinder(func(cr *v1alpha1.Cinder) {
+		cr.Spec.SecretConfig = map[string]v1alpha1.SecretOptions{"DEFAULT": {option: {Name: "options"}}, "profiler": {"hmac_keys": {Name: "options"}}}
+	})
+	f.endJob("cinder-db-sync", true)
+	f.awaitSecretConf(option + " = old-%s\n")
+	set := func(template string) {
+		t.Helper()
+		patch := fmt.Appendf(nil, `{"stringData":{%q:%q,"hmac_keys":"made-up-2"}}`, option, template)
+		if err := f.children.Patch(t.Context(), &corev1.Secret{Namespace: f.ns, Name: "options"}, client.RawPatch(types.MergePatchType, patch)); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	set("new-%s")
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonConfigError, "spec.secretConfig.DEFAULT."+option, "restore the former value")
+	f.awaitSecretConf(option+" = old-%s\n", "hmac_keys = made-up-1\n")
+
+	set("old-%s")
+	f.awaitSecretConf(option+" = old-%s\n", "hmac_keys = made-up-2\n")
+}
+
 func TestPods_LoseTheirServiceAccountWithTheField(t *testing.T) {
 	t.Parallel()
 	s := &storage{fixture: onHub(t)}

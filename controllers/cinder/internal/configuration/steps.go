@@ -122,9 +122,13 @@ func (s *Steps) sharedConfig(ctx context.Context, p *pass.Pass) (_ assembly.Conf
 	if p.Facts.SetupOptions, err = s.SetupOptions(ctx, p); err != nil {
 		return assembly.Config{}, err
 	}
-	return assembly.SharedConfig(p.Cinder, p.Facts.Facts, func(ref references.Reference) (string, error) {
+	config, err := assembly.SharedConfig(p.Cinder, p.Facts.Facts, func(ref references.Reference) (string, error) {
 		return s.readConfigInput(ctx, p, ref)
 	})
+	if err != nil {
+		return assembly.Config{}, err
+	}
+	return config, checkNameTemplates(ctx, p, config.SecretConf)
 }
 
 // keepMountedConfig uses the configuration that the API mounts, or else the scheduler. There is none before the
