@@ -23,6 +23,10 @@ const (
 	// the row of that service in Cinder's database, if the cluster or the database cannot be reached.
 	AnnotationAbandonChildren = "cinder.openstack.c5c3.io/abandon-children"
 
+	// AnnotationAbandonUntil is the time in RFC 3339 at which AnnotationAbandonChildren expires, so that a forgotten one does not
+	// act in a later outage. The operator sets it, and sets a new time if a user removes it.
+	AnnotationAbandonUntil = "cinder.openstack.c5c3.io/abandon-children-until"
+
 	// AnnotationDetachWithVolumes, with the value "true" on a CinderBackend that is being deleted, detaches it although
 	// Cinder still has volumes there.
 	AnnotationDetachWithVolumes = "cinder.openstack.c5c3.io/detach-with-volumes"

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,7 +34,8 @@ func SetupWithManager(mgr manager.Manager) error {
 		if c, isCinder := obj.(*v1alpha1.Cinder); isCinder && c.Stopped() {
 			return true
 		}
-		return slices.ContainsFunc(keys, func(key string) bool { return obj.GetAnnotations()[key] != "" })
+		_, limited := obj.GetAnnotations()[v1alpha1.AnnotationAbandonUntil]
+		return limited || slices.ContainsFunc(keys, func(key string) bool { return obj.GetAnnotations()[key] != "" })
 	})
 	err := builder.ControllerManagedBy(mgr).
 		Named("annotations").
@@ -59,7 +61,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	for _, kind := range []string{"Cinder", "CinderBackend"} {
 		err := retry.RetryOnConflict(retry.DefaultBackoff, func() error { return r.share(ctx, kind, req.NamespacedName) })
 		if client.IgnoreNotFound(err) != nil {
-			errs = append(errs, fmt.Errorf("become a field manager of the annotations of %s %s: %w", kind, req.NamespacedName, err))
+			errs = append(errs, fmt.Errorf("maintain the annotations of %s %s: %w", kind, req.NamespacedName, err))
 		}
 	}
 	return reconcile.Result{}, errors.Join(errs...)
@@ -70,6 +72,9 @@ func (r *reconciler) share(ctx context.Context, kind string, key client.ObjectKe
 	stored := &unstructured.Unstructured{}
 	stored.SetGroupVersionKind(gvk)
 	if err := r.reader.Get(ctx, key, stored); err != nil {
+		return err
+	}
+	if err := limitAbandon(ctx, r.client, stored, time.Now()); err != nil {
 		return err
 	}
 	stopped, _, _ := unstructured.NestedBool(stored.Object, "spec", "stopped")

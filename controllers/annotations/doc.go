@@ -8,4 +8,6 @@
 // those that are not in Git. The API server keeps a field while another manager has it. So the operator
 // becomes a second manager of these annotations. It never changes a value, and a user's update or patch
 // still removes the annotation.
+//
+// The package also writes the time at which the annotation abandon-children expires.
 package annotations

@@ -47,7 +47,7 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, p *pass.Pass, resolveE
 	if why == nil && handedOver == "" {
 		held, why = database.Finalize(ctx, p)
 	}
-	if why == nil && len(held) > 0 && !pass.AbandonRequested(p.Cinder) {
+	if why == nil && len(held) > 0 && !p.AbandonRequested() {
 		pipeline.LogEarlyEnd(ctx, "", "the deletion waits for "+strings.Join(held, ", "))
 		return false, ctrl.Result{RequeueAfter: r.Intervals.DatabaseWait}, nil
 	}
@@ -96,7 +96,7 @@ func setReadyDeleting(p *pass.Pass) {
 		p.Facts.DeletionBlocker = "nothing is deleted while it is paused; " + resumeHint(p.Cinder)
 	}
 	if p.Facts.DeletionBlocker != "" {
-		message += ": " + p.Facts.DeletionBlocker
+		message += ": " + pass.WithNote(p.Facts.DeletionBlocker, v1alpha1.AbandonExpiry(p.Cinder, p.Now()))
 	} else if p.Cinder.Status.Reason == v1alpha1.StatusReasonDeleting && !p.HadReason(v1alpha1.ConditionReady, v1alpha1.ReasonPaused) {
 		return
 	}
@@ -132,7 +132,7 @@ func (r *Reconciler) deletionInput(p *pass.Pass, why error) deletionInput {
 	pl := deletionInput{
 		err:              why,
 		cluster:          cr.TargetClusterName(),
-		abandonRequested: pass.AbandonRequested(cr),
+		abandonRequested: v1alpha1.AbandonRequested(cr, now),
 		deletedFor:       now.Sub(cr.DeletionTimestamp.Time),
 		unregisteredFor:  r.unregistered.age(cr.TargetClusterName(), now),
 		window:           r.AbandonAfter,

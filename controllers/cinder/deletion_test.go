@@ -39,6 +39,7 @@ func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
 		"another cluster behind the name is waited for": {causeAnotherCluster, false, -600, -600, 0, false},
 		"the annotation ends it for a lost cluster":     {clusters.CauseUnreachable, true, 0, 0, 0, true},
 		"the annotation ends it for a deregistered one": {clusters.CauseNotRegistered, true, 0, 0, 0, true},
+		"the annotation of an earlier outage":           {clusters.CauseUnreachable, true, 600, 600, 600, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -48,7 +49,7 @@ func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
 			cr := &v1alpha1.Cinder{DeletionTimestamp: &deleted}
 			cr.Spec.TargetClusterRef = &v1alpha1.TargetClusterRefSpec{Name: "edge"}
 			if c.annotated {
-				cr.Annotations = map[string]string{v1alpha1.AnnotationAbandonChildren: "true"}
+				cr.Annotations = map[string]string{v1alpha1.AnnotationAbandonChildren: "true", v1alpha1.AnnotationAbandonUntil: at(60).Format(time.RFC3339)}
 			}
 			v := decideDeletion(r.deletionInput((&pass.Env{}).NewPass(cr, nil), &clusters.UnavailableError{Cluster: "edge", Cause: c.cause, Message: "why"}))
 			if v.release != c.abandon {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -51,7 +52,8 @@ func (r *reconciler) reconcileDelete(ctx context.Context, s satellite) (passResu
 		// a new Cinder yet.
 		err = r.APIReader.Get(ctx, key, parent)
 	}
-	abandoned := s.GetAnnotations()[v1alpha1.AnnotationAbandonChildren] == "true"
+	now := time.Now()
+	abandoned := v1alpha1.AbandonRequested(s, now)
 	switch {
 	case apierrors.IsNotFound(err):
 		return passResult{skipStatus: true}, r.releaseWithoutCinder(ctx, s, key)
@@ -70,6 +72,9 @@ func (r *reconciler) reconcileDelete(ctx context.Context, s satellite) (passResu
 		}
 	}
 	s.setCondition(v1alpha1.ConditionReady, conditionResult{metav1.ConditionFalse, v1alpha1.ReasonDetaching, detachingMessage(parent, s.GetName(), abandoned)})
+	if expired := v1alpha1.AbandonExpiry(s, now); expired != "" {
+		s.appendToReady("; " + expired)
+	}
 	s.appendToReady(r.migrationWarning(parent, s))
 	*s.observedGeneration = s.GetGeneration()
 	return out, err
@@ -139,7 +144,7 @@ func detachingMessage(parent *v1alpha1.Cinder, backend string, abandoned bool) s
 		return fmt.Sprintf("%s; if its cluster or database is permanently lost, annotate the CinderBackend with %s=true",
 			message, v1alpha1.AnnotationAbandonChildren)
 	case abandoned:
-		message += fmt.Sprintf("; the annotation %s has no effect while the cluster answers: remove it", v1alpha1.AnnotationAbandonChildren)
+		message += fmt.Sprintf("; the annotation %s has no effect while the cluster answers", v1alpha1.AnnotationAbandonChildren)
 	case cause != "":
 		message += "; its cluster answers"
 	default:

@@ -6,6 +6,7 @@ package satellite
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -263,7 +264,17 @@ func TestAbandonAnnotation_ReleasesABackend(t *testing.T) {
 
 	fails(f.cinder, v1alpha1.ConditionSecretsReady, v1alpha1.ReasonTargetClusterUnavailable, "refused")
 	must(t, api.Status().Update(f.ctx, f.cinder))
-	f.mustPass(b)
+	expireAt := func(until string) {
+		must(t, api.Patch(f.ctx, b, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+v1alpha1.AnnotationAbandonUntil+`":"`+until+`"}}}`))))
+		f.mustPass(b)
+	}
+	expireAt("2020-01-01T00:00:00Z")
+	must(t, api.Get(f.ctx, client.ObjectKeyFromObject(b), b))
+	if got := fmt.Sprint(b.Status.Conditions); !strings.Contains(got, "has expired; to renew it") {
+		t.Errorf("with the annotation of an earlier outage, the conditions are %s", got)
+	}
+
+	expireAt("2999-01-01T00:00:00Z")
 	if err := api.Get(f.ctx, client.ObjectKeyFromObject(b), b); !apierrors.IsNotFound(err) {
 		t.Errorf("get the backend: %v, want NotFound", err)
 	}

@@ -105,14 +105,21 @@ func TestFlux_KeepsTheAnnotationsOfKubectlThatTheOperatorReads(t *testing.T) {
 			}
 			return nil
 		})
-		if got := flux(t, inGit).GetAnnotations(); !maps.Equal(got, want) {
+		got := flux(t, inGit).GetAnnotations()
+		if _, abandons := want[v1alpha1.AnnotationAbandonChildren]; abandons {
+			want[v1alpha1.AnnotationAbandonUntil] = stored.GetAnnotations()[v1alpha1.AnnotationAbandonUntil]
+		}
+		if !maps.Equal(got, want) {
 			t.Errorf("%s has the annotations %v, want %v", stored.GetKind(), got, want)
 		}
 
 		kubectlOn(t, stored, "annotate", unset...)
-		if got := flux(t, inGit).GetAnnotations(); len(got) > 0 {
-			t.Errorf("%s has the annotations %v after kubectl removed them", stored.GetKind(), got)
-		}
+		harness.Eventually(t, 30*time.Second, "the annotations are gone, with the expiry", func(context.Context) error {
+			if got := flux(t, inGit).GetAnnotations(); len(got) > 0 {
+				return fmt.Errorf("%s has the annotations %v", stored.GetKind(), got)
+			}
+			return nil
+		})
 	}
 }
 

@@ -112,7 +112,7 @@ func Finalize(ctx context.Context, p *pass.Pass) (left []string, err error) {
 	if err := keepWantedData(ctx, p); err != nil {
 		return nil, err
 	}
-	if err := leaveRelease(ctx, p); err != nil && !pass.AbandonRequested(p.Cinder) {
+	if err := leaveRelease(ctx, p); err != nil && !p.AbandonRequested() {
 		return nil, err
 	}
 	there, err := anyMariaDBObject(ctx, p)
@@ -136,7 +136,7 @@ func Finalize(ctx context.Context, p *pass.Pass) (left []string, err error) {
 		p.Facts.DeletionBlocker = message
 		p.SetCause(v1alpha1.ConditionDatabaseReady, v1alpha1.CauseDatabaseTerminating)
 		p.SetFalse(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonWaitingForDatabase, "%s", message)
-		if !pass.AbandonRequested(p.Cinder) {
+		if !p.AbandonRequested() {
 			break
 		}
 	}

@@ -59,8 +59,8 @@ func (e *Env) CindersRunningIn(ctx context.Context, cluster, namespace string) (
 }
 
 // AbandonRequested reports whether the user asked by annotation to abandon the children.
-func AbandonRequested(cr *v1alpha1.Cinder) bool {
-	return cr.Annotations[v1alpha1.AnnotationAbandonChildren] == "true"
+func (p *Pass) AbandonRequested() bool {
+	return v1alpha1.AbandonRequested(p.Cinder, p.Now())
 }
 
 // PatchMetadata patches the metadata of an object on the hub and takes over the result, so that a
