@@ -7,10 +7,15 @@ import (
 	"strings"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/backends"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/podstatus"
@@ -66,4 +71,54 @@ func TestCSIDriver_MissingNFSSupportIsReported(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect("an account that may not ask", refused, "")
+}
+
+// CSIDrivers have no namespace, so no other test may create one on suite.edge.
+func TestFSGroup_HoldsANewExportWhileTheKubeletWouldChangeItsFiles(t *testing.T) {
+	t.Parallel()
+	const typ = v1alpha1.ConditionVolumeServicesReady
+	f := onTarget(t)
+	f.register("edge")
+	f.secrets()
+	f.cinder(func(cr *v1alpha1.Cinder) {
+		cr.Spec.Volume = &v1alpha1.VolumeSpec{ImageConversion: &v1alpha1.ImageConversionSpec{Size: resource.MustParse("1Gi")}}
+	})
+	f.backend("nfs-a")
+	f.endJob("cinder-db-sync", true)
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "cinder-volume-nfs-a is held", "is not installed")
+
+	driver := nfsDriver(storagev1.FileFSGroupPolicy)
+	f.create(suite.edge, driver)
+	defer func() { _ = suite.edge.Delete(t.Context(), driver) }()
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "has the fsGroupPolicy File", "spec.volume.imageConversion")
+	if err := f.children.Get(t.Context(), client.ObjectKey{Namespace: f.ns, Name: "cinder-volume-nfs-a"}, &appsv1.Deployment{}); !apierrors.IsNotFound(err) {
+		t.Fatalf("get the Deployment: %v, want NotFound", err)
+	}
+	setPolicy := func(policy storagev1.FSGroupPolicy) {
+		driver.Spec.FSGroupPolicy = &policy
+		if err := suite.edge.Update(t.Context(), driver); err != nil {
+			t.Fatal(err)
+		}
+	}
+	setPolicy(storagev1.ReadWriteOnceWithFSTypeFSGroupPolicy)
+	f.awaitReady()
+
+	t.Log("a service that has the export gets further changes, but not another group")
+	setPolicy(storagev1.FileFSGroupPolicy)
+	(&storage{fixture: f}).changeAndWait(func(cr *v1alpha1.Cinder) { cr.Spec.PodLabels = map[string]string{"team": "storage"} })
+	if labels := f.deployment("cinder-volume-nfs-a").Spec.Template.Labels; labels["team"] == "" {
+		t.Errorf("the pods have the labels %v", labels)
+	}
+	cr := f.get()
+	f.edit(cr, func() { cr.Spec.UserAndGroupIDs = v1alpha1.IDsFromCluster })
+	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "is held", "spec.userAndGroupIDs")
+	if f.deployment("cinder-volume-nfs-a").Spec.Template.Spec.SecurityContext.RunAsUser == nil {
+		t.Error("the cluster chooses the IDs of the pods")
+	}
+}
+
+func nfsDriver(policy storagev1.FSGroupPolicy) *storagev1.CSIDriver {
+	return &storagev1.CSIDriver{Name: "nfs.csi.k8s.io", Spec: storagev1.CSIDriverSpec{
+		FSGroupPolicy: &policy, VolumeLifecycleModes: []storagev1.VolumeLifecycleMode{storagev1.VolumeLifecycleEphemeral},
+	}}
 }

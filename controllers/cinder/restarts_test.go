@@ -19,6 +19,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -307,6 +308,10 @@ func (s *storage) check(rows []restart, volumes func(restart) []string) {
 func withStorage(t *testing.T) *storage {
 	t.Helper()
 	s := &storage{fixture: onHub(t)}
+	// Some rows give the pods an fsGroup.
+	if err := suite.hub.Create(t.Context(), nfsDriver(storagev1.NoneFSGroupPolicy)); client.IgnoreAlreadyExists(err) != nil {
+		t.Fatal(err)
+	}
 	// endJobs must see the checks.
 	withData.Store(s.ns, true)
 	withImages.Store(s.ns, true)

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -51,6 +52,30 @@ func protectExports(pod *corev1.PodSpec) {
 	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volumeConversion }) {
 		removeFSGroup(pod)
 	}
+}
+
+// FSGroupMount is a writable NFS export in a pod that has an fsGroup, or may get one from the cluster.
+type FSGroupMount struct {
+	// Export is the export as `server:path`.
+	Export string
+	// FromCluster says that the cluster chooses the group.
+	FromCluster bool
+}
+
+// FSGroupMounts returns the exports whose files the kubelet gives to the group of the pod, if the CSIDriver has the fsGroupPolicy File.
+func FSGroupMounts(pod *corev1.PodSpec) []FSGroupMount {
+	ids := cmp.Or(pod.SecurityContext, &corev1.PodSecurityContext{})
+	if ids.FSGroup == nil && ids.RunAsUser != nil {
+		return nil
+	}
+	var all []FSGroupMount
+	for _, v := range pod.Volumes {
+		if v.CSI != nil && v.CSI.Driver == NFSDriver && !ptr.Deref(v.CSI.ReadOnly, false) {
+			export := v1alpha1.NFSExportSpec{Server: v.CSI.VolumeAttributes["server"], Path: v.CSI.VolumeAttributes["share"]}
+			all = append(all, FSGroupMount{Export: export.Export(), FromCluster: ids.FSGroup == nil})
+		}
+	}
+	return all
 }
 
 // removeFSGroup also lets every user of the container read the mounted Secrets, which then belong to root.
