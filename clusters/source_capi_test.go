@@ -122,6 +122,10 @@ func TestClusterAPI_RegistersOnceTheControlPlaneIsReady(t *testing.T) {
 		t.Errorf("source %s, owners %+v", tc.Status.Source, tc.OwnerReferences)
 	}
 
+	if !Unprepared(f.Registry, "edge") || Unprepared(f.Registry, "") {
+		t.Error("only the cluster with the kubeconfig of Cluster API is unprepared")
+	}
+
 	secret := &corev1.Secret{Namespace: f.namespace, Name: "edge-kubeconfig"}
 	if err := hubAdmin.Delete(t.Context(), secret); err != nil {
 		t.Fatal(err)

@@ -13,6 +13,11 @@ import "embed"
 //go:embed target-access/*.yaml
 var TargetAccess embed.FS
 
+// InlineNFS holds the policy for inline NFS volumes that needs no list of namespaces.
+//
+//go:embed inline-nfs/policy.yaml
+var InlineNFS embed.FS
+
 // CRDs holds the CustomResourceDefinitions in the folder crd.
 //
 //go:embed crd/*.yaml

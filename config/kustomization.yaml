@@ -7,6 +7,7 @@ kind: Kustomization
 resources:
 - crd
 - deletion-protection/policies.yaml
+- inline-nfs/policy.yaml
 - rbac/00-namespace.yaml
 - rbac/10-service-account.yaml
 - rbac/bindings.yaml

@@ -65,6 +65,11 @@ deletionProtection:
   # unless the Helm release has no ClusterRole. Helm never deletes them
   enabled: auto
 
+inlineNFSPolicy:
+  # -- With `hubWorkloads` and without `watchNamespace`, let only operators and administrators add inline volumes of csi-driver-nfs
+  # to workloads. Otherwise every pod of the hub can mount the exports of its Cinders
+  enabled: true
+
 policies:
   # -- Limit the images, storage and networks that Cinders and backends may use, for each namespace (docs/install/limit-what-tenants-may-create.md)
   enabled: false

@@ -16,5 +16,6 @@ inlineNFSPolicy:
   # -- Refuse pods with an inline volume of csi-driver-nfs, except in `namespaces`. Otherwise every pod of this cluster can
   # mount the exports of your Cinders
   enabled: true
-  # -- More namespaces that may use such volumes, such as those of a second hub. With `namespaces: ["*"]`, list all of them here, or there is no policy
+  # -- More namespaces that may use such volumes, such as those of a second hub. With `namespaces: ["*"]`, list all of them here,
+  # or none: then only operators and administrators may add such a volume
   extraNamespaces: []

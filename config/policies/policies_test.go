@@ -19,7 +19,7 @@ import (
 // A hub may run Kubernetes 1.31, whose API server accepts the expressions of 1.30. The lab runs a
 // newer version.
 func TestPolicies_CompileOnTheOldestHub(t *testing.T) {
-	for _, file := range []string{"limits.yaml", "../deletion-protection/policies.yaml"} {
+	for _, file := range []string{"limits.yaml", "../deletion-protection/policies.yaml", "../inline-nfs/policy.yaml"} {
 		raw, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -48,7 +48,7 @@ func compile(t *testing.T, policy *admissionregistrationv1.ValidatingAdmissionPo
 	if err != nil {
 		t.Fatal(err)
 	}
-	declared := cel.OptionalVariableDeclarations{HasParams: policy.Spec.ParamKind != nil}
+	declared := cel.OptionalVariableDeclarations{HasParams: policy.Spec.ParamKind != nil, HasAuthorizer: true}
 	check := func(result cel.CompilationResult) {
 		if result.Error != nil {
 			t.Errorf("%s\n%v", result.ExpressionAccessor.GetExpression(), result.Error)

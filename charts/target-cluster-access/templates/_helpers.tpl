@@ -26,7 +26,7 @@ and a new Secret of the same name would make it valid again.
 {{- end }}
 {{- end }}
 
-{{- /* The namespaces that may use inline NFS volumes, separated by commas. If it is empty, there is no policy. */}}
+{{- /* The namespaces that may use inline NFS volumes, separated by commas. If it is empty, there is no policy with a list. */}}
 {{- define "target-cluster-access.inlineNFSNamespaces" -}}
 {{- $policy := .Values.inlineNFSPolicy | default dict }}
 {{- if ne (toString $policy.enabled) "false" }}

@@ -58,7 +58,7 @@ type access struct {
 }
 
 func newAccess(target *cli.Cluster, namespaces []string) (*access, error) {
-	manifests, err := readManifests()
+	manifests, err := readManifests(config.TargetAccess)
 	if err != nil {
 		return nil, err
 	}
@@ -116,15 +116,15 @@ func (a *access) bindings(binding *unstructured.Unstructured) []*unstructured.Un
 	return out
 }
 
-// readManifests returns the manifests of config/target-access in the order of their files.
-func readManifests() ([]*unstructured.Unstructured, error) {
-	files, err := fs.Glob(config.TargetAccess, "target-access/*.yaml")
+// readManifests returns the manifests of an embedded folder of config in the order of their files.
+func readManifests(folder fs.FS) ([]*unstructured.Unstructured, error) {
+	files, err := fs.Glob(folder, "*/*.yaml")
 	if err != nil {
 		return nil, err
 	}
 	var out []*unstructured.Unstructured
 	for _, name := range files {
-		f, err := config.TargetAccess.Open(name)
+		f, err := folder.Open(name)
 		if err != nil {
 			return nil, err
 		}

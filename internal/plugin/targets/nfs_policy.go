@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/clusters"
+	"c5c3.io/cinder-operator/config"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -26,6 +27,7 @@ const workloadPage = 250
 
 // planNFSPolicy builds the policy that reserves inline NFS volumes for the namespaces of Cinders. All
 // registrations of a cluster share its binding, so an existing one keeps what others have written into it.
+// If the namespaces are not known, it takes the policy that needs no list.
 func (r *register) planNFSPolicy(ctx context.Context) (err error) {
 	own := r.limits()
 	if len(own) == 0 {
@@ -44,8 +46,8 @@ func (r *register) planNFSPolicy(ctx context.Context) (err error) {
 	case exists:
 		binding.Spec = stored.Spec
 	case !knowsNamespaces, len(own) == 0:
-		r.progress.Warn("The registration is not limited to a list of namespaces, so with NFS every pod of the target can mount the exports. To prevent that, give --namespaces")
-		return nil
+		r.nfsPolicy, err = readManifests(config.InlineNFS)
+		return err
 	}
 	if exempt := exemptNamespaces(binding); exempt != nil {
 		if exists {
@@ -147,9 +149,6 @@ func isInlineNFS(volume any) bool {
 }
 
 func (r *register) applyNFSPolicy(ctx context.Context) error {
-	if len(r.nfsPolicy) == 0 {
-		return nil
-	}
 	if err := applyAll(ctx, r.target, r.nfsPolicy); err != nil {
 		return err
 	}

@@ -62,7 +62,7 @@ type register struct {
 	account *access
 	// before has the lists of the registration before this run.
 	before *clusters.Registration
-	// nfsPolicy is the policy for inline NFS volumes with its binding. It is empty if the target gets none.
+	// nfsPolicy is the policy for inline NFS volumes with its binding.
 	nfsPolicy []*unstructured.Unstructured
 	// gaps are the namespaces to create.
 	gaps []gap

@@ -22,7 +22,7 @@ func (l chartLab) testKustomizations(t *testing.T) {
 		l.kubectl(t, c, "apply", "-k", folder)
 		t.Cleanup(func() { l.kubectl(t, c, "delete", "--ignore-not-found", "-k", folder) })
 	}
-	l.expectEveryManifestApplied(t, l.Hub, "crd", "deletion-protection", "manager", "rbac", "registration-warnings", "webhook")
+	l.expectEveryManifestApplied(t, l.Hub, "crd", "deletion-protection", "inline-nfs", "manager", "rbac", "registration-warnings", "webhook")
 	l.expectEveryManifestApplied(t, target, "target-access")
 	target.ExpectInlineNFS(t, []string{namespace}, "default")
 

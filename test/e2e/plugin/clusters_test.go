@@ -37,7 +37,7 @@ var accessFiles = []string{
 func bare(t *testing.T, target *harness.Cluster) {
 	t.Helper()
 	t.Cleanup(func() {
-		lab.Run(t, "kubectl", target.Name, "--", "delete", "--ignore-not-found", "-f", strings.Join(accessFiles, ","))
+		lab.Run(t, "kubectl", target.Name, "--", "delete", "--ignore-not-found", "-f", strings.Join(accessFiles, ","), "-f", "config/inline-nfs")
 		lab.Run(t, "kubectl", target.Name, "--", "delete", "rolebindings,clusterrolebindings", "--all-namespaces", "--field-selector=metadata.name=cinder-operator-target-children")
 	})
 }

@@ -98,7 +98,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 	case p.Facts.AnyStorage(pass.Freeze) && p.HadResult(typ) && len(p.Facts.Held) == 0:
 		// A read failed: keep the last status.
 	default:
-		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, pass.WithNote("every attached CinderBackend is configured", shared))
+		p.SetTrue(typ, v1alpha1.ReasonAllBackendsProjected, pass.WithNote(pass.WithNote("every attached CinderBackend is configured", shared), NFSPolicyNote(ctx, p)))
 	}
 	return ctrl.Result{}, nil
 }

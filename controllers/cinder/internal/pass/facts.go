@@ -20,6 +20,8 @@ type Facts struct {
 
 	// HostAccessRefusal says why no pod of this Cinder may be root on its node; empty if they may.
 	HostAccessRefusal string
+	// Unprepared says that the operator uses the cluster with the kubeconfig of Cluster API.
+	Unprepared bool
 	// BackendsUnknown says that a step could not read the backends. Later steps must not run then:
 	// they would delete the services of all backends.
 	BackendsUnknown bool
