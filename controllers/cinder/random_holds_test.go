@@ -119,13 +119,15 @@ func TestRandomDays_AStuckUpgradeStopsNoRepair(t *testing.T) {
 	}
 	for _, stuck := range rollOrder[:len(rollOrder)-1] {
 		t.Log(stuck.name, "is stuck")
-		h.awaitImage(stuck.name, newImage)
+		testenv.Until(h, "the turn of "+stuck.name, func() bool {
+			for _, w := range rollOrder[:h.upgraded] {
+				h.setRollout(w.name, 0)
+			}
+			return h.imageOf(stuck.name) == newImage
+		})
 		h.upgraded++
 		if h.inRandomOrder(h.repairs()); t.Failed() {
 			return
-		}
-		for _, w := range rollOrder[:h.upgraded] {
-			h.setRollout(w.name, 0)
 		}
 	}
 	h.rollUntil(func(cr *v1alpha1.Cinder) error {
