@@ -62,7 +62,6 @@ func ValidateCinder(obj, old *v1alpha1.Cinder, facts CinderFacts) (warnings []st
 	c.priorityClasses(obj, old, facts)
 	if old != nil {
 		c.retention(obj, old)
-		c.nameTemplates(&obj.Spec, &old.Spec)
 	}
 	return c.warnings, c.errs
 }

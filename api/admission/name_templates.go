@@ -8,7 +8,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
@@ -29,27 +28,6 @@ func unquoted(value string) string {
 		return value[1 : n-1]
 	}
 	return value
-}
-
-// inSecret returns the key of the Secret from which a Cinder gets the template. It is zero if
-// secretConfig does not have the option.
-func (t nameTemplate) inSecret(spec *v1alpha1.CinderSpec) v1alpha1.KeyRefSpec {
-	ref, set := spec.SecretConfig[catalog.DefaultSection][t.option]
-	if set {
-		ref.Key = ref.EffectiveKey(t.option)
-	}
-	return ref
-}
-
-// nameTemplates warns if a template comes from another Secret. The schema refuses each other change, but cannot read Secrets.
-func (c *check) nameTemplates(spec, old *v1alpha1.CinderSpec) {
-	for _, t := range nameTemplates {
-		after, before := t.inSecret(spec), t.inSecret(old)
-		if after.Name != "" && before.Name != "" && after != before {
-			c.warn("%s: the source of the template changes. With another value, Cinder no longer finds the existing %s, and deleting one leaves its data on the storage",
-				field.NewPath("spec", "secretConfig").Key(catalog.DefaultSection).Key(t.option), t.objects)
-		}
-	}
 }
 
 // ignoredNameTemplates warns of a template in the extraOptions of a backend or a backup target.

@@ -20,7 +20,6 @@ import (
 
 // pods checks the settings for all pods of a Cinder.
 func (c *check) pods(path *field.Path, spec *v1alpha1.CinderSpec) {
-	c.supplementalGroups(path.Child("supplementalGroups"), spec)
 	c.podMetadata(path, spec.PodMetadata)
 	for _, component := range []v1alpha1.Component{v1alpha1.ComponentVolume, v1alpha1.ComponentBackup} {
 		c.storageNetworks(string(component)+" service", spec.EffectivePodMetadata(component), spec.Jobs)
@@ -43,15 +42,6 @@ func (c *check) storageNetworks(service string, pod v1alpha1.PodMetadata, jobs *
 	if !sets.New(words(ofJobs)...).HasAll(words(pod.PodAnnotations[annotationNetworks])...) {
 		c.warn("spec.jobs.podAnnotations[%s] of the Cinder lacks a network of the %s, so data checks and audits may not reach the storage; add the network there",
 			annotationNetworks, service)
-	}
-}
-
-func (c *check) supplementalGroups(path *field.Path, spec *v1alpha1.CinderSpec) {
-	converts := spec.Volume != nil && spec.Volume.ImageConversion != nil
-	mayHaveFSGroup := converts || spec.UserAndGroupIDs == v1alpha1.IDsFromCluster
-	if len(spec.SupplementalGroups) > 0 && mayHaveFSGroup {
-		c.warn("%s: with spec.volume.imageConversion or IDs from the cluster, pods can have an fsGroup, and the kubelet then changes the group "+
-			"of all files on their NFS exports; set fsGroupPolicy of the CSIDriver nfs.csi.k8s.io to ReadWriteOnceWithFSType or None", path)
 	}
 }
 

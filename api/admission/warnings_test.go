@@ -82,9 +82,7 @@ func TestValidateCinder_AcceptsHarmfulValuesWithAWarning(t *testing.T) {
 		"volume: {imageConversion: {size: 1Gi}}": "",
 		"volume: {imageConversion: {size: 200}}": "spec.volume.imageConversion.size: 200 is less than 1Gi",
 
-		"supplementalGroups: [165]":                                         "",
-		"supplementalGroups: [165]\nuserAndGroupIDs: FromCluster":           "pods can have an fsGroup",
-		"supplementalGroups: [165]\nvolume: {imageConversion: {size: 1Gi}}": "pods can have an fsGroup",
+		"supplementalGroups: [165]": "",
 	} {
 		t.Run(fields, func(t *testing.T) {
 			warnings, violations := validateWith(t, fields)
