@@ -175,6 +175,24 @@ func TestDataCheck_HoldsAnotherDatabaseBeforeItIsFilled(t *testing.T) {
 	f.awaitReady()
 }
 
+func TestDataCheck_AFormerDatabaseIsNotLostWhileReportsArrive(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.backend("nfs-a")
+	f.awaitReady()
+	f.report()
+	f.awaitCondition(v1alpha1.ConditionUpgradeable, metav1.ConditionTrue, v1alpha1.ReasonNoStaleServices)
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "copy" })
+	f.failJob("cinder-data-check-db", batchv1.JobReasonPodFailurePolicy, "missing=0 unchecked=1 example=none", time.Now())
+	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDataCheckInProgress, "the reporter still reads it")
+	f.absent(&batchv1.Job{}, "cinder-data-check-db-nfs-a")
+
+	f.report(tooOld)
+	f.endJob("cinder-data-check-db-nfs-a", true)
+	f.endNextJob(syncJob)
+	f.awaitReady()
+}
+
 func TestDataCheck_ComparesTheDatabasesAgainIfTheServicesRanDuringTheMigration(t *testing.T) {
 	t.Parallel()
 	const name = "cinder-data-check-db"

@@ -68,7 +68,7 @@ func DataCheck(c *v1alpha1.Cinder, f render.Facts, name, key string, service *ap
 	return check, nil
 }
 
-// addFormerDatabaseTLS mounts the TLS files of another pod. If their Secrets are gone, the former database counts as lost.
+// addFormerDatabaseTLS mounts the TLS files of another pod. Their Secrets may be gone with a lost database.
 func addFormerDatabaseTLS(pod, former *corev1.PodSpec) {
 	i := slices.IndexFunc(former.Volumes, func(v corev1.Volume) bool { return v.Name == volumeDatabaseTLS && v.Projected != nil })
 	if i < 0 {

@@ -26,6 +26,10 @@ class AuditError(Exception):
     """A check cannot go on. The text is for the user, and has no credential."""
 
 
+class DatabaseLost(AuditError):
+    """The former database of a move is gone, so no service writes there."""
+
+
 class UnknownDriver(AuditError):
     def __init__(self, driver: str) -> None:
         super().__init__(f"the audit does not know the driver {driver}")

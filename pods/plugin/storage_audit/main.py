@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import logging
 import os
+import socket
 import sqlite3
 import time
 from collections import Counter
@@ -15,15 +16,24 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
+import sqlalchemy
 from oslo_config import cfg
 
-from reporter.database import Database
+from reporter.database import CONNECT_TIMEOUT, Database
 from reporter.report import ReadError, describe
 
 from . import attachments, backups, moves, quotas, rows, takeover, volumes
 from .ceph import Pool
 from .delivery import deliver
-from .findings import AuditError, Finding, Only, Outcome, UnknownDriver, confirm
+from .findings import (
+    AuditError,
+    DatabaseLost,
+    Finding,
+    Only,
+    Outcome,
+    UnknownDriver,
+    confirm,
+)
 from .nfs import Export
 from .nova import Nova
 from .rows import Query
@@ -32,6 +42,8 @@ RBD = "cinder.volume.drivers.rbd.RBDDriver"
 NFS = "cinder.volume.drivers.nfs.NfsDriver"
 # The attempts for a statement, and the seconds between them.
 ATTEMPTS, RETRY_AFTER = 3, 2
+# The error of MySQL and MariaDB for a database that does not exist.
+UNKNOWN_DATABASE = 1049
 # The exit code for a move that must not go on.
 REFUSED = 10
 # The folders with the TLS files of the new database, and of the former one. render/paths.go has them too.
@@ -61,6 +73,20 @@ def option(conf: Any, name: str, group: str | None = None, default: str = "") ->
     return str((conf[group] if group else conf)[name])
 
 
+def is_lost(url: str, error: ReadError) -> bool:
+    """The services may still use a server that refuses this pod. Its greeting needs neither a password nor a CA."""
+    cause = getattr(error.__cause__, "orig", None)
+    if cause and cause.args[:1] == (UNKNOWN_DATABASE,):
+        return True
+    server = sqlalchemy.engine.make_url(url)
+    address = server.host, server.port or 3306
+    try:
+        with socket.create_connection(address, CONNECT_TIMEOUT) as connection:
+            return not connection.recv(1)
+    except OSError:
+        return True
+
+
 def connect(conf: Any, former: bool = False) -> Query:
     """Each statement has a connection of its own, so none is open while the storage is read."""
     url = option(conf, "former_connection" if former else "connection", "database")
@@ -76,7 +102,9 @@ def connect(conf: Any, former: bool = False) -> Query:
             return database.query(sql, parameters)
         except ReadError as error:
             if attempts == 1:
-                raise AuditError(f"cannot read the database ({error})") from error
+                kind = DatabaseLost if former and is_lost(url, error) else AuditError
+                name = "former database" if former else "database"
+                raise kind(f"cannot read the {name} ({error})") from error
         finally:
             database.close()
         time.sleep(RETRY_AFTER)

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from . import backups, rows, volumes
 from .ceph import Pool
-from .findings import AuditError, Finding, Only, Outcome, UnknownDriver, confirm
+from .findings import DatabaseLost, Finding, Only, Outcome, UnknownDriver, confirm
 from .rows import Query
 from .storage import Store, Template
 from .table import BY_ID, Table
@@ -128,7 +128,7 @@ def of_rows(query: Query, former: Query, report_interval: float) -> Verdict:
 
     try:
         readable = has_schema(former)
-    except AuditError:
+    except DatabaseLost:
         readable = False
     if not readable:
         return Verdict(unchecked=1)

@@ -160,7 +160,7 @@ def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):
         return []
 
     def dead(*_):
-        raise findings.AuditError("no answer")
+        raise findings.DatabaseLost("no answer")
 
     def check(former, new, part="database", moves="database"):
         main.connect = lambda _, **kind: former if kind else new
@@ -174,6 +174,44 @@ def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):
     assert check(filled, filled) == check(dead, filled, "volumes") == GOES_ON
     assert check(dead, filled) == check(empty, filled) == CANNOT_CHECK
     assert check(filled, dead) == (1, "no answer")
+
+
+# The first packet of a server that refuses the client, with the number of its error.
+DENIED, DROPPED = (b"\x03\0\0\0\xff" + n.to_bytes(2, "little") for n in (1045, 1049))
+
+
+@pytest.mark.parametrize(
+    ("answer", "parameters", "lost"),
+    [
+        (DENIED, "", False),
+        (DENIED, "?ssl_ca=deleted.crt", False),
+        (DROPPED, "", True),
+        (b"", "?ssl_ca=deleted.crt", True),  # a proxy without a server
+        (None, "", True),
+    ],
+)
+def test_a_former_database_is_not_lost_while_its_server_answers(
+    pod, answer, parameters, lost
+):
+    def serve():
+        while True:
+            with server.accept()[0] as connection:
+                connection.sendall(answer)
+
+    server = socket.socket()
+    server.bind(("127.0.0.1", 0))
+    if answer is not None:
+        server.listen()
+        threading.Thread(target=serve, daemon=True).start()
+    url = f"mysql+pymysql://cinder:old@127.0.0.1:{server.getsockname()[1]}/cinder"
+    os.environ["OS_DATABASE__FORMER_CONNECTION"] = url + parameters
+    connect = main.connect
+    main.connect = lambda conf, **kind: connect(conf, **kind) if kind else lambda *_: []
+    code, message = pod.start("database", moves="database")
+    if lost:
+        assert (code, message) == CANNOT_CHECK
+    else:
+        assert code == 1 and message.startswith("cannot read the former database")
 
 
 def test_a_new_database_must_get_the_writes_of_the_former_one():

@@ -103,6 +103,9 @@ func (r *Run) database(ctx context.Context, s step, begun bool) []change.Check {
 	if findingOf(ctx, r.p, rows).unchecked == 0 {
 		return r.verdict(ctx, m, rows)
 	}
+	if reportsArrive(cr) {
+		return []change.Check{m.notLost(cr, rows)}
+	}
 	var checks []change.Check
 	if rows.outdated {
 		checks = append(checks, change.Check{Object: job.object, ID: m.id, Condition: m.condition, Reason: v1alpha1.ReasonDataCheckInProgress, Outdated: true})

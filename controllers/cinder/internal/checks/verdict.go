@@ -8,6 +8,9 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
@@ -85,6 +88,23 @@ func (r *Run) verdict(ctx context.Context, m move, t *task) []change.Check {
 			held, m.failure(ctx, p, t), jobstatus.EndTime(t.Job).UTC().Format(time.RFC3339), m.repair, jobs.Handle(t.Job), m.objects, m.acceptCommand(p.Cinder))
 	}
 	return []change.Check{check}
+}
+
+// reportsArrive reports whether the reporter reads the database of the services. Upgradeable is known for exactly as long.
+func reportsArrive(cr *v1alpha1.Cinder) bool {
+	c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionUpgradeable)
+	return c != nil && c.Status != metav1.ConditionUnknown
+}
+
+// notLost holds a move whose former database only the Job cannot reach. The check has not failed, because the last report
+// of a lost database counts for some minutes.
+func (m move) notLost(cr *v1alpha1.Cinder, t *task) change.Check {
+	return change.Check{
+		Object: t.object, ID: m.id, Condition: m.condition, Reason: v1alpha1.ReasonDataCheckInProgress, Outdated: t.outdated,
+		Message: fmt.Sprintf("%s does not change from %s to %s yet: the check cannot reach the former database, but the reporter still reads it. "+
+			"If it is lost, the check goes on in some minutes. Otherwise let the Job reach it, and delete %s on the target cluster. "+
+			"To go on, even if Cinder loses %s, run on the hub: %s", m.subject, m.from, m.to, jobs.Handle(t.Job), m.objects, m.acceptCommand(cr)),
+	}
 }
 
 func (m move) failure(ctx context.Context, p *pass.Pass, t *task) string {
