@@ -211,6 +211,26 @@ func TestDataCheck_ComparesTheDatabasesAgainIfTheServicesRanDuringTheMigration(t
 	}
 }
 
+func TestDataCheck_WatchesForTheHeartbeatsOfTheRunningServices(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.ExtraConfig = map[string]map[string]string{"DEFAULT": {"report_interval": "900"}}
+	})
+	f.backend("nfs-a")
+	f.awaitReady()
+	f.awaitUpToDate()
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database, cr.Spec.ExtraConfig = "copy", nil })
+	var job batchv1.Job
+	f.awaitChild(&job, "cinder-data-check-db")
+	told := slices.ContainsFunc(job.Spec.Template.Spec.Containers[0].Env, func(e corev1.EnvVar) bool {
+		return contains(e.Value, `"report_interval":900`) == nil
+	})
+	if deadline := *job.Spec.ActiveDeadlineSeconds; !told || deadline <= 2*900 {
+		t.Errorf("the Job knows the interval: %t; its deadline is %d seconds", told, deadline)
+	}
+}
+
 func TestDataCheck_ReadsTheFormerDatabaseWithItsOwnCA(t *testing.T) {
 	t.Parallel()
 	f := installedWithData(t)

@@ -7,9 +7,12 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
 	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/ini"
 )
 
@@ -90,6 +93,20 @@ func userOptions(spec *v1alpha1.CinderSpec) []setting {
 // specSets reports whether the user has set an option.
 func specSets(spec *v1alpha1.CinderSpec, section, name string) bool {
 	return slices.ContainsFunc(userOptions(spec), func(o setting) bool { return o.section == section && o.name == name })
+}
+
+// ReportInterval returns the seconds between two heartbeats of a service: the number in spec.extraConfig, or Cinder's default.
+func ReportInterval(spec *v1alpha1.CinderSpec) int64 {
+	interval := int64(10)
+	for o := range extraOptions(spec) {
+		if o.section != ini.DefaultSection || o.name != "report_interval" {
+			continue
+		}
+		if n, err := strconv.ParseInt(render.Unquote(strings.TrimSpace(o.value)), 10, 32); err == nil {
+			interval = max(n, 0)
+		}
+	}
+	return interval
 }
 
 // overlay writes extraConfig over the options of the operator, except for its credentials. It reports

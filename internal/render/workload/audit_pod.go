@@ -51,6 +51,7 @@ type AuditRequest struct {
 	TokenSHA256      string            `json:"token_sha256"`
 	Stopped          bool              `json:"stopped"`
 	Moves            Move              `json:"moves"`
+	ReportInterval   int64             `json:"report_interval,omitempty"`
 	// Early marks a data check that begins before the Cinder's turn. The pod does not need to know that.
 	Early bool `json:"-"`
 	// Former is a pod with the TLS files of the database that the Cinder leaves.

@@ -35,7 +35,8 @@ const LabelDataCheck = "cinder.c5c3.io/data-check"
 // DataCheckFormat is the termination message of a Job that has not found all data.
 const DataCheckFormat = "missing=%d unchecked=%d example=%s writers=%d"
 
-// dataCheckDeadline is in seconds. A pod waits without end for an export that cannot be mounted.
+// dataCheckDeadline is in seconds. A pod waits without end for an export that cannot be mounted. The watch
+// for heartbeats, which takes two of their intervals, comes on top.
 const dataCheckDeadline int64 = 600
 
 // DataCheck renders a Job that succeeds if a service would find its data. It only reads. Another key runs it again.
@@ -60,7 +61,7 @@ func DataCheck(c *v1alpha1.Cinder, f render.Facts, name, key string, service *ap
 		annotations[annotationEarly] = "true"
 	}
 	check := job(c, f, jobIntent{
-		name: name, rerun: key, annotations: annotations, deadline: dataCheckDeadline, failsAtOnce: []int32{exitInUse},
+		name: name, rerun: key, annotations: annotations, deadline: dataCheckDeadline + 2*task.ReportInterval, failsAtOnce: []int32{exitInUse},
 	})
 	check.Labels[LabelDataCheck] = "true"
 	check.Spec.Template = *template

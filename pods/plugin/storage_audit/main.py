@@ -66,6 +66,8 @@ class Request:
     stopped: bool = False
     # The operator sets storage, database, both or takeover, and then gets only a verdict.
     moves: str = ""
+    # The seconds between the heartbeats of the running services. The configuration is that of the next ones.
+    report_interval: int = 0
 
 
 def option(conf: Any, name: str, group: str | None = None, default: str = "") -> str:
@@ -197,6 +199,7 @@ def check_move(conf: Any, query: Query, request: Request) -> dict[str, Any]:
     storage = partial(connect_backend, conf, request)
     if request.part == "database":
         interval = float(option(conf, "report_interval", default="10"))
+        interval = max(interval, request.report_interval)
         verdict = moves.of_rows(query, connect(conf, former=True), interval)
     elif request.moves != "storage":
         verdict = moves.of_database(query, storage, request.moves == "both")

@@ -235,6 +235,20 @@ def test_a_new_database_must_get_the_writes_of_the_former_one():
     assert moves.of_rows(replica, live, 3600) == moves.Verdict()
 
 
+def test_the_watch_for_writes_has_the_interval_of_the_running_services(pod):
+    """The next configuration has the interval 0, and the heartbeat comes at the third look."""
+    counts = itertools.chain([0, 0], itertools.repeat(1))
+
+    def former(sql, _):
+        if "FROM services" in sql:
+            return [(1, next(counts), None)]
+        return [["workers"]] if sql.startswith("SHOW") else []
+
+    main.connect = lambda _, **kind: former if kind else lambda *_: []
+    _, message = pod.start("database", moves="database", report_interval=1)
+    assert message.endswith("writers=1")
+
+
 def test_a_long_result_is_served(pod, database):
     for _ in range(500):
         pod.add(uuid.uuid4())

@@ -249,6 +249,7 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 			return nil, err
 		}
 		request.Former = &former.Spec.Template.Spec
+		request.ReportInterval = max(conf.ReportInterval(&p.Cinder.Spec), conf.ReportInterval(&next.Cinder.Spec))
 	}
 	return workload.DataCheck(next.Cinder, *f, j.name, id, rendered, request)
 }
