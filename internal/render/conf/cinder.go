@@ -56,8 +56,11 @@ func base(c *v1alpha1.Cinder, f render.Facts) *ini.Document {
 	if c.Spec.Messaging.TLS != nil {
 		doc.Set("oslo_messaging_rabbit", "ssl", "true")
 		doc.Set("oslo_messaging_rabbit", "ssl_ca_file", render.BrokerCAFile)
+	}
+	if hasBrokerTLS(&c.Spec) {
 		// The fix of OSSN-0096 in the stable branches of oslo.messaging checks the broker's name only with
 		// this option. Version 18.3 always checks it, and a version without the fix ignores the option.
+		// In the URL of the notifications, an unknown option would be an error.
 		doc.Set("oslo_messaging_rabbit", "ssl_enforce_hostname_verification", "true")
 	}
 	if c.Spec.KeystoneEnabled() {

@@ -28,6 +28,14 @@ func setNotifications(doc *ini.Document, c *v1alpha1.Cinder) {
 	doc.Set(sectionNotifications, "retry", "2")
 }
 
+// hasBrokerTLS reports whether one of the two buses has TLS.
+func hasBrokerTLS(spec *v1alpha1.CinderSpec) bool {
+	if spec.Notifications != nil && spec.Notifications.TLS != nil {
+		return true
+	}
+	return spec.Messaging.TLS != nil
+}
+
 // NotificationsSecret renders the part of secret.conf with the URL of the bus for notifications. The options of
 // [oslo_messaging_rabbit] apply to both buses, but a parameter of a URL overrides them.
 func NotificationsSecret(spec *v1alpha1.NotificationsSpec, transportURL string) (string, error) {

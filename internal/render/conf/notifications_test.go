@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 )
 
 func TestNotificationsSecret_DoesNotInheritTheSettingsOfTheOtherBus(t *testing.T) {
@@ -26,5 +27,14 @@ func TestNotificationsSecret_DoesNotInheritTheSettingsOfTheOtherBus(t *testing.T
 		if got, err := NotificationsSecret(&c.spec, server+c.query); err != nil || !strings.Contains(got, server+"?"+c.want+"\n") {
 			t.Errorf("%+v gives %q, %v", c, got, err)
 		}
+	}
+}
+
+func TestCinder_VerifiesTheBrokerIfOnlyTheNotificationsHaveTLS(t *testing.T) {
+	c := &v1alpha1.Cinder{Name: "cinder"}
+	c.Spec.Notifications = &v1alpha1.NotificationsSpec{TLS: &v1alpha1.MessagingTLSSpec{}}
+	text, _, err := Cinder(c, render.Facts{})
+	if err != nil || !strings.Contains(text, "\nssl_enforce_hostname_verification = true\n") || strings.Contains(text, "\nssl = ") {
+		t.Errorf("got %s, %v", text, err)
 	}
 }
