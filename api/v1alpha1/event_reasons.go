@@ -44,6 +44,7 @@ const (
 	EventBackupCleanupFailed           = "BackupCleanupFailed"
 	EventReplicaCleanupFailed          = "ReplicaCleanupFailed"
 	EventCleanupForbidden              = "CleanupForbidden"
+	EventDatabaseNotRetained           = "DatabaseNotRetained"
 	EventOutOfMemory                   = "OutOfMemory"
 	EventReporterNotApplied            = "ReporterNotApplied"
 	EventDBSyncEmissionDeferred        = "DBSyncEmissionDeferred"

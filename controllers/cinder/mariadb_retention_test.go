@@ -8,6 +8,7 @@ import (
 	"errors"
 	"testing"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
@@ -98,15 +100,23 @@ func TestRetain_ReachesADatabaseThatIsBeingDeleted(t *testing.T) {
 	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
 }
 
-func TestRetain_ReachesTheDatabaseOfAPausedCinder(t *testing.T) {
+func TestRetain_ReachesTheDatabaseOfAPausedCinderAfterARefusal(t *testing.T) {
 	t.Parallel()
 	f := onHub(t)
 	f.installManaged(dropDatabase)
 	f.awaitField(projection.MariaDBDatabase, cinderName, nil, "spec", "cleanupPolicy")
+	allow := f.refuse("no changes", admissionv1.RuleWithOperations{
+		Operations: []admissionv1.OperationType{admissionv1.Update},
+		APIGroups:  []string{projection.MariaDBDatabase.Group}, APIVersions: []string{"*"}, Resources: []string{"databases"},
+	}, "false", func(ctx context.Context) error {
+		return f.hub.Update(ctx, f.awaitObject(projection.MariaDBDatabase, cinderName), client.DryRunAll)
+	})
 	f.update(func(cr *v1alpha1.Cinder) {
 		retain(cr)
 		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationPaused, "true")
 	})
+	f.awaitEvent(v1alpha1.EventDatabaseNotRetained)
+	allow()
 	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
 	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Annotations, v1alpha1.AnnotationPaused) })
 }
@@ -141,6 +151,25 @@ func TestRetain_ANewCinderStartsOnlyWithTheReleaseOfItsDatabase(t *testing.T) {
 			t.Errorf("ConfigMap %s stays, and would hold a Cinder after the next upgrade", configMap.Name)
 		}
 	}
+}
+
+func TestRetain_LeavesAForeignConfigMapAlone(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	foreign := &corev1.ConfigMap{Name: "cinder-retained-" + render.Digest("mariadb", "cinder")[:10], Namespace: f.ns, Data: map[string]string{"release": "2025.1"}}
+	if err := f.hub.Create(t.Context(), foreign); err != nil {
+		t.Fatal(err)
+	}
+	f.installManaged()
+	cr := f.get()
+	if err := f.hub.Delete(t.Context(), cr); err != nil {
+		t.Fatal(err)
+	}
+	f.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionUnknown, v1alpha1.ReasonReconcileError, foreign.Name)
+	if err := f.hub.Delete(t.Context(), foreign, client.Preconditions{ResourceVersion: &foreign.ResourceVersion}); err != nil {
+		t.Fatalf("the ConfigMap has changed: %v", err)
+	}
+	f.awaitGoneFromHub(cr)
 }
 
 func TestManagedDatabase_LeavesTheAccountOfAnotherUserAlone(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/sharing"
 	"c5c3.io/cinder-operator/internal/render"
@@ -46,23 +47,34 @@ func patchCleanupPolicy(ctx context.Context, p *pass.Pass, live *unstructured.Un
 // Retain writes the deletion policy Retain to an existing Database. It runs before the steps, because any of them can end the
 // pass, and also for a paused Cinder. The finalizer of the Cinder can be too late: the garbage
 // collector deletes the Database at once in a foreground deletion, and so does the deletion of its
-// namespace. An error does not end the pass. The step Database makes the same change, and reports it.
+// namespace. An error does not end the pass. A refusal gets an event, because no step reports it for a paused Cinder.
 func Retain(ctx context.Context, p *pass.Pass) {
-	if !p.Cinder.Spec.Database.Retained() {
-		return
+	err := keepDatabase(ctx, p)
+	warning := pass.Warning{Reason: v1alpha1.EventDatabaseNotRetained}
+	if jobs.IsRefusal(err) {
+		warning.Note = fmt.Sprintf("the deletion of the Cinder or its namespace may drop the database, because the cluster refuses the policy Retain: %v; "+
+			"correct the operator's roles or the admission policy", err)
 	}
-	if served, _ := p.Target.Serves(projection.MariaDBDatabase); !served {
-		return
-	}
-	if err := keepDatabase(ctx, p); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+	p.Warn(warning)
+	if client.IgnoreNotFound(err) != nil {
 		log.FromContext(ctx).Error(err, "write spec.database.deletionPolicy to the Database")
 		p.PollAfter(p.Intervals.DatabaseWait)
 	}
 }
 
 func keepDatabase(ctx context.Context, p *pass.Pass) error {
+	spec := p.Cinder.Spec.Database
+	if !spec.Retained() {
+		return nil
+	}
+	if served, _ := p.Target.Serves(projection.MariaDBDatabase); !served {
+		return nil
+	}
 	live := mariaDBObject(p.Cinder, projection.MariaDBDatabase)
-	if err := p.Scope.Get(ctx, p.Cinder.Name, live); err != nil {
+	switch err := p.Scope.Get(ctx, p.Cinder.Name, live); {
+	case apierrors.IsForbidden(err) && !spec.Managed():
+		return nil // such a Cinder needs no rights for the kinds of mariadb-operator
+	case err != nil:
 		return err
 	}
 	return keepData(ctx, p, live)

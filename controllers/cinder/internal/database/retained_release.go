@@ -26,9 +26,21 @@ const (
 	keyRetainedRelease  = "release"
 )
 
+// labelRetained tells that ConfigMap from a foreign one with its name.
+const labelRetained = "cinder.c5c3.io/retained-release"
+
 // retainedName follows from the database, so that a Cinder of any name finds the ConfigMap.
 func retainedName(cr *v1alpha1.Cinder) string {
 	return "cinder-retained-" + render.Digest(cr.Spec.Database.ClusterRef.Name, cr.Spec.Database.Database)[:10]
+}
+
+// getRetained returns the record of the Cinder's database, or nil. foreign says that another ConfigMap has its name.
+func getRetained(ctx context.Context, p *pass.Pass) (record *corev1.ConfigMap, foreign bool, _ error) {
+	record = &corev1.ConfigMap{}
+	if found, err := p.GetLive(ctx, retainedName(p.Cinder), record); !found || record.Labels[labelRetained] == "" {
+		return nil, found, err
+	}
+	return record, false, nil
 }
 
 // leaveRelease records the release of a managed database that outlives its Cinder. The ConfigMap is no child. It belongs to
@@ -42,8 +54,15 @@ func leaveRelease(ctx context.Context, p *pass.Pass) error {
 	if server == nil {
 		return err
 	}
+	switch _, foreign, err := getRetained(ctx, p); {
+	case err != nil:
+		return err
+	case foreign:
+		return fmt.Errorf("ConfigMap %s/%s on %s is not the operator's, which needs that name to record the release of the database; rename or delete it",
+			cr.TargetNamespace(), retainedName(cr), p.Target)
+	}
 	record := &corev1.ConfigMap{
-		APIVersion: "v1", Kind: "ConfigMap", Name: retainedName(cr), Namespace: cr.TargetNamespace(),
+		APIVersion: "v1", Kind: "ConfigMap", Name: retainedName(cr), Namespace: cr.TargetNamespace(), Labels: map[string]string{labelRetained: "true"},
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: server.GetAPIVersion(), Kind: server.GetKind(), Name: server.GetName(), UID: server.GetUID()}},
 		Data:            map[string]string{keyRetainedDatabase: cr.Spec.Database.Database, keyRetainedRelease: releaseStateOf(&cr.Status).newestRelease()},
 	}
@@ -64,8 +83,8 @@ func awaitRetainedRelease(ctx context.Context, p *pass.Pass) (waits bool, _ erro
 	if !cr.Spec.Database.Managed() || !upgrade.UsesNewDatabase(cr) {
 		return false, nil
 	}
-	var record corev1.ConfigMap
-	if found, err := p.GetLive(ctx, retainedName(cr), &record); !found {
+	record, _, err := getRetained(ctx, p)
+	if record == nil {
 		return false, err
 	}
 	release := record.Data[keyRetainedRelease]
@@ -84,8 +103,11 @@ func forgetRetainedRelease(ctx context.Context, p *pass.Pass) error {
 	if !p.Cinder.Spec.Database.Managed() {
 		return nil
 	}
-	record := &corev1.ConfigMap{Name: retainedName(p.Cinder), Namespace: p.Cinder.TargetNamespace()}
-	if err := p.Target.Client().Delete(ctx, record); client.IgnoreNotFound(err) != nil {
+	record, _, err := getRetained(ctx, p)
+	if record == nil {
+		return err
+	}
+	if err := p.Target.Client().Delete(ctx, record, client.Preconditions{UID: &record.UID}); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete ConfigMap %s/%s on %s: %w", record.Namespace, record.Name, p.Target, err)
 	}
 	return nil
