@@ -216,6 +216,12 @@ func (s *Scope) create(ctx context.Context, in *intent, before applied) (client.
 	if err := s.checkSpace(in, 0); err != nil {
 		return nil, err
 	}
+	if in.startsPods() {
+		// The object is also missing on another cluster behind the same address, and the first cluster may still run its pods.
+		if err := s.target.CheckIdentity(ctx); err != nil {
+			return nil, err
+		}
+	}
 	out, err := s.patch(ctx, in, "")
 	if err != nil {
 		return nil, err

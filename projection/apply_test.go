@@ -4,11 +4,13 @@
 package projection_test
 
 import (
+	"errors"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -48,6 +50,16 @@ func TestApply_AddsAControllerReferenceOnTheHub(t *testing.T) {
 				t.Errorf("%s: label %s is %q, want %q", s.kind, k, live.GetLabels()[k], v)
 			}
 		}
+	}
+}
+
+func TestApply_StartsNoPodsOnAnotherClusterBehindTheAddress(t *testing.T) {
+	f := onTarget(t)
+	f.target.other = errors.New("another cluster")
+	_, err := projection.Apply(f.ctx, f.scope, deployment("child"))
+	read := f.target.live.Get(f.ctx, client.ObjectKey{Namespace: f.ns, Name: "child"}, &appsv1.Deployment{})
+	if !errors.Is(err, f.target.other) || !apierrors.IsNotFound(read) {
+		t.Errorf("the apply gives %v, and a read %v", err, read)
 	}
 }
 

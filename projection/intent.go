@@ -45,6 +45,11 @@ type intent struct {
 
 func (in *intent) isJob() bool { return in.ref.GroupVersionKind.Kind == "Job" }
 
+func (in *intent) startsPods() bool {
+	group := in.ref.GroupVersionKind.Group
+	return group == "apps" || group == "batch"
+}
+
 // follows reports whether the last intent of an object was another one. Only then has an apply fields to remove.
 func (in *intent) follows(current client.Object) bool {
 	return current.GetAnnotations()[AnnotationIntentHash] != in.annotations[AnnotationIntentHash]

@@ -35,6 +35,7 @@ type testTarget struct {
 	mapper meta.RESTMapper
 	calls  *counter
 	full   error // the result of CheckSpace
+	other  error // the result of CheckIdentity
 }
 
 var _ clusters.Target = (*testTarget)(nil)
@@ -61,7 +62,7 @@ func (t *testTarget) ServiceProxy(context.Context, clusters.ServiceRequest) (clu
 
 func (t *testTarget) APIServerCIDRs(context.Context) ([]string, error) { return nil, nil }
 
-func (t *testTarget) CheckIdentity(context.Context) error { return nil }
+func (t *testTarget) CheckIdentity(context.Context) error { return t.other }
 
 func (t *testTarget) CheckSpace(string) error { return t.full }
 
