@@ -177,7 +177,9 @@ def test_a_new_database_needs_the_rows_or_else_fits_the_storage(pod):
 
 
 # The first packet of a server that refuses the client, with the number of its error.
-DENIED, DROPPED = (b"\x03\0\0\0\xff" + n.to_bytes(2, "little") for n in (1045, 1049))
+DENIED, DROPPED = (
+    b"\x0b\0\0\0\xff" + n.to_bytes(2, "little") + b"#42000no" for n in (1045, 1049)
+)
 
 
 @pytest.mark.parametrize(
