@@ -117,7 +117,12 @@ func TestRetain_ReachesTheDatabaseOfAPausedCinderAfterARefusal(t *testing.T) {
 	})
 	f.awaitEvent(v1alpha1.EventDatabaseNotRetained)
 	allow()
-	f.awaitField(projection.MariaDBDatabase, cinderName, "Skip", "spec", "cleanupPolicy")
+	testenv.Eventually(f, "the policy Skip", func(context.Context) error {
+		// The next attempt comes after an hour in this suite, so an edit starts the pass.
+		f.update(func(cr *v1alpha1.Cinder) { cr.Annotations[v1alpha1.AnnotationPausedReason] = cr.ResourceVersion })
+		policy, _, _ := unstructured.NestedString(f.awaitObject(projection.MariaDBDatabase, cinderName).Object, "spec", "cleanupPolicy")
+		return contains(policy, "Skip")
+	})
 	f.update(func(cr *v1alpha1.Cinder) { delete(cr.Annotations, v1alpha1.AnnotationPaused) })
 }
 

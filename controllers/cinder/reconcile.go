@@ -4,6 +4,7 @@
 package cinder
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -97,9 +98,13 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, s *steps
 		return ctrl.Result{}, reconcile.TerminalError(err)
 	}
 	p.Scope = scope
-	database.Retain(ctx, p)
+	retry := database.Retain(ctx, p)
 	if p.Cinder.Paused() {
-		return r.checkCredentials(ctx, p, s)
+		res, err := r.checkCredentials(ctx, p, s)
+		if err != nil {
+			return res, err
+		}
+		return cmp.Or(res, retry), nil
 	}
 	if isNew {
 		if errs := validation.IsDNS1035Label(p.Cinder.Name); len(errs) > 0 {

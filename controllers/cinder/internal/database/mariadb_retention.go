@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -48,7 +49,8 @@ func patchCleanupPolicy(ctx context.Context, p *pass.Pass, live *unstructured.Un
 // pass, and also for a paused Cinder. The finalizer of the Cinder can be too late: the garbage
 // collector deletes the Database at once in a foreground deletion, and so does the deletion of its
 // namespace. An error does not end the pass. A refusal gets an event, because no step reports it for a paused Cinder.
-func Retain(ctx context.Context, p *pass.Pass) {
+// The result asks for another attempt, also of a paused Cinder, which does not poll.
+func Retain(ctx context.Context, p *pass.Pass) ctrl.Result {
 	err := keepDatabase(ctx, p)
 	warning := pass.Warning{Reason: v1alpha1.EventDatabaseNotRetained}
 	if jobs.IsRefusal(err) {
@@ -56,10 +58,12 @@ func Retain(ctx context.Context, p *pass.Pass) {
 			"correct the operator's roles or the admission policy", err)
 	}
 	p.Warn(warning)
-	if client.IgnoreNotFound(err) != nil {
-		log.FromContext(ctx).Error(err, "write spec.database.deletionPolicy to the Database")
-		p.PollAfter(p.Intervals.DatabaseWait)
+	if client.IgnoreNotFound(err) == nil {
+		return ctrl.Result{}
 	}
+	log.FromContext(ctx).Error(err, "write spec.database.deletionPolicy to the Database")
+	p.PollAfter(p.Intervals.DatabaseWait)
+	return ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}
 }
 
 func keepDatabase(ctx context.Context, p *pass.Pass) error {
