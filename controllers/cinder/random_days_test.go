@@ -125,13 +125,17 @@ func (d *days) abort() {
 
 func (d *days) stopNow() {
 	d.update(stoppedAtOnce)
-	d.rollUntil(func(cr *v1alpha1.Cinder) error {
-		// A new password repeats a failed migration, and the stop deletes that Job. No garbage collector runs here.
-		job := &batchv1.Job{Namespace: d.ns, Name: "cinder-db-expand"}
-		err := d.children.Patch(d.Context(), job, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
+	d.rollUntilStopped("cinder-db-expand") // a new password repeats a failed migration
+	d.stopped = true
+}
+
+// rollUntilStopped plays the garbage collector for a Job that the stop deletes.
+func (f *fixture) rollUntilStopped(job string) {
+	f.Helper()
+	f.rollUntil(func(cr *v1alpha1.Cinder) error {
+		err := f.children.Patch(f.Context(), &batchv1.Job{Namespace: f.ns, Name: job}, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
 		return errors.Join(client.IgnoreNotFound(err), contains(cr.Status.Reason, v1alpha1.ReasonStopped))
 	})
-	d.stopped = true
 }
 
 // start expects that no service runs before the schema is checked.

@@ -4,6 +4,7 @@
 package cinder_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -126,7 +127,9 @@ func TestRandomDays_AStuckUpgradeStopsNoRepair(t *testing.T) {
 			return h.imageOf(stuck.name) == newImage
 		})
 		h.upgraded++
-		if h.inRandomOrder(h.repairs()); t.Failed() {
+		events := h.repairs()
+		events["a stop and a start"] = h.stopAndStart
+		if h.inRandomOrder(events); t.Failed() {
 			return
 		}
 	}
@@ -173,7 +176,8 @@ func (h *holds) day(fate string) {
 
 	events := h.repairs()
 	events["another edit"] = h.editAgain
-	if h.holdsCinder() {
+	// A stop waits for a running migration, and the stop of a moved backend lasts until its check has passed.
+	if endsAtOnce := h.isCheck || fate == "fails"; endsAtOnce && !strings.Contains(h.job, "data") {
 		events["a stop and a start"] = h.stopAndStart
 	}
 	h.inRandomOrder(events)
@@ -209,7 +213,7 @@ func (h *holds) inRandomOrder(events map[string]func()) {
 // expectRule checks that each service gets a new password, and has the spec that it may run.
 func (h *holds) expectRule() {
 	h.Helper()
-	h.rotatePassword("cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup", "cinder")
+	h.rotatePassword("cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup", "cinder", "cinder-reporter")
 	h.expectHeld()
 }
 
@@ -265,15 +269,13 @@ func (h *holds) loseSecret() {
 
 func (h *holds) stopAndStart() {
 	h.update(stoppedAtOnce)
-	h.rollUntil(func(cr *v1alpha1.Cinder) error {
-		// The stop deletes the Job, and no garbage collector runs here.
-		err := h.children.Patch(h.Context(), &batchv1.Job{Namespace: h.ns, Name: h.job}, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
-		return errors.Join(client.IgnoreNotFound(err), contains(cr.Status.Reason, v1alpha1.ReasonStopped))
-	})
+	// Otherwise the stuck service would become ready before the operator sees the stop.
+	testenv.Until(h, "the start of the stop", func() bool { return h.get().Status.Stop != nil })
+	h.rollUntilStopped(cmp.Or(h.job, syncJob))
 	h.setStopped(false)
 	h.endNextJob(checkJob)
-	for _, w := range rollOrder {
-		testenv.Until(h, "pods for "+w.name, func() bool { return *h.deployment(w.name).Spec.Replicas > 0 })
+	for _, name := range []string{"cinder-scheduler", "cinder-volume-nfs-a", "cinder-backup", "cinder", "cinder-reporter"} {
+		testenv.Until(h, "pods for "+name, func() bool { return *h.deployment(name).Spec.Replicas > 0 })
 	}
 }
 

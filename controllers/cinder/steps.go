@@ -19,7 +19,6 @@ import (
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/state"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/stop"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/workloads"
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
@@ -39,7 +38,7 @@ func (r *Reconciler) newSteps() *steps {
 	s.exposure = &exposure.Steps{OperatorNamespace: r.OperatorNamespace, ProbesDirectly: r.probes.Direct}
 	s.credentials = &credentials.Steps{Namespace: r.Namespace, BrokerSecrets: r.brokerSecrets, Exposure: s.exposure}
 	s.configuration = &configuration.Steps{Credentials: s.credentials, SetupOptions: r.setup.Options}
-	s.database = &database.Steps{Reconciler: r.database, LastReport: r.reports.Last, Resume: stop.Resume}
+	s.database = &database.Steps{Reconciler: r.database, LastReport: r.reports.Last}
 	s.state = &state.Steps{Reports: r.reports}
 	return s
 }
@@ -132,6 +131,11 @@ func (s *steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	return checks.HoldStart(ctx, p)
 }
 
+// runAPI also repairs the reporter if the pass ends here.
 func (s *steps) runAPI(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
-	return workloads.API(ctx, p, s.exposure)
+	res, err := workloads.API(ctx, p, s.exposure)
+	if err == nil && p.Facts.Waits {
+		_, err = s.state.RunReporter(ctx, p)
+	}
+	return res, err
 }

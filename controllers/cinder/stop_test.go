@@ -182,6 +182,7 @@ func TestStop_WaitsForAMigration(t *testing.T) {
 	f.setStopped(false)
 	f.endNextJob(checkJob)
 	f.awaitChild(&job, "cinder-db-migrate")
+	testenv.Until(f, "a pod for the reporter", func() bool { return *f.deployment("cinder-reporter").Spec.Replicas > 0 })
 	f.expectRunning("cinder cinder-scheduler cinder-backup cinder-volume-nfs-a cinder-reporter")
 	f.setRollout("cinder-scheduler", 1)
 	f.awaitCondition(v1alpha1.ConditionSchedulerReady, metav1.ConditionTrue, v1alpha1.ReasonSchedulerReady)

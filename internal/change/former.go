@@ -13,9 +13,17 @@ import (
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-// migratesFirst reports whether running services must wait for a migration before they get the specs.
+// migratesFirst reports whether the services run with former specs until a migration has ended. After a stop, that holds only for a
+// migration that has begun before it, on the same database. Any other one may be what a restored or copied database needs.
 func (in *Input) migratesFirst(s Specs) bool {
-	return !in.Down() && upgrade.MigratesFirst(in.cinderWith(s))
+	c := in.cinderWith(s)
+	if in.Down() {
+		hasBegun := in.Record.Former != nil || c.Status.UpgradePhase != ""
+		if from, to := upgrade.DatabaseChange(c); from != to || !hasBegun || c.Status.Schema == nil {
+			return false
+		}
+	}
+	return upgrade.MigratesFirst(c)
 }
 
 func (in *Input) cinderWith(s Specs) *v1alpha1.Cinder {
@@ -42,6 +50,12 @@ func (in *Input) keepFormer(plan *Plan, applied Specs, known bool) {
 	case hasBegun:
 		// This change is for the services, so it does not wait for the migration of an earlier one.
 		next.Former = in.beforeMigration(specs, next.Former)
+	}
+	if in.Down() && next.Former != nil && len(movedObjects(in.storageOf(*next.Former), in.storageOf(specs))) > 0 {
+		next.Former = in.beforeMigration(specs, next.Former) // no service may start on its former storage
+	}
+	if in.Cinder.Status.Stop != nil {
+		return // the check of the schema comes first
 	}
 	if plan.Served = in.beforeMigration(specs, nil); next.Former != nil {
 		plan.Served = new(in.withSharedAccount(next.Former.WithImmediate(&in.Cinder.Spec), specs))

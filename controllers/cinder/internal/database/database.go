@@ -37,8 +37,6 @@ type Steps struct {
 	*Reconciler
 	// LastReport returns the last report of a Cinder, or nil.
 	LastReport func(*v1alpha1.Cinder) *report.Report
-	// Resume starts the stopped Deployments as they are.
-	Resume func(context.Context, *pass.Pass) error
 
 	// ServicesGoOn says that the later steps may run, although Migrate has returned an error.
 	ServicesGoOn bool
@@ -114,7 +112,9 @@ func (s *Steps) migrateAhead(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 func hasSpecsAlready(ctx context.Context, p *pass.Pass) bool {
 	waitsForAccount := !p.Facts.HasAccount || databaseChanged(p.Cinder)
 	waitsForCheck := p.Facts.Hold(change.CinderObject) != nil && !p.Facts.HoldsConfig()
-	if p.Facts.Down || waitsForAccount || waitsForCheck {
+	// A restored database may need its migration first, but the rollout of an upgrade shows that it has had it.
+	mayNeedMigration := p.Facts.Down && p.Cinder.Status.UpgradePhase != v1alpha1.UpgradePhaseContracting
+	if p.Cinder.Status.Stop != nil || mayNeedMigration || waitsForAccount || waitsForCheck {
 		return false
 	}
 	services, err := deployments.ListServices(ctx, p)
@@ -157,7 +157,7 @@ func (s *Steps) migrate(ctx context.Context, p *pass.Pass) (ctrl.Result, error) 
 	}
 	verdict := upgrade.Of(p.Cinder, p.Backends)
 	if p.Cinder.Status.Stop != nil && verdict.Action != upgrade.Abort {
-		return s.start(ctx, p, verdict)
+		return start(ctx, p, verdict)
 	}
 	if !ready {
 		return ctrl.Result{}, nil

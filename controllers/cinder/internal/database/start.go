@@ -56,7 +56,7 @@ func (s *Steps) KeepAccount(ctx context.Context, p *pass.Pass) error {
 
 // start runs in place of the migration after a stop, and always ends the pass. It clears status.stop when a Job has found a schema
 // that the services can use. The next pass then starts them.
-func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Result, error) {
+func start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict) (ctrl.Result, error) {
 	const typ = v1alpha1.ConditionDatabaseReady
 	cr, status := p.Cinder, &p.Cinder.Status
 	wait, next := ctrl.Result{RequeueAfter: p.Intervals.DatabaseWait}, ctrl.Result{RequeueAfter: p.Intervals.NextPass}
@@ -71,7 +71,8 @@ func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict
 	case status.Stop.StoppedAt == nil, status.InstalledRelease == "":
 		// The schema needs no check. Either the stop never ended, so the services have used the database all the time, or the
 		// Cinder is not installed yet, so the db-sync Job will create the schema.
-		return next, s.endStop(ctx, p)
+		status.Stop = nil
+		return next, nil
 	case verdict.Action == upgrade.Hold && !verdict.Pending():
 		reportHold(p, verdict)
 		return wait, nil
@@ -100,17 +101,8 @@ func (s *Steps) start(ctx context.Context, p *pass.Pass, verdict upgrade.Verdict
 		p.QueueEvent(corev1.EventTypeNormal, v1alpha1.EventDatabaseAccepted, fmt.Sprintf(
 			"the database is accepted for release %s; to compare it with the storage, run: kubectl cinder audit %s -n %s", status.InstalledRelease, cr.Name, cr.Namespace))
 	}
-	return next, s.endStop(ctx, p)
-}
-
-func (s *Steps) endStop(ctx context.Context, p *pass.Pass) error {
-	if p.Cinder.Status.UpgradePhase != "" {
-		if err := s.Resume(ctx, p); err != nil {
-			return err
-		}
-	}
-	p.Cinder.Status.Stop = nil
-	return nil
+	status.Stop = nil
+	return next, nil
 }
 
 // startableSchemas returns the states with which a Cinder may start.

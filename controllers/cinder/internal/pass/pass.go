@@ -23,7 +23,6 @@ import (
 	"c5c3.io/cinder-operator/clusters"
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/redact"
-	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/projection"
 )
 
@@ -144,16 +143,6 @@ func (p *Pass) Fork() *Pass {
 	fork := *p
 	fork.Cinder = p.Cinder.DeepCopy()
 	return &fork
-}
-
-// IsFrozen reports whether the Deployment of a volume service or of the backup service must stay as it is.
-func (p *Pass) IsFrozen(deployment string) bool {
-	for object, action := range p.Facts.Actions {
-		if backend, _ := change.BackendOf(object); render.IsReplicaOf(deployment, p.Cinder.Name, backend) {
-			return action == Freeze
-		}
-	}
-	return false
 }
 
 // InRollingUpdate reports whether the upgrade is in the phase in which the workloads change to the new

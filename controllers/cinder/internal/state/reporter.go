@@ -37,7 +37,10 @@ func (r *Steps) RunReporter(ctx context.Context, p *pass.Pass) (ctrl.Result, err
 	if !p.Cinder.Spec.ReporterEnabled() {
 		run = deleteReporter
 	}
-	err := errors.Join(run(ctx, p), r.removeBackupRow(ctx, p), r.removeReplicaRows(ctx, p))
+	err := run(ctx, p)
+	if !p.Facts.Waits { // otherwise the specs do not say which services exist
+		err = errors.Join(err, r.removeBackupRow(ctx, p), r.removeReplicaRows(ctx, p))
+	}
 	if pass.EndsPass(err) {
 		return ctrl.Result{}, err
 	}
@@ -66,7 +69,7 @@ func applyReporter(ctx context.Context, p *pass.Pass) error {
 	if _, err := pass.Apply(ctx, p, workload.ReporterService(p.Cinder)); err != nil {
 		return err
 	}
-	_, err = pass.Apply(ctx, p, workload.Reporter(p.Cinder, reporter.Facts, token))
+	_, err = pass.Apply(ctx, p, workload.Reporter(reporter.Cinder, reporter.Facts, token))
 	return err
 }
 

@@ -9,5 +9,5 @@
 //  4. It waits for the Jobs (jobs.go).
 //
 // At the start, the step of the database checks the schema, and the other steps then repair the Deployments and the CronJobs
-// like any drift. Only a start during an upgrade needs Resume.
+// like any drift.
 package stop

@@ -55,18 +55,6 @@ func Run(ctx context.Context, p *pass.Pass, last *report.Report) error {
 	return nil
 }
 
-// Resume gives one pod to each stopped Deployment, with the template that it has. An upgrade needs that while its Jobs run. A service
-// that waits for a check stays stopped.
-func Resume(ctx context.Context, p *pass.Pass) error {
-	all, err := deployments.List(ctx, p)
-	for i := range all {
-		if !wantsPods(&all[i]) && !p.IsFrozen(all[i].Name) {
-			err = errors.Join(err, patch(ctx, p, &all[i], `{"replicas":1}`))
-		}
-	}
-	return err
-}
-
 func statusTime(t time.Time) *metav1.Time { return new(metav1.NewTime(t.Truncate(time.Second))) }
 
 // setConditions gives Ready its reason through SecretsReady, which is its first part.
