@@ -183,6 +183,8 @@ func TestDataCheck_AFormerDatabaseIsNotLostWhileReportsArrive(t *testing.T) {
 	f.report()
 	f.awaitCondition(v1alpha1.ConditionUpgradeable, metav1.ConditionTrue, v1alpha1.ReasonNoStaleServices)
 	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Database.Database = "copy" })
+	// An old result must not count when the reports end.
+	f.another(f.failJob("cinder-data-check-db", batchv1.JobReasonPodFailurePolicy, "missing=0 unchecked=1 example=none", time.Now().Add(-time.Hour)))
 	f.failJob("cinder-data-check-db", batchv1.JobReasonPodFailurePolicy, "missing=0 unchecked=1 example=none", time.Now())
 	f.awaitSays(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDataCheckInProgress, "the reporter still reads it")
 	f.absent(&batchv1.Job{}, "cinder-data-check-db-nfs-a")

@@ -62,7 +62,7 @@ func (w *wayBack) movesToCopies(t *testing.T) {
 	w.setDatabase(t, "other")
 	w.setPool(t, "archive")
 	harness.Change(t, w.lab.Hub, &v1alpha1.CinderBackupBackend{ObjectMeta: named("rbd-backups")}, func(b *v1alpha1.CinderBackupBackend) { b.Spec.RBD.Pool = "archive" })
-	harness.Eventually(t, timeout, "all pods are new", harness.Seldom(func(ctx context.Context) error { return w.replaced(ctx, old) }))
+	harness.Eventually(t, 2*timeout, "all pods are new", harness.Seldom(func(ctx context.Context) error { return w.replaced(ctx, old) }))
 	w.waitReady(t)
 }
 

@@ -104,6 +104,8 @@ func (r *Run) database(ctx context.Context, s step, begun bool) []change.Check {
 		return r.verdict(ctx, m, rows)
 	}
 	if reportsArrive(cr) {
+		// The Job runs again, or its old result would count when the reporter is away for any other reason.
+		rows.outdated = rows.outdated || jobs.Due(r.p, rows.Job, maxAge)
 		return []change.Check{m.notLost(cr, rows)}
 	}
 	var checks []change.Check

@@ -102,7 +102,7 @@ func (m move) notLost(cr *v1alpha1.Cinder, t *task) change.Check {
 	return change.Check{
 		Object: t.object, ID: m.id, Condition: m.condition, Reason: v1alpha1.ReasonDataCheckInProgress, Outdated: t.outdated,
 		Message: fmt.Sprintf("%s does not change from %s to %s yet: the check cannot reach the former database, but the reporter still reads it. "+
-			"If it is lost, the check goes on in some minutes. Otherwise let the Job reach it, and delete %s on the target cluster. "+
+			"If it is lost, the check goes on in some minutes. Otherwise let %s reach it; it runs again every few minutes. "+
 			"To go on, even if Cinder loses %s, run on the hub: %s", m.subject, m.from, m.to, jobs.Handle(t.Job), m.objects, m.acceptCommand(cr)),
 	}
 }
