@@ -103,6 +103,29 @@ inline-nfs() {
   echo "{{- if and (ne (toString (.Values.inlineNFSPolicy | default dict).enabled) \"false\") $3 }}"
   sed -e '/^#/d; /^$/d' -e "s/ cinder-operator-inline-nfs/ $2-inline-nfs/" \
     -e "/^metadata:/a\\  labels:\n    {{- include \"$1.labels\" . | nindent 4 }}" "${config}/inline-nfs/policy.yaml"
+  # The binding comes last. A new one exempts the namespaces that use such volumes, and an existing one keeps its selector.
+  echo "  {{- \$name := tpl \`$2-inline-nfs-writers\` \$ }}"
+  cat <<'TEMPLATE'
+  {{- $binding := lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicyBinding" "" $name }}
+  {{- $match := dig "spec" "matchResources" dict $binding }}
+  {{- if not $binding }}
+  {{- $users := list }}
+  {{- range $kind, $version := dict "Pod" "v1" "Deployment" "apps/v1" "StatefulSet" "apps/v1" "CronJob" "batch/v1" }}
+  {{- range $item := (lookup $version $kind "" "").items }}
+  {{- $spec := dig "jobTemplate" "spec" $item.spec $item.spec }}
+  {{- range (dig "template" "spec" $spec $spec).volumes }}
+  {{- if eq (dig "csi" "driver" "" .) "nfs.csi.k8s.io" }}
+  {{- $users = append $users $item.metadata.namespace | uniq | sortAlpha }}
+  {{- $match = dict "namespaceSelector" (dict "matchExpressions" (list (dict "key" "kubernetes.io/metadata.name" "operator" "NotIn" "values" $users))) }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- with $match }}
+  matchResources: {{ toJson . }}
+  {{- end }}
+TEMPLATE
   echo '{{- end }}'
 }
 inline-nfs cinder-operator '{{ include "cinder-operator.fullname" $ }}.{{ $.Release.Namespace }}' \

@@ -40,10 +40,15 @@ func TestInlineNFS_OnlyOperatorsAndAdministratorsAddAVolume(t *testing.T) {
 		must(yaml.Unmarshal(manifest, obj))
 		must(server.Client.Create(t.Context(), obj))
 	}
-	// user may do everything in one namespace, and has a rule for the whole cluster.
-	user := func(name string, rule rbacv1.PolicyRule) client.Client {
+	all := []string{"*"}
+	// user has some rules in one namespace, by default for everything, and a rule for the whole cluster.
+	user := func(name string, rule rbacv1.PolicyRule, local ...rbacv1.PolicyRule) client.Client {
+		if local = append(local, rbacv1.PolicyRule{Verbs: all, APIGroups: []string{"", "apps", "batch"}, Resources: all}); len(local) == 1 {
+			local[0].APIGroups = all
+		}
+		must(server.Client.Create(t.Context(), &rbacv1.Role{Namespace: namespace, Name: name, Rules: local}))
 		subjects := []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: name}}
-		must(server.Client.Create(t.Context(), &rbacv1.RoleBinding{Namespace: namespace, Name: name, Subjects: subjects, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "cluster-admin"}}))
+		must(server.Client.Create(t.Context(), &rbacv1.RoleBinding{Namespace: namespace, Name: name, Subjects: subjects, RoleRef: rbacv1.RoleRef{Kind: "Role", Name: name}}))
 		must(server.Client.Create(t.Context(), &rbacv1.ClusterRole{Name: name, Rules: []rbacv1.PolicyRule{rule}}))
 		must(server.Client.Create(t.Context(), &rbacv1.ClusterRoleBinding{Name: name, Subjects: subjects, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: name}}))
 		config := rest.CopyConfig(server.Config)
@@ -52,8 +57,10 @@ func TestInlineNFS_OnlyOperatorsAndAdministratorsAddAVolume(t *testing.T) {
 		must(err)
 		return c
 	}
-	all := []string{"*"}
-	tenant := user("tenant", rbacv1.PolicyRule{Verbs: []string{"get", "list"}, APIGroups: all, Resources: all})
+	reads, group := rbacv1.PolicyRule{Verbs: []string{"get", "list"}, APIGroups: all, Resources: all}, []string{"cinder.openstack.c5c3.io"}
+	tenant := user("tenant", reads)
+	team := user("team", reads, rbacv1.PolicyRule{Verbs: all, APIGroups: group, Resources: []string{"cinderbackends"}})
+	namespaced := user("namespaced", reads, rbacv1.PolicyRule{Verbs: []string{"patch"}, APIGroups: group, Resources: []string{"cinderbackends/status"}})
 	controller := user("controller", rbacv1.PolicyRule{Verbs: []string{"create"}, APIGroups: all, Resources: []string{"pods", "deployments", "cronjobs"}})
 	operator := user("operator", rbacv1.PolicyRule{Verbs: []string{"get"}, APIGroups: []string{"storage.k8s.io"}, Resources: []string{"csidrivers"}, ResourceNames: []string{nfs}})
 
@@ -80,6 +87,8 @@ func TestInlineNFS_OnlyOperatorsAndAdministratorsAddAVolume(t *testing.T) {
 		{"a tenant without volumes", "", tenant, false},
 		{"a controller", nfs, controller, false},
 		{"an operator with a limited account", nfs, operator, false},
+		{"an operator for one namespace", nfs, namespaced, false},
+		{"a team that manages its backends", nfs, team, false},
 	} {
 		testenv.Eventually(t, tc.name, func(ctx context.Context) error {
 			pod, deployment, job := workloads(tc.driver)

@@ -15,3 +15,18 @@ tests:
   set: {hubWorkloads: false}
   asserts:
   - hasDocuments: {count: 0}
+- it: exempts a namespace that uses such a volume already
+  documentIndex: 1
+  kubernetesProvider:
+    scheme:
+      v1/Pod: {gvr: {version: v1, resource: pods}, namespaced: true}
+      apps/v1/Deployment: {gvr: {group: apps, version: v1, resource: deployments}, namespaced: true}
+      apps/v1/StatefulSet: {gvr: {group: apps, version: v1, resource: statefulsets}, namespaced: true}
+      batch/v1/CronJob: {gvr: {group: batch, version: v1, resource: cronjobs}, namespaced: true}
+    objects:
+    - {apiVersion: v1, kind: Pod, metadata: {name: a, namespace: runners}, spec: {volumes: [{name: v, csi: {driver: nfs.csi.k8s.io}}]}}
+    - {apiVersion: v1, kind: Pod, metadata: {name: a, namespace: web}, spec: {volumes: [{name: v, emptyDir: {}}]}}
+  asserts:
+  - equal:
+      path: spec.matchResources.namespaceSelector.matchExpressions[0].values
+      value: [runners]

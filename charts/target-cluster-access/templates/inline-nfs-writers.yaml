@@ -35,8 +35,14 @@ spec:
     expression: >-
       authorizer.group('storage.k8s.io').resource('csidrivers').name('nfs.csi.k8s.io').check('get').allowed()
       && !authorizer.group('storage.k8s.io').resource('csidrivers').check('get').allowed()
+  # Such a user could also attach the export to a Cinder. The second right is that of an operator for one namespace.
+  # A role with wildcards has both, even on a cluster without Cinders, so it does not count.
+  - name: managesBackends
+    expression: >-
+      authorizer.group('cinder.openstack.c5c3.io').resource('cinderbackends').namespace(request.namespace).check('create').allowed()
+      != authorizer.group('cinder.openstack.c5c3.io').resource('cinderbackends').subresource('status').namespace(request.namespace).check('patch').allowed()
   validations:
-  - expression: variables.volumes[0].all(v, v in variables.volumes[1]) || variables.writesEverywhere || variables.isOperator
+  - expression: variables.volumes[0].all(v, v in variables.volumes[1]) || variables.writesEverywhere || variables.isOperator || variables.managesBackends
     reason: Forbidden
     message: >-
       Inline volumes of nfs.csi.k8s.io are reserved for Cinder. Use a PersistentVolumeClaim, or ask an administrator of this
@@ -51,4 +57,24 @@ metadata:
 spec:
   policyName: {{ $.Release.Namespace }}-cinder-inline-nfs-writers
   validationActions: [Deny]
+  {{- $name := tpl `{{ $.Release.Namespace }}-cinder-inline-nfs-writers` $ }}
+  {{- $binding := lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicyBinding" "" $name }}
+  {{- $match := dig "spec" "matchResources" dict $binding }}
+  {{- if not $binding }}
+  {{- $users := list }}
+  {{- range $kind, $version := dict "Pod" "v1" "Deployment" "apps/v1" "StatefulSet" "apps/v1" "CronJob" "batch/v1" }}
+  {{- range $item := (lookup $version $kind "" "").items }}
+  {{- $spec := dig "jobTemplate" "spec" $item.spec $item.spec }}
+  {{- range (dig "template" "spec" $spec $spec).volumes }}
+  {{- if eq (dig "csi" "driver" "" .) "nfs.csi.k8s.io" }}
+  {{- $users = append $users $item.metadata.namespace | uniq | sortAlpha }}
+  {{- $match = dict "namespaceSelector" (dict "matchExpressions" (list (dict "key" "kubernetes.io/metadata.name" "operator" "NotIn" "values" $users))) }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- with $match }}
+  matchResources: {{ toJson . }}
+  {{- end }}
 {{- end }}

@@ -4,6 +4,7 @@
 package targets
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -35,32 +36,67 @@ func (r *register) planNFSPolicy(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	binding, stored := r.account.nfsBinding.DeepCopy(), &admissionv1.ValidatingAdmissionPolicyBinding{}
-	err = r.target.Get(ctx, client.ObjectKeyFromObject(binding), stored)
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("get %s on the target: %w", nameOf(binding), err)
-	}
-	exists := err == nil
-	knowsNamespaces := len(r.limits()) > 0 || !admitsAll(r.registration.scope())
-	switch {
-	case exists:
-		binding.Spec = stored.Spec
-	case !knowsNamespaces, len(own) == 0:
-		r.nfsPolicy, err = readManifests(config.InlineNFS)
+	binding := r.account.nfsBinding.DeepCopy()
+	exists, err := r.readBinding(ctx, binding)
+	if err != nil {
 		return err
+	}
+	knowsNamespaces := len(r.limits()) > 0 || !admitsAll(r.registration.scope())
+	if hasList := knowsNamespaces && len(own) > 0; !exists && !hasList {
+		return r.planWritersPolicy(ctx)
 	}
 	if exempt := exemptNamespaces(binding); exempt != nil {
 		if exists {
 			exempt.Values, err = r.updateExempt(ctx, exempt.Values, own)
 		} else {
-			exempt.Values, err = r.firstExempt(ctx, own)
+			exempt.Values, err = r.firstExempt(ctx, binding, own)
 		}
 		if err != nil {
 			return err
 		}
 	}
+	return r.setNFSPolicy(r.account.nfsPolicy, binding)
+}
+
+// planWritersPolicy builds the policy that needs no list. It exempts the namespaces that use inline NFS volumes already.
+func (r *register) planWritersPolicy(ctx context.Context) error {
+	objects, err := readManifests(config.InlineNFS)
+	if err != nil {
+		return err
+	}
+	binding := &admissionv1.ValidatingAdmissionPolicyBinding{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(objects[1].Object, binding); err != nil {
+		return err
+	}
+	exists, err := r.readBinding(ctx, binding)
+	var users []string
+	if err == nil && !exists {
+		users, err = r.firstExempt(ctx, binding, nil)
+	}
+	if len(users) > 0 {
+		binding.Spec.MatchResources = &admissionv1.MatchResources{NamespaceSelector: &metav1.LabelSelector{
+			MatchExpressions: []metav1.LabelSelectorRequirement{{Key: corev1.LabelMetadataName, Operator: metav1.LabelSelectorOpNotIn, Values: users}},
+		}}
+	}
+	return cmp.Or(err, r.setNFSPolicy(objects[0], binding))
+}
+
+// readBinding gives a binding the spec that it has on the target, if it exists.
+func (r *register) readBinding(ctx context.Context, binding *admissionv1.ValidatingAdmissionPolicyBinding) (exists bool, _ error) {
+	stored := &admissionv1.ValidatingAdmissionPolicyBinding{}
+	err := r.target.Get(ctx, client.ObjectKeyFromObject(binding), stored)
+	if client.IgnoreNotFound(err) != nil {
+		return false, fmt.Errorf("get %s on the target: %w", nameOf(binding), err)
+	}
+	if err == nil {
+		binding.Spec = stored.Spec
+	}
+	return err == nil, nil
+}
+
+func (r *register) setNFSPolicy(policy *unstructured.Unstructured, binding *admissionv1.ValidatingAdmissionPolicyBinding) error {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(binding)
-	r.nfsPolicy = []*unstructured.Unstructured{r.account.nfsPolicy, {Object: fields}}
+	r.nfsPolicy = []*unstructured.Unstructured{policy, {Object: fields}}
 	return err
 }
 
@@ -79,14 +115,14 @@ func exemptNamespaces(binding *admissionv1.ValidatingAdmissionPolicyBinding) *me
 }
 
 // firstExempt includes the namespaces that use inline NFS volumes already, because the policy must not stop their pods.
-func (r *register) firstExempt(ctx context.Context, own []string) ([]string, error) {
+func (r *register) firstExempt(ctx context.Context, binding client.Object, own []string) ([]string, error) {
 	users, err := inlineNFSUsers(ctx, r.target)
 	if err != nil {
 		return nil, err
 	}
 	if others := without(users, own); len(others) > 0 {
 		r.progress.Warn("These namespaces of the target use inline NFS volumes and may go on, so they can also mount the exports of Cinders: %s. To forbid that, remove them from the %s",
-			strings.Join(others, ", "), nameOf(&r.account.nfsBinding))
+			strings.Join(others, ", "), nameOf(binding))
 	}
 	return with(own, users...), nil
 }
