@@ -76,7 +76,7 @@ func TestCSIDriver_MissingNFSSupportIsReported(t *testing.T) {
 // CSIDrivers have no namespace, so no other test may create one on suite.edge.
 func TestFSGroup_HoldsANewExportWhileTheKubeletWouldChangeItsFiles(t *testing.T) {
 	t.Parallel()
-	const typ = v1alpha1.ConditionVolumeServicesReady
+	const typ, reason = v1alpha1.ConditionBackendsReady, v1alpha1.ReasonWaitingForBackends
 	f := onTarget(t)
 	f.register("edge")
 	f.secrets()
@@ -85,12 +85,12 @@ func TestFSGroup_HoldsANewExportWhileTheKubeletWouldChangeItsFiles(t *testing.T)
 	})
 	f.backend("nfs-a")
 	f.endJob("cinder-db-sync", true)
-	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "cinder-volume-nfs-a is held", "is not installed")
+	f.awaitSays(typ, metav1.ConditionFalse, reason, ":/nfs-a", "is not installed")
 
 	driver := nfsDriver(storagev1.FileFSGroupPolicy)
 	f.create(suite.edge, driver)
 	defer func() { _ = suite.edge.Delete(t.Context(), driver) }()
-	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "has the fsGroupPolicy File", "spec.volume.imageConversion")
+	f.awaitSays(typ, metav1.ConditionFalse, reason, "has the fsGroupPolicy File", "spec.volume.imageConversion")
 	if err := f.children.Get(t.Context(), client.ObjectKey{Namespace: f.ns, Name: "cinder-volume-nfs-a"}, &appsv1.Deployment{}); !apierrors.IsNotFound(err) {
 		t.Fatalf("get the Deployment: %v, want NotFound", err)
 	}
@@ -111,7 +111,12 @@ func TestFSGroup_HoldsANewExportWhileTheKubeletWouldChangeItsFiles(t *testing.T)
 	}
 	cr := f.get()
 	f.edit(cr, func() { cr.Spec.UserAndGroupIDs = v1alpha1.IDsFromCluster })
-	f.awaitSays(typ, metav1.ConditionFalse, v1alpha1.ReasonWaitingForVolumeServices, "is held", "spec.userAndGroupIDs")
+	f.awaitSays(typ, metav1.ConditionFalse, reason, "spec.userAndGroupIDs")
+
+	t.Log("the hold stops no repair")
+	f.rotatePassword("cinder-volume-nfs-a")
+	f.deleteChild(&appsv1.Deployment{}, "cinder-volume-nfs-a")
+	f.awaitChild(&appsv1.Deployment{}, "cinder-volume-nfs-a")
 	if f.deployment("cinder-volume-nfs-a").Spec.Template.Spec.SecurityContext.RunAsUser == nil {
 		t.Error("the cluster chooses the IDs of the pods")
 	}

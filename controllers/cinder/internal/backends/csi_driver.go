@@ -8,10 +8,8 @@ import (
 	"fmt"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -40,39 +38,6 @@ func nfsDriverFault(ctx context.Context, p *pass.Pass) string {
 	}
 	return fmt.Sprintf("the CSI driver %s %s on %s, so no pod with an NFS export starts: install csi-driver-nfs there with feature.enableInlineVolume=true",
 		workload.NFSDriver, fault, p.Target)
-}
-
-// fsGroupRefusal says why a Deployment must not be applied: the kubelet could change the group and the mode of all files
-// on an export, and lock their other users out. An export that a live Deployment mounts in the same way has that group
-// already. live may have nil entries.
-func fsGroupRefusal(ctx context.Context, p *pass.Pass, intent *appsv1.Deployment, live []*appsv1.Deployment) string {
-	added := workload.FSGroupMounts(&intent.Spec.Template.Spec)
-	for _, d := range live {
-		if d != nil {
-			mounted := workload.FSGroupMounts(&d.Spec.Template.Spec)
-			added = slices.DeleteFunc(added, func(m workload.FSGroupMount) bool { return slices.Contains(mounted, m) })
-		}
-	}
-	if len(added) == 0 {
-		return ""
-	}
-	var driver storagev1.CSIDriver
-	state := "has the fsGroupPolicy File"
-	switch err := p.Target.APIReader().Get(ctx, client.ObjectKey{Name: workload.NFSDriver}, &driver); {
-	case apierrors.IsNotFound(err):
-		state = "is not installed" // File is the default of its chart, and a waiting pod would mount at once
-	case err != nil:
-		state = fmt.Sprintf("cannot be read (%v)", err)
-	case ptr.Deref(driver.Spec.FSGroupPolicy, "") != storagev1.FileFSGroupPolicy:
-		// The default policy skips volumes without an fsType, such as ours.
-		return ""
-	}
-	field := "spec.volume.imageConversion"
-	if added[0].FromCluster {
-		field = "spec.userAndGroupIDs"
-	}
-	return fmt.Sprintf("Deployment %s is held, because an fsGroup could change the group of all files on %s: the CSIDriver %s on %s %s; "+
-		"install csi-driver-nfs with feature.enableFSGroupPolicy=false, or remove %s", intent.Name, added[0].Export, workload.NFSDriver, p.Target, state, field)
 }
 
 func mountsExport(b render.Backend) bool {

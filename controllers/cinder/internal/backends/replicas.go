@@ -33,8 +33,6 @@ type replicaRun struct {
 	live []*appsv1.Deployment
 	// conflicts are those of the last rendered pod.
 	conflicts []workload.Conflict
-	// refusal says why a Deployment was not applied.
-	refusal string
 }
 
 // run returns what the service waits for.
@@ -58,9 +56,6 @@ func (r *replicaRun) run(ctx context.Context) (waits podstatus.Cause, _ error) {
 			waits.Kind = cmp.Or(waits.Kind, cause.Kind)
 			messages = append(messages, cause.Message)
 		}
-	}
-	if r.refusal != "" {
-		messages = append([]string{r.refusal}, messages...)
 	}
 	waits.Message = strings.Join(messages, "; ")
 	return waits, nil
@@ -130,10 +125,6 @@ func (r *replicaRun) change(ctx context.Context, replica render.Replica, first a
 	}
 	var intent *appsv1.Deployment
 	intent, r.conflicts = service.RenderWithConflicts()
-	if refusal := fsGroupRefusal(ctx, r.p, intent, r.live); refusal != "" {
-		r.refusal = refusal
-		return nil
-	}
 	if live, err = deployments.Apply(ctx, r.p, intent); err == nil {
 		r.live[replica.Index] = live
 	}

@@ -127,7 +127,7 @@ func (r *Run) object(ctx context.Context, object string, s step, missing []chang
 	if len(images) == 0 { // an image that cannot be pulled gets one message
 		images = r.images(ctx, object, s.next.Specs, required.Releases)
 	}
-	checks := slices.Concat(missing, images)
+	checks := slices.Concat(missing, images, r.fsGroup(ctx, object, s.addedMounts()))
 	var data []change.Check
 	switch {
 	case required.Storage:
@@ -179,10 +179,11 @@ func (r *Run) Begun(ctx context.Context, served change.Specs, hasRun bool) {
 	}
 	facts.Held = slices.Concat(image, r.database(ctx, unchanged(migration), true))
 	for _, object := range s.objects() {
-		images, data := r.images(ctx, object, served, ofObject(uses, object)), r.storage(ctx, object, unchanged(s), true)
-		switch facts.Held = slices.Concat(facts.Held, images, data); {
+		data := r.storage(ctx, object, unchanged(s), true)
+		pod := slices.Concat(r.images(ctx, object, served, ofObject(uses, object)), r.fsGroup(ctx, object, r.firstMounts(ctx, s, object)))
+		switch facts.Held = slices.Concat(facts.Held, pod, data); {
 		case s.storage[object] == nil:
-		case len(images) > 0:
+		case len(pod) > 0:
 			facts.Allowed[object] = pass.Freeze
 		case len(data) > 0:
 			facts.Allowed[object] = pass.KeepConfig
