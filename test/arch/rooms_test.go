@@ -121,7 +121,7 @@ var rooms = []room{
 	// The steps.
 	{folder: steps + "applied", may: join(withTools, []string{"internal/report", "controllers/rollout", steps + "configuration", steps + "database"})},
 	{folder: steps + "checks", may: join(withTools, []string{steps + "configuration"})},
-	{folder: steps + "backends", may: withTools},
+	{folder: steps + "backends", may: join(withTools, []string{"internal/render/restarts"})},
 	{folder: steps + "configuration", may: join(withTools, []string{steps + "credentials"})},
 	{folder: steps + "credentials", may: join(withTools, []string{steps + "exposure"})},
 	{folder: steps + "database", may: join(withTools, []string{"internal/report", steps + "configuration"})},

@@ -19,8 +19,9 @@ import (
 var unreachable = map[string]string{
 	"can be added only with the value of cluster in spec.extraConfig of the Cinder, which is %q":           "it needs the Cinder of the backend; api/admission tests this rule",
 	"can be added only with the value that is in effect, which is %q, because the volumes keep their zone": "the same",
-	"name must not contain @ or #": "API servers reject such a name before; api/admission tests this rule",
-	"%s (should match '%s')":       "the schemas reject such a value before; api/admission tests this rule with their manifests",
+	"name must not contain @ or #":          "API servers reject such a name before; api/admission tests this rule",
+	"must have 1 to 16 items":               "the schemas reject such a list before; the rule is for a backup target without them",
+	"must be a duration, such as 4h or 90m": "the schemas reject such a value before; the rule is for a stored one",
 }
 
 // Each message of a rule in api/admission needs a manifest that expects it. This test fails for a
