@@ -5,7 +5,6 @@ package admission
 
 import (
 	"testing"
-
 )
 
 func TestNameTemplates_InExtraOptionsGetAWarning(t *testing.T) {

@@ -88,7 +88,7 @@ func setUp(s *testenv.Suite) error {
 	hub, full, edge := testenv.Hub(), testenv.Hub(), &testenv.Server{}
 	hub.CRDs = append(slices.Concat(optional, managed), memcachedDefinition("v1alpha1"))
 	full.CRDs = append(slices.Concat(stores, managed, optional), memcachedDefinition("v1beta1", "v1alpha1"))
-	edge.CRDs = append(managed, memcachedDefinition("v1beta1", "v1alpha1"))
+	edge.CRDs = append(slices.Clone(managed), memcachedDefinition("v1beta1", "v1alpha1"))
 	if err := s.Start(hub, full, edge); err != nil {
 		return err
 	}

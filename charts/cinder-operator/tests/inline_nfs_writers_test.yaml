@@ -26,7 +26,13 @@ tests:
     objects:
     - {apiVersion: v1, kind: Pod, metadata: {name: a, namespace: runners}, spec: {volumes: [{name: v, csi: {driver: nfs.csi.k8s.io}}]}}
     - {apiVersion: v1, kind: Pod, metadata: {name: a, namespace: web}, spec: {volumes: [{name: v, emptyDir: {}}]}}
+    - {apiVersion: apps/v1, kind: Deployment, metadata: {name: a, namespace: web}, spec: {template: {spec: {}}}}
+    - {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a, namespace: web}, spec: {template: {spec: {}}}}
+    - apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: a, namespace: dumps}
+      spec: {jobTemplate: {spec: {template: {spec: {volumes: [{name: v, csi: {driver: nfs.csi.k8s.io}}]}}}}}
   asserts:
   - equal:
       path: spec.matchResources.namespaceSelector.matchExpressions[0].values
-      value: [runners]
+      value: [dumps, runners]

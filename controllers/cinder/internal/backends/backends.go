@@ -128,7 +128,8 @@ func volumeService(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend,
 		s.skip(p, err.Error())
 		credentials = credentialsUnknown // a rendered Deployment would get a default instead of the value
 	}
-	return s, s.inspect(ctx, p, credentials)
+	err := s.inspect(ctx, p, credentials)
+	return s, err
 }
 
 // waitingMessage describes the backend in the condition BackendsReady; empty if it is no problem.
