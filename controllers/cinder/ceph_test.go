@@ -14,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -228,6 +229,12 @@ func TestCeph_InvalidKeyStopsOnlyTheBackupService(t *testing.T) {
 	f.awaitSays(v1alpha1.ConditionBackendsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackends, "keeps its last configuration")
 	if now := f.deployment("cinder-volume-rbd-a"); now.UID != volume.UID || now.Generation != volume.Generation || f.revisions("cinder-backend-rbd-a-") == 0 {
 		t.Errorf("the volume service was changed from generation %d to %d without its key", volume.Generation, now.Generation)
+	}
+
+	f.deleteChild(&appsv1.Deployment{}, volume.Name)
+	var again appsv1.Deployment
+	if f.awaitChild(&again, volume.Name); !equality.Semantic.DeepEqual(again.Spec.Template, volume.Spec.Template) {
+		t.Errorf("the deleted volume service has come back with other pods: %v", again.Spec.Template)
 	}
 
 	// Both services return with their keys.

@@ -46,3 +46,15 @@ func TestMissingSecret_HoldsAnEditOfTheCinder(t *testing.T) {
 		t.Errorf("the API has the edit: %v", api.Spec.Template.Labels)
 	}
 }
+
+func TestMissingSecret_HoldsNoAbort(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.install()
+	f.bump()
+	f.toPhase(v1alpha1.UpgradePhaseRollingUpdate)
+	f.deleteChild(&corev1.Secret{}, "db")
+	f.awaitCondition(v1alpha1.ConditionSecretsReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForDBCredentials)
+	f.update(toRelease("2026.1"))
+	f.awaitImage("cinder-scheduler", oldImage)
+}

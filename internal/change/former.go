@@ -41,7 +41,7 @@ func (in *Input) keepFormer(plan *Plan, applied Specs, known bool) {
 	running, before := next.Running(), in.Record.Running()
 	hasBegun := running != nil && running.ID != valueOf(before).ID
 	switch {
-	case in.lacksSecrets() && cmp.Or(next.Former, &applied).WithImagesOf(specs).Revision() != specs.Revision():
+	case in.lacksSecrets() && !cmp.Or(next.Former, &applied).ChangesOnlyImages(specs):
 		next.Former = nil // the rest of the change may replace the missing Secret, for which the migration waits
 	case !in.sameMigration(applied, specs):
 		if known && !in.migratesFirst(applied) {

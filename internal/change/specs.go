@@ -142,6 +142,11 @@ func (s Specs) WithImagesOf(from Specs) Specs {
 	return s
 }
 
+// ChangesOnlyImages reports whether after differs in nothing but the release and the images.
+func (s Specs) ChangesOnlyImages(after Specs) bool {
+	return s.WithImagesOf(after).Revision() == after.Revision()
+}
+
 func fieldsOf(spec any) (fields map[string]any) {
 	text, _ := json.Marshal(spec) //nolint:errchkjson // see Digest
 	_ = json.Unmarshal(text, &fields)

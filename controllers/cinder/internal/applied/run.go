@@ -61,6 +61,8 @@ type Run struct {
 	lost string
 	// templates are those of the record. The steps update them.
 	templates map[string]change.Template
+	// unwritten says that the steps have the specs of a change which not all Deployments have got.
+	unwritten bool
 	// freed are the unattached backends whose deletion this pass has ended.
 	freed []string
 }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
@@ -36,7 +37,10 @@ func (r *Run) UseSpecs(ctx context.Context) (bool, error) {
 	useBackupBackends(p, served)
 	running := r.plan.Record.Running()
 	isWritten := running == nil || running.Written
-	p.Keep, p.Facts.Unwritten = r.keep, !isWritten && p.Next == nil
+	p.Keep, r.unwritten = r.keep, !isWritten && p.Next == nil
+	p.Facts.NeedsCredentials = r.unwritten && slices.ContainsFunc(running.Changed, func(field string) bool {
+		return strings.HasPrefix(field, "spec.") && field != "spec.image" && field != "spec.openStackRelease"
+	})
 	r.checked.Begun(ctx, served, isWritten && !upgrade.MigratesFirst(p.Cinder))
 	return r.checked.Err() == nil, r.checked.Err()
 }

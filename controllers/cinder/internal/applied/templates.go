@@ -61,7 +61,7 @@ func (r *Run) keep(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Depl
 func (r *Run) awaitsUpdate(ctx context.Context, t *change.Template, intent, live *appsv1.Deployment) (bool, error) {
 	p, record := r.p, &r.plan.Record
 	goAhead := record.Update.InProgress() && record.Update.Revision == r.Version
-	restarts := p.Facts.Unwritten && slices.Contains(record.Running().Restarts, intent.Labels[render.LabelComponent])
+	restarts := r.unwritten && slices.Contains(record.Running().Restarts, intent.Labels[render.LabelComponent])
 	if r.Version == "" || goAhead || restarts || record.Installing {
 		return false, nil
 	}

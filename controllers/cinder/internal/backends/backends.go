@@ -123,7 +123,7 @@ func volumeService(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend,
 	credentials, s.problem = servedCredentials(b.Name, b.Status.Conditions, p.Facts.EarlierBackends)
 	if refusal != "" {
 		s.skip(p, refusal)
-		credentials = credentialsWaiting
+		credentials, s.refused = credentialsWaiting, true
 	} else if err := b.DecodeErrors.Spec(); err != nil {
 		s.skip(p, err.Error())
 		credentials = credentialsUnknown // a rendered Deployment would get a default instead of the value

@@ -43,7 +43,11 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 			p.SetFalse(backupServiceReady.Type, backupServiceReady.Waiting, "the backup service starts when its check has passed; UpToDate says more")
 			return ctrl.Result{}, nil
 		}
-		p.SetTrue(backupServiceReady.Type, v1alpha1.ReasonBackupNotConfigured, "no CinderBackupBackend is in use, so no backup service runs")
+		message := "no CinderBackupBackend is in use, so no backup service runs"
+		if len(p.BackupBackends) > 0 {
+			message += "; BackupBackendReady says why"
+		}
+		p.SetTrue(backupServiceReady.Type, v1alpha1.ReasonBackupNotConfigured, message)
 		return ctrl.Result{}, nil
 	}
 	replicas := replicaRun{p: p, service: assembly.Backup(p.Cinder, p.Facts.Facts), frozen: p.Facts.Actions[change.BackupObject] == pass.Freeze}

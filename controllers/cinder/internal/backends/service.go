@@ -7,10 +7,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,7 +20,6 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/conf"
-	"c5c3.io/cinder-operator/internal/render/restarts"
 	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/internal/storage"
 )
@@ -37,6 +36,8 @@ type service struct {
 	// problem says why the configuration is not rendered. skipped says that the credentials are ready.
 	problem string
 	skipped bool
+	// refused says that a rule forbids the spec, although it can be rendered.
+	refused bool
 	// err is a failure to render that concerns only this service.
 	err error
 }
@@ -104,12 +105,16 @@ func (s *service) skip(p *pass.Pass, problem string) {
 // readMounted takes the configuration from the live Deployment.
 func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 	var live appsv1.Deployment
-	if err := p.Scope.Get(ctx, s.deployment, &live); err != nil {
-		return client.IgnoreNotFound(err)
+	err := p.Scope.Get(ctx, s.deployment, &live)
+	if apierrors.IsNotFound(err) {
+		live.Spec.Template, err = s.lostTemplate(ctx, p)
+	}
+	if err != nil {
+		return err
 	}
 	template, held := live.Spec.Template, s.state.config == configHeld
 	name := cmp.Or(workload.MountedBackend(template), workload.MountedBackup(template))
-	replacesAnother := held && s.state.backup
+	replacesAnother := held && s.state.backup && name != ""
 	if !replacesAnother && !render.IsRevision(name, s.Base) {
 		return nil
 	}
@@ -122,7 +127,9 @@ func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 		planned.Plan = s.Driver.Plan(nil)
 	}
 	if s.state.mounted = mountedUsable; ptr.Deref(live.Spec.Replicas, 1) == 0 {
-		s.state.awaitsMove = held || s.specLeaves(p, conf.Location(secret.Data))
+		wanted, valid := s.specLocation(p)
+		moves := valid && wanted.Leaves(conf.Location(secret.Data))
+		s.state.awaitsMove = held || moves
 	}
 	switch {
 	case secret.Data == nil, s.state.backup && conf.DefaultOption(string(secret.Data[render.KeyBackupConf]), "backup_driver") != planned.Class:
@@ -141,11 +148,6 @@ func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 		}
 	}
 	return nil
-}
-
-// specLeaves reports whether the spec names another place. That needs no credentials.
-func (s *service) specLeaves(p *pass.Pass, mounted v1alpha1.DataLocation) bool {
-	return slices.ContainsFunc(restarts.Storage(p.Specs()).Backends, func(b render.Backend) bool { return b.Name == s.Name && b.Location.Leaves(mounted) })
 }
 
 // settle notes the decision in the facts, and prunes the Secrets of a service that is rendered. It returns false if no pod runs.

@@ -77,14 +77,17 @@ func (r *Run) problemOf(problem string, err error) string {
 }
 
 func (r *Run) cinderInputs(ctx context.Context, current, next change.Specs) (checks []change.Check) {
-	// The services can go on with their copy of a login, but that may not fit the edit.
-	known := slices.DeleteFunc(references.OfCinder(&current.Cinder), func(ref references.Reference) bool { return secretReasons[ref.Use] != "" })
-	for _, ref := range references.New(known, references.OfCinder(&next.Cinder)) {
+	// The services can go on with their copy of a login, but that may not fit the edit. The way back to an image must stay open.
+	known, all := references.OfCinder(&current.Cinder), references.OfCinder(&next.Cinder)
+	if !current.ChangesOnlyImages(next) || next.Cinder.OpenStackRelease > current.Cinder.OpenStackRelease {
+		known = slices.DeleteFunc(known, func(ref references.Reference) bool { return secretReasons[ref.Use] != "" })
+	}
+	for _, ref := range references.New(known, all) {
 		id := string(ref.Kind) + " " + ref.Name
 		if slices.ContainsFunc(checks, func(c change.Check) bool { return c.ID == id }) {
 			continue
 		}
-		if problem := r.problemOf(r.missing(ctx, ref)); problem != "" {
+		if problem := r.problemOf(r.missing(ctx, ref, all)); problem != "" {
 			checks = append(checks, change.Check{
 				Object: change.CinderObject, ID: id, Condition: v1alpha1.ConditionSecretsReady,
 				Reason: cmp.Or(secretReasons[ref.Use], v1alpha1.ReasonConfigError), Message: problem,
@@ -94,8 +97,8 @@ func (r *Run) cinderInputs(ctx context.Context, current, next change.Specs) (che
 	return checks
 }
 
-// missing says what a reference lacks.
-func (r *Run) missing(ctx context.Context, ref references.Reference) (problem string, err error) {
+// missing says what a reference lacks, together with the other keys of its field in all.
+func (r *Run) missing(ctx context.Context, ref references.Reference, all []references.Reference) (problem string, err error) {
 	p := r.p
 	switch {
 	case !ref.Checked():
@@ -108,7 +111,13 @@ func (r *Run) missing(ctx context.Context, ref references.Reference) (problem st
 	case ref.Kind == references.ConfigMap, ref.Use == references.CABundle:
 		_, problem, err = inputs.Value(ctx, p, ref)
 	default:
-		if _, problem, err = inputs.Secret(ctx, p, ref.Name, ref.Key); problem != "" {
+		var keys []string
+		for _, other := range all {
+			if other.Field() == ref.Field() {
+				keys = append(keys, other.Key)
+			}
+		}
+		if _, problem, err = inputs.Secret(ctx, p, ref.Name, keys...); problem != "" {
 			problem = ref.Field() + ": " + problem
 		}
 	}

@@ -100,12 +100,12 @@ func Wait(p *pass.Pass, reason, message string) (ctrl.Result, error) {
 }
 
 // UseCopy is Wait for a Cinder whose services have a copy of the credential. They keep it, and get all other credentials.
-// A change that has begun waits meanwhile, because it may not fit the copy.
+// A change that has begun waits meanwhile, if it may not fit the copy.
 func UseCopy(p *pass.Pass, reason, message string) {
 	if !p.Facts.LacksCredentials {
 		p.SetFalse(v1alpha1.ConditionSecretsReady, reason, "%s; the services go on with the credentials that they have, and changes wait", message)
 	}
-	p.Facts.LacksCredentials, p.Facts.Waits = true, p.Facts.Unwritten
+	p.Facts.LacksCredentials, p.Facts.Waits = true, p.Facts.NeedsCredentials
 	p.PollAfter(p.Intervals.SecretPolling)
 }
 

@@ -38,9 +38,9 @@ type Facts struct {
 	Actions map[string]Action
 	// LacksCredentials says that the services keep the copy of a credential, because its source is missing or unusable.
 	LacksCredentials bool
-	// Unwritten says that the steps have the specs of a change which not all Deployments have got.
-	Unwritten bool
-	// Waits says that the services of the remaining steps must not get that change yet, because a credential is missing, or because
+	// NeedsCredentials says that the steps bring a change which may not fit such a copy.
+	NeedsCredentials bool
+	// Waits says that the services of the remaining steps must not get the running change yet, because a credential is missing, or because
 	// an upgrade has not reached them. They are still repaired.
 	Waits bool
 	// Down says that the services have no pods, because the Cinder was stopped.
