@@ -202,16 +202,16 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 	if opts.Recorder == nil {
 		opts.Recorder = mgr.GetLocalManager().GetEventRecorder("cinder-operator")
 	}
-	opts.Intervals = opts.Intervals.withDefaults()
+	opts.Intervals = withDefaults(opts.Intervals)
 	local := mgr.GetLocalManager()
 	r := &Reconciler{
 		Options: opts,
 		env: &pass.Env{
 			Hub: local.GetClient(), HubReader: local.GetAPIReader(), Recorder: opts.Recorder,
-			Intervals: pass.Intervals(opts.Intervals), Now: time.Now, JobFailures: lru.New(maxCached),
+			Intervals: opts.Intervals, Now: time.Now, JobFailures: lru.New(maxCached),
 		},
 		cinders:       pipeline.NewStore(local.GetClient(), local.GetAPIReader()),
-		probes:        probes.New(pass.Intervals(opts.Intervals), opts.InCluster),
+		probes:        probes.New(opts.Intervals, opts.InCluster),
 		conditions:    metrics.NewConditions(),
 		unregistered:  newUnregisteredSince(),
 		brokerSecrets: credentials.NewBrokerSecrets(),

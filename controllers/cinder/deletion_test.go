@@ -118,11 +118,11 @@ func TestDeletion_ListsRemainingObjects(t *testing.T) {
 
 func TestLostCluster_StepErrorsBecomeOneCondition(t *testing.T) {
 	t.Parallel()
-	r := &Reconciler{Intervals: Intervals{}.withDefaults()}
+	r := &Reconciler{Intervals: withDefaults(Intervals{})}
 	lost := &clusters.UnavailableError{Cause: clusters.CauseUnreachable, Message: `target cluster "edge" is unreachable`}
 	p := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, nil)
 	res, handled := r.handleStepError(p, "Scheduler", errors.Join(errors.New("apply Deployment"), lost))
-	if !handled || res.RequeueAfter != RequeueSecretPolling {
+	if !handled || res.RequeueAfter != r.Intervals.SecretPolling {
 		t.Errorf("handled is %v, requeue after %s", handled, res.RequeueAfter)
 	}
 	conds := *p.Conditions()
@@ -133,7 +133,7 @@ func TestLostCluster_StepErrorsBecomeOneCondition(t *testing.T) {
 	// A connection that was replaced during the pass does not count as lost.
 	r.Registry, r.unregistered, r.env = answering{target: named{uid: "1"}}, newUnregisteredSince(), &pass.Env{Now: time.Now}
 	swapped := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, named{uid: "1", connection: 1})
-	if res, handled := r.handleStepError(swapped, "Scheduler", lost); !handled || res.RequeueAfter != RequeueNextPass || len(*swapped.Conditions()) != 0 {
+	if res, handled := r.handleStepError(swapped, "Scheduler", lost); !handled || res.RequeueAfter != r.Intervals.NextPass || len(*swapped.Conditions()) != 0 {
 		t.Errorf("a swapped connection answers %v, %v, %v", res, handled, *swapped.Conditions())
 	}
 	same := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, named{uid: "1"})

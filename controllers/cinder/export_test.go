@@ -53,7 +53,7 @@ func CindersOfObject(ctx context.Context, hub client.Client, ev clusters.Event) 
 
 // ConcernsOwner reports whether an event of a child starts a pass over its Cinder.
 func ConcernsOwner(now time.Time, ev clusters.Event) bool {
-	r := &Reconciler{env: &pass.Env{Now: func() time.Time { return now }, Intervals: pass.Intervals(Intervals{}.withDefaults())}}
+	r := &Reconciler{env: &pass.Env{Now: func() time.Time { return now }, Intervals: withDefaults(Intervals{})}}
 	return r.concernsOwner(ev)
 }
 

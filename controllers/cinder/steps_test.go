@@ -58,17 +58,17 @@ func TestSteps_RunInTheDocumentedOrder(t *testing.T) {
 	}
 }
 
-func TestIntervals_DefaultToTheConstants(t *testing.T) {
+func TestIntervals_HaveDefaults(t *testing.T) {
 	t.Parallel()
 	want := Intervals{
 		NextPass: time.Second, DeploymentPolling: 10 * time.Second, SecretPolling: 15 * time.Second, DatabaseWait: 30 * time.Second,
 		UpgradeWait: 30 * time.Second, HealthCheck: 10 * time.Second, BackendUsage: 5 * time.Minute, HealthCheckTTL: 30 * time.Second,
 		Resync: time.Minute, PodReadDelay: 5 * time.Second, CheckWait: 30 * time.Second,
 	}
-	if got := (Intervals{}).withDefaults(); got != want {
+	if got := withDefaults(Intervals{}); got != want {
 		t.Errorf("defaults are %+v", got)
 	}
-	if got := (Intervals{NextPass: time.Hour}).withDefaults().NextPass; got != time.Hour {
+	if got := withDefaults(Intervals{NextPass: time.Hour}).NextPass; got != time.Hour {
 		t.Errorf("a given interval became %s", got)
 	}
 }

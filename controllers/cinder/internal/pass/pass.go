@@ -38,7 +38,7 @@ type Env struct {
 	JobFailures *lru.Cache
 }
 
-// Intervals are the requeue intervals. The constants of package cinder describe them.
+// Intervals are the requeue intervals. Package cinder describes them, and has their defaults.
 type Intervals struct {
 	NextPass, DeploymentPolling, SecretPolling, DatabaseWait, UpgradeWait, HealthCheck, BackendUsage, HealthCheckTTL, Resync, PodReadDelay, CheckWait time.Duration
 }
