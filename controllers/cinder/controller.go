@@ -117,8 +117,8 @@ type Reconciler struct {
 	setup      *setup.Reconciler
 	conditions metrics.Conditions
 
-	unregistered  *unregisteredSince
-	brokerSecrets *credentials.BrokerSecrets
+	unregistered  unregisteredSince
+	brokerSecrets credentials.BrokerSecrets
 	// protectedAt has the time at which a probe found the deletion protection of a Cinder, by UID.
 	protectedAt *lru.Cache
 	// backupTargets is listBackupTargets; tests replace it.
@@ -210,12 +210,10 @@ func newReconciler(mgr mcmanager.Manager, opts Options) (*Reconciler, error) {
 			Hub: local.GetClient(), HubReader: local.GetAPIReader(), Recorder: opts.Recorder,
 			Intervals: opts.Intervals, Now: time.Now, JobFailures: lru.New(maxCached),
 		},
-		cinders:       pipeline.NewStore(local.GetClient(), local.GetAPIReader()),
-		probes:        probes.New(opts.Intervals, opts.InCluster),
-		conditions:    metrics.NewConditions(),
-		unregistered:  newUnregisteredSince(),
-		brokerSecrets: credentials.NewBrokerSecrets(),
-		protectedAt:   lru.New(maxCached),
+		cinders:     pipeline.NewStore(local.GetClient(), local.GetAPIReader()),
+		probes:      probes.New(opts.Intervals, opts.InCluster),
+		conditions:  metrics.NewConditions(),
+		protectedAt: lru.New(maxCached),
 	}
 	r.reports = probes.NewReports(r.probes)
 	r.setup = setup.New(r.reports.Last, maxCached)

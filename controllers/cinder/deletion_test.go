@@ -43,7 +43,7 @@ func TestDeletion_AbandonsChildrenOnlyAfterBothWindows(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &Reconciler{AbandonAfter: 5 * time.Minute, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return at(c.now) }}}
+			r := &Reconciler{AbandonAfter: 5 * time.Minute, env: &pass.Env{Now: func() time.Time { return at(c.now) }}}
 			r.unregistered.add("edge", at(c.missing))
 			deleted := metav1.NewTime(at(c.deleted))
 			cr := &v1alpha1.Cinder{DeletionTimestamp: &deleted}
@@ -76,7 +76,7 @@ func TestDeletion_RefusedSweepEndsOnlyByAnnotation(t *testing.T) {
 
 func TestMissingSince_IsTheFirstFailureAfterTheLastSuccess(t *testing.T) {
 	t.Parallel()
-	m := newUnregisteredSince()
+	var m unregisteredSince
 	start := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	later := start.Add(time.Hour)
 	m.add("edge", start)
@@ -131,7 +131,7 @@ func TestLostCluster_StepErrorsBecomeOneCondition(t *testing.T) {
 	}
 
 	// A connection that was replaced during the pass does not count as lost.
-	r.Registry, r.unregistered, r.env = answering{target: named{uid: "1"}}, newUnregisteredSince(), &pass.Env{Now: time.Now}
+	r.Registry, r.env = answering{target: named{uid: "1"}}, &pass.Env{Now: time.Now}
 	swapped := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, named{uid: "1", connection: 1})
 	if res, handled := r.handleStepError(swapped, "Scheduler", lost); !handled || res.RequeueAfter != r.Intervals.NextPass || len(*swapped.Conditions()) != 0 {
 		t.Errorf("a swapped connection answers %v, %v, %v", res, handled, *swapped.Conditions())

@@ -18,7 +18,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/credentials"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/metrics"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/probes"
@@ -48,7 +47,7 @@ var AddIndexes = addIndexes
 
 // CindersOfObject maps an event to the Cinders on the hub.
 func CindersOfObject(ctx context.Context, hub client.Client, ev clusters.Event) []reconcile.Request {
-	return (&Reconciler{env: &pass.Env{Hub: hub}, brokerSecrets: credentials.NewBrokerSecrets()}).cindersOfObject(ctx, ev)
+	return (&Reconciler{env: &pass.Env{Hub: hub}}).cindersOfObject(ctx, ev)
 }
 
 // ConcernsOwner reports whether an event of a child starts a pass over its Cinder.

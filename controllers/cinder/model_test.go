@@ -156,7 +156,7 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 	}
 	cr := w.cinder()
 	r := &Reconciler{
-		Registry: registryOf{w: w}, AbandonAfter: window, unregistered: newUnregisteredSince(), env: &pass.Env{Now: func() time.Time { return modelNow }},
+		Registry: registryOf{w: w}, AbandonAfter: window, env: &pass.Env{Now: func() time.Time { return modelNow }},
 		backupTargets: func(context.Context, *v1alpha1.Cinder) []string { return nil },
 	}
 	if w.missingFor != never {
@@ -167,7 +167,7 @@ func (w *world) pass(killed bool) (reportedMessage string, broken error) {
 	}
 	target, err := r.resolveTarget(context.Background(), cr)
 	w.missingFor = never
-	if _, ok := r.unregistered.since[modelName]; ok {
+	if _, ok := r.unregistered.since.Load(modelName); ok {
 		w.missingFor = int8(r.unregistered.age(modelName, modelNow) / tick)
 	}
 	if isNotKnownYet(err) {

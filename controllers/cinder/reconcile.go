@@ -200,13 +200,8 @@ func addFinalizers(ctx context.Context, p *pass.Pass) error {
 
 // ownFinalizers returns the finalizers of this operator on a Cinder.
 func ownFinalizers(cr *v1alpha1.Cinder) []string {
-	var ours []string
-	for _, f := range []string{v1alpha1.FinalizerCinder, v1alpha1.FinalizerRemoteChildren} {
-		if controllerutil.ContainsFinalizer(cr, f) {
-			ours = append(ours, f)
-		}
-	}
-	return ours
+	ours := []string{v1alpha1.FinalizerCinder, v1alpha1.FinalizerRemoteChildren}
+	return slices.DeleteFunc(ours, func(f string) bool { return !controllerutil.ContainsFinalizer(cr, f) })
 }
 
 // endPass ends a pass because of an error outside the pipeline.

@@ -36,7 +36,7 @@ type steps struct {
 func (r *Reconciler) newSteps() *steps {
 	s := &steps{}
 	s.exposure = &exposure.Steps{OperatorNamespace: r.OperatorNamespace, ProbesDirectly: r.probes.Direct}
-	s.credentials = &credentials.Steps{Namespace: r.Namespace, BrokerSecrets: r.brokerSecrets, Exposure: s.exposure}
+	s.credentials = &credentials.Steps{Namespace: r.Namespace, BrokerSecrets: &r.brokerSecrets, Exposure: s.exposure}
 	s.configuration = &configuration.Steps{Credentials: s.credentials, SetupOptions: r.setup.Options}
 	s.database = &database.Steps{Reconciler: r.database, LastReport: r.reports.Last}
 	s.state = &state.Steps{Reports: r.reports}

@@ -188,40 +188,21 @@ func hasCause(err error, cause clusters.UnavailableCause) bool {
 }
 
 // unregisteredSince stores when this process first found a cluster unregistered.
-type unregisteredSince struct {
-	mu    sync.Mutex
-	since map[string]time.Time
-}
-
-func newUnregisteredSince() *unregisteredSince {
-	return &unregisteredSince{since: map[string]time.Time{}}
-}
+type unregisteredSince struct{ since sync.Map }
 
 // add records that a cluster is not registered, unless that is known already.
-func (m *unregisteredSince) add(name string, now time.Time) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if _, ok := m.since[name]; !ok {
-		m.since[name] = now
-	}
-}
+func (m *unregisteredSince) add(name string, now time.Time) { m.since.LoadOrStore(name, now) }
 
 // age returns how long a cluster has been unregistered; zero if it is registered.
 func (m *unregisteredSince) age(name string, now time.Time) time.Duration {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	at, ok := m.since[name]
+	at, ok := m.since.Load(name)
 	if !ok {
 		return 0
 	}
-	return now.Sub(at)
+	return now.Sub(at.(time.Time))
 }
 
-func (m *unregisteredSince) forget(name string) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	delete(m.since, name)
-}
+func (m *unregisteredSince) forget(name string) { m.since.Delete(name) }
 
 // setUnavailable reports that the cluster of the children cannot be used because of err.
 func setUnavailable(p *pass.Pass, err error, message string) {

@@ -226,7 +226,7 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 			return
 		}
 		add(q, database.CindersToRecount(ctx, r.env, former, cr))
-		changed := symmetricDifference(sharing.Active(former), sharing.Active(cr))
+		changed := sets.List(sets.New(sharing.Active(former)...).SymmetricDifference(sets.New(sharing.Active(cr)...)))
 		if len(changed) == 0 {
 			return
 		}
@@ -253,11 +253,4 @@ func (r *Reconciler) enqueueSharingCinders(multicluster.ClusterName, cluster.Clu
 			wake(ctx, q, e.Object, &v1alpha1.Cinder{})
 		},
 	}
-}
-
-// symmetricDifference returns the items that are in only one of the lists.
-func symmetricDifference(a, b []string) []string {
-	return append(
-		slices.DeleteFunc(slices.Clone(a), func(s string) bool { return slices.Contains(b, s) }),
-		slices.DeleteFunc(slices.Clone(b), func(s string) bool { return slices.Contains(a, s) })...)
 }

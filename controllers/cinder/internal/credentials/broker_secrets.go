@@ -12,30 +12,18 @@ import (
 // BrokerSecrets maps each Cinder to the Secret of its RabbitmqCluster's default user. The spec does
 // not name this Secret, so no index finds the Cinder when the Secret changes. After a restart, the
 // first pass over each Cinder fills the map.
-type BrokerSecrets struct {
-	mu      sync.Mutex
-	secrets map[types.NamespacedName]string
-}
-
-// NewBrokerSecrets returns an empty map.
-func NewBrokerSecrets() *BrokerSecrets {
-	return &BrokerSecrets{secrets: map[types.NamespacedName]string{}}
-}
+type BrokerSecrets struct{ secrets sync.Map }
 
 // set records the Secret that a Cinder reads; empty for none.
 func (m *BrokerSecrets) set(cinder types.NamespacedName, secret string) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.secrets[cinder] = secret
+	m.secrets.Store(cinder, secret)
 }
 
 // CindersReading returns the names of the Cinders in a namespace that read a Secret.
 func (m *BrokerSecrets) CindersReading(namespace, secret string) []string {
-	m.mu.Lock()
-	defer m.mu.Unlock()
 	var names []string
-	for cinder, name := range m.secrets {
-		if cinder.Namespace == namespace && name == secret {
+	for key, name := range m.secrets.Range {
+		if cinder := key.(types.NamespacedName); cinder.Namespace == namespace && name == secret {
 			names = append(names, cinder.Name)
 		}
 	}
@@ -43,8 +31,4 @@ func (m *BrokerSecrets) CindersReading(namespace, secret string) []string {
 }
 
 // Forget deletes the entry of a Cinder.
-func (m *BrokerSecrets) Forget(cinder types.NamespacedName) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	delete(m.secrets, cinder)
-}
+func (m *BrokerSecrets) Forget(cinder types.NamespacedName) { m.secrets.Delete(cinder) }

@@ -11,6 +11,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -144,12 +145,7 @@ func withoutPorts(err error) string {
 func fromProxy(resp clusters.ServiceResponse) probe {
 	text := strings.ToLower(string(resp.Body))
 	has := func(parts ...string) bool {
-		for _, part := range parts {
-			if strings.Contains(text, part) {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
 	}
 	switch {
 	case has("no endpoints available"), resp.StatusCode == http.StatusNotFound && has(`endpoints \"`):

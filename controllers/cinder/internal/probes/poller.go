@@ -158,13 +158,12 @@ func (h *poller[R]) run(p *loop[R]) {
 	h.running.Go(func() {
 		defer stop()
 		for ctx.Err() == nil {
-			pause := time.NewTimer(h.probeOnce(ctx, p))
+			pause := h.probeOnce(ctx, p)
 			select {
 			case <-ctx.Done():
 			case <-p.now:
-			case <-pause.C:
+			case <-time.After(pause):
 			}
-			pause.Stop()
 		}
 	})
 }
