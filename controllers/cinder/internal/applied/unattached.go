@@ -7,9 +7,6 @@ import (
 	"context"
 	"slices"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
-
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
@@ -41,8 +38,7 @@ func (r *Run) freeUnattached(ctx context.Context) error {
 			continue
 		}
 		// The name stays in the record until the cache has the result.
-		err := p.PatchMetadata(ctx, &b, "finalizers", func(obj client.Object) { controllerutil.RemoveFinalizer(obj, v1alpha1.FinalizerServiceRemove) })
-		if client.IgnoreNotFound(err) != nil {
+		if err := p.ReleaseBackend(ctx, &b); err != nil {
 			return err
 		}
 		r.freed = append(r.freed, b.Name)

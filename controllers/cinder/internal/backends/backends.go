@@ -62,7 +62,7 @@ func (r *Reconciler) ConfigureBackends(ctx context.Context, p *pass.Pass) (ctrl.
 		b := &list[i]
 		if taken[b.Name] != "" && !b.DeletionTimestamp.IsZero() {
 			// A detach would disable and remove the service of the other backend.
-			errs = append(errs, removeFinalizer(ctx, p, b))
+			errs = append(errs, p.ReleaseBackend(ctx, b))
 			continue
 		}
 		s, err := volumeService(ctx, p, b, taken[b.Name])

@@ -5,18 +5,18 @@ package backends
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/readiness"
 	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/assembly"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -35,7 +35,8 @@ var BackupServiceObserver = backupServiceReady.Observer(func(ctx context.Context
 // them otherwise.
 func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	if p.Facts.Backup == nil {
-		if err := stopBackupService(ctx, p); err != nil {
+		isBackup := func(d *appsv1.Deployment) bool { return render.IsReplicaOf(d.Name, p.Cinder.Name, "") }
+		if err := stopReplicas(ctx, p, isBackup); err != nil {
 			return ctrl.Result{}, err
 		}
 		warnOfMountConflicts(p, nil)
@@ -65,15 +66,6 @@ func (r *Reconciler) RunBackupService(ctx context.Context, p *pass.Pass) (ctrl.R
 	}
 	backupServiceReady.Report(p, strings.Join(messages, "; "), note)
 	return ctrl.Result{}, nil
-}
-
-func stopBackupService(ctx context.Context, p *pass.Pass) error {
-	live, err := deployments.ListReplicas(ctx, p, "")
-	errs := []error{err}
-	for i := range live {
-		errs = append(errs, stopReplica(ctx, p, &live[i]))
-	}
-	return errors.Join(errs...)
 }
 
 // warnOfMountConflicts warns about mount options and keyrings that the backup pod cannot use,

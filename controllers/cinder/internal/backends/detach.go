@@ -17,7 +17,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -173,16 +172,10 @@ func (r *Reconciler) release(ctx context.Context, p *pass.Pass, b *v1alpha1.Cind
 	if err := r.reportRemoval(ctx, p, b, job); err != nil {
 		return err
 	}
-	if err := removeFinalizer(ctx, p, b); err != nil {
+	if err := p.ReleaseBackend(ctx, b); err != nil {
 		return err
 	}
 	return errors.Join(jobs.Forget(ctx, p, job.Name), jobs.ForgetEither(ctx, p, render.BackendUsageName(p.Cinder.Name, b.Name)))
-}
-
-func removeFinalizer(ctx context.Context, p *pass.Pass, b *v1alpha1.CinderBackend) error {
-	return client.IgnoreNotFound(p.PatchMetadata(ctx, b.DeepCopy(), "finalizers", func(obj client.Object) {
-		controllerutil.RemoveFinalizer(obj, v1alpha1.FinalizerServiceRemove)
-	}))
 }
 
 // reportRemoval records the event and the metrics of an ended removal Job, once for each Job.

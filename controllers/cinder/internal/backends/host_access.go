@@ -5,9 +5,9 @@ package backends
 
 import (
 	"context"
-	"errors"
 
-	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
+	appsv1 "k8s.io/api/apps/v1"
+
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
@@ -19,12 +19,5 @@ func WithdrawHostAccess(ctx context.Context, p *pass.Pass) error {
 	if p.Facts.HostAccessRefusal == "" {
 		return nil
 	}
-	live, err := deployments.List(ctx, p)
-	errs := []error{err}
-	for i := range live {
-		if d := &live[i]; workload.HasHostAccess(d.Spec.Template) {
-			errs = append(errs, stopReplica(ctx, p, d))
-		}
-	}
-	return errors.Join(errs...)
+	return stopReplicas(ctx, p, func(d *appsv1.Deployment) bool { return workload.HasHostAccess(d.Spec.Template) })
 }

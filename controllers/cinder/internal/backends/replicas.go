@@ -6,6 +6,7 @@ package backends
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -139,6 +140,18 @@ func stopReplica(ctx context.Context, p *pass.Pass, d *appsv1.Deployment) error 
 	}
 	_, err := p.Scope.Delete(ctx, d, metav1.DeletePropagationForeground)
 	return err
+}
+
+// stopReplicas stops the Deployments of the Cinder that match.
+func stopReplicas(ctx context.Context, p *pass.Pass, match func(*appsv1.Deployment) bool) error {
+	live, err := deployments.List(ctx, p)
+	errs := []error{err}
+	for i := range live {
+		if d := &live[i]; match(d) {
+			errs = append(errs, stopReplica(ctx, p, d))
+		}
+	}
+	return errors.Join(errs...)
 }
 
 // missingReplicas checks the Deployments of a backend, or without one those of the backup service.

@@ -111,7 +111,7 @@ func keptOutput(ctx context.Context, p *pass.Pass, job *batchv1.Job, clean func(
 // quota. turn says that the Cinder's turn has come. A Job that cannot be created is no error: the next pass shows it in its check.
 func (r *Run) RunJobs(ctx context.Context, turn bool) error {
 	p := r.p
-	if err := deleteJobs(ctx, p, func(name string) bool { return r.tasks[name] != nil }); err != nil {
+	if err := deleteJobs(ctx, p, isCheck, func(name string) bool { return r.tasks[name] != nil }); err != nil {
 		return err
 	}
 	failures := map[string]error{}
@@ -172,14 +172,17 @@ func (r *Run) mayStart() bool {
 
 // DeleteJobs deletes the Jobs of all checks, apart from those of a takeover. The data may change during a stop, so their results must not count.
 func DeleteJobs(ctx context.Context, p *pass.Pass) error {
-	return deleteJobs(ctx, p, func(string) bool { return false })
+	return deleteJobs(ctx, p, isCheck, func(string) bool { return false })
 }
 
-func deleteJobs(ctx context.Context, p *pass.Pass, needed func(name string) bool) error {
-	names, err := jobs.Labelled(ctx, p, func(labels map[string]string) bool {
-		isCheck := labels[workload.LabelImageCheck] != "" || labels[workload.LabelDataCheck] != ""
-		return isCheck && labels[labelTakeover] == ""
-	})
+// isCheck reports whether a Job with these labels checks an image or data, and not a takeover.
+func isCheck(labels map[string]string) bool {
+	checks := labels[workload.LabelImageCheck] != "" || labels[workload.LabelDataCheck] != ""
+	return checks && labels[labelTakeover] == ""
+}
+
+func deleteJobs(ctx context.Context, p *pass.Pass, match func(labels map[string]string) bool, needed func(name string) bool) error {
+	names, err := jobs.Labelled(ctx, p, match)
 	errs := []error{err}
 	for _, name := range slices.DeleteFunc(names, needed) {
 		errs = append(errs, jobs.Delete(ctx, p, name))

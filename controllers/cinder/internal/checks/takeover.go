@@ -5,7 +5,6 @@ package checks
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -60,7 +59,8 @@ func Takeover(ctx context.Context, p *pass.Pass) (bool, error) {
 	if err := t.checkAll(ctx); err != nil {
 		return false, err
 	}
-	if err := deleteOtherTakeoverJobs(ctx, p); err != nil {
+	isTakeover := func(labels map[string]string) bool { return labels[labelTakeover] != "" }
+	if err := deleteJobs(ctx, p, isTakeover, func(name string) bool { return slices.Contains(takeoverJobs(p), name) }); err != nil {
 		return false, err
 	}
 	t.setCondition()
@@ -248,15 +248,4 @@ func takeoverJobs(p *pass.Pass) []string {
 		names = append(names, takeoverJob(p.Cinder.Name, b.Name))
 	}
 	return names
-}
-
-func deleteOtherTakeoverJobs(ctx context.Context, p *pass.Pass) error {
-	names, err := jobs.Labelled(ctx, p, func(labels map[string]string) bool { return labels[labelTakeover] != "" })
-	errs := []error{err}
-	for _, name := range names {
-		if !slices.Contains(takeoverJobs(p), name) {
-			errs = append(errs, jobs.Delete(ctx, p, name))
-		}
-	}
-	return errors.Join(errs...)
 }

@@ -34,9 +34,3 @@ func ListVolumeServices(ctx context.Context, p *pass.Pass) ([]appsv1.Deployment,
 	all, err := List(ctx, p)
 	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !strings.HasPrefix(d.Labels[render.LabelComponent], "volume") }), err
 }
-
-// ListReplicas lists the Deployments of a backend, or without one those of the backup service.
-func ListReplicas(ctx context.Context, p *pass.Pass, backend string) ([]appsv1.Deployment, error) {
-	all, err := List(ctx, p)
-	return slices.DeleteFunc(all, func(d appsv1.Deployment) bool { return !render.IsReplicaOf(d.Name, p.Cinder.Name, backend) }), err
-}

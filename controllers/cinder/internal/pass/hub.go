@@ -78,6 +78,13 @@ func (p *Pass) PatchMetadata(ctx context.Context, obj client.Object, what string
 	return nil
 }
 
+// ReleaseBackend removes our finalizer from a CinderBackend, which may be gone. It leaves b as it is.
+func (p *Pass) ReleaseBackend(ctx context.Context, b *v1alpha1.CinderBackend) error {
+	return client.IgnoreNotFound(p.PatchMetadata(ctx, b.DeepCopy(), "finalizers", func(obj client.Object) {
+		controllerutil.RemoveFinalizer(obj, v1alpha1.FinalizerServiceRemove)
+	}))
+}
+
 // PatchStatus stores some fields of the status before the end of the pass. reset must clear these fields in its copy.
 // The conditions are not final yet, so nothing else is stored.
 func (p *Pass) PatchStatus(ctx context.Context, what string, reset func(*v1alpha1.CinderStatus)) error {

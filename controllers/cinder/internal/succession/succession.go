@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/clusters"
@@ -221,8 +220,7 @@ func show(p *pass.Pass, message string) {
 func freeBackends(ctx context.Context, p *pass.Pass) error {
 	for i := range p.Backends {
 		if b := &p.Backends[i]; !b.DeletionTimestamp.IsZero() {
-			err := p.PatchMetadata(ctx, b, "finalizers", func(obj client.Object) { controllerutil.RemoveFinalizer(obj, v1alpha1.FinalizerServiceRemove) })
-			if client.IgnoreNotFound(err) != nil {
+			if err := p.ReleaseBackend(ctx, b); err != nil {
 				return err
 			}
 		}
