@@ -318,7 +318,7 @@ func (f *fleet) register(name string, kubeconfig []byte, more ...map[string]stri
 }
 
 func (f *fleet) resolve(name, namespace string) (Target, error) {
-	return f.Resolve(f.t.Context(), &v1alpha1.TargetClusterRefSpec{Name: name}, namespace)
+	return f.Resolve(f.t.Context(), cinderOn(name, namespace, ""))
 }
 
 // connected waits until the cluster resolves.
@@ -337,7 +337,7 @@ func (f *fleet) connected(name string) Target {
 func (f *fleet) hubTarget() (hub Target) {
 	f.t.Helper()
 	testenv.Within(f.t, soon, "the hub to resolve", func(ctx context.Context) (err error) {
-		hub, err = f.Resolve(ctx, nil, "default")
+		hub, err = f.Resolve(ctx, &v1alpha1.Cinder{Namespace: "default"})
 		return err
 	})
 	return hub

@@ -11,16 +11,6 @@ import (
 	"c5c3.io/cinder-operator/clusters/target"
 )
 
-// HostAccessRefusal calls the method of this name. A registry without that method allows no host access.
-func HostAccessRefusal(registry any, ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error) {
-	if r, ok := registry.(interface {
-		HostAccessRefusal(ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error)
-	}); ok {
-		return r.HostAccessRefusal(ref, namespace)
-	}
-	return "spec.driver.hostAccess is not allowed by this operator; remove it", nil
-}
-
 // HostAccessRefusal says why the backends of a hub namespace must not be root on the nodes of a cluster, and
 // who can change that. It is empty if they may. A nil ref means the hub. If the registration is
 // unknown or refused, there is no answer, and the error is an *UnavailableError.

@@ -301,8 +301,9 @@ func TestResolve_ServesOnlyTheNamespacesOfTheRegistration(t *testing.T) {
 		target, err = f.resolve("edge", inside)
 		return err
 	})
-	for _, resolve := range []func(context.Context, *v1alpha1.TargetClusterRefSpec, string) (Target, error){f.Resolve, f.ResolveForDeletion} {
-		_, err := resolve(t.Context(), &v1alpha1.TargetClusterRefSpec{Name: "edge"}, outside)
+	_, resolving := f.resolve("edge", outside)
+	_, deleting := f.ResolveForDeletion(t.Context(), &v1alpha1.TargetClusterRefSpec{Name: "edge"}, outside)
+	for _, err := range []error{resolving, deleting} {
 		u, ok := AsUnavailable(err)
 		if !ok || u.Cause != CauseNamespaceNotServed || !strings.Contains(u.Message, fmt.Sprintf("%q", outside)) || strings.Contains(u.Message, inside) {
 			t.Errorf("got %v, want a message that names %s and not %s", err, outside, inside)
@@ -334,7 +335,7 @@ func TestRegistry_IsEmptyWithoutAClustersNamespace(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	testenv.Within(t, soon, "the hub to resolve", func(ctx context.Context) error {
-		_, err := f.Resolve(ctx, nil, "default")
+		_, err := f.Resolve(ctx, &v1alpha1.Cinder{Namespace: "default"})
 		return err
 	})
 }

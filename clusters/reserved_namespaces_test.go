@@ -39,7 +39,7 @@ func TestRegistry_ServesNothingInANamespaceOfTheOperator(t *testing.T) {
 	}
 	for _, ref := range []*v1alpha1.TargetClusterRefSpec{nil, {Name: "edge-1"}} {
 		for _, namespace := range inUse {
-			_, err := r.Resolve(t.Context(), ref, namespace)
+			_, err := r.Resolve(t.Context(), &v1alpha1.Cinder{Namespace: namespace, Spec: v1alpha1.CinderSpec{TargetClusterRef: ref}})
 			if isReserved(err) == (namespace == "openstack") {
 				t.Errorf("a Cinder of %q with the cluster %v: %v", namespace, ref, err)
 			}

@@ -14,69 +14,32 @@ import (
 	"c5c3.io/cinder-operator/clusters/target"
 )
 
-// Resolver is the part of a Registry that ResolveCinder needs.
+// Resolver is the part of a Registry that finds the cluster of a Cinder.
 type Resolver interface {
-	Resolve(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace string) (Target, error)
+	Resolve(ctx context.Context, cr *v1alpha1.Cinder) (Target, error)
 }
 
-// ResolveCinder returns the cluster of a Cinder and its backends. A registry without the method
-// ResolveNamespace allows neither a namespaced reference nor another target namespace, because it
-// would ignore them.
-func ResolveCinder(ctx context.Context, registry Resolver, cr *v1alpha1.Cinder) (Target, error) {
-	on, err := resolveByNamespaces(ctx, registry, cr)
-	if r, ok := registry.(interface {
-		ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (Target, error)
-	}); ok && errors.Is(err, target.ErrNoAllowedNamespaces) {
-		return r.ResolveInstalled(ctx, cr)
+// Resolve returns the cluster of a Cinder and its backends. It answers from memory, unless it must call
+// Options.HasChildren. Every error is an *UnavailableError.
+func (r *Registry) Resolve(ctx context.Context, cr *v1alpha1.Cinder) (Target, error) {
+	on, err := r.resolveFor(cr, false)
+	if errors.Is(err, target.ErrNoAllowedNamespaces) && r.opts.HasChildren != nil {
+		return r.resolveInstalled(ctx, cr)
 	}
 	return on, err
 }
 
-func resolveByNamespaces(ctx context.Context, registry Resolver, cr *v1alpha1.Cinder) (Target, error) {
-	ref := cr.Spec.TargetClusterRef
-	namespaced := ref != nil && ref.Namespaced
-	if !namespaced && cr.TargetNamespace() == cr.Namespace {
-		return registry.Resolve(ctx, ref, cr.Namespace)
-	}
-	if r, ok := registry.(interface {
-		ResolveNamespace(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string) (Target, error)
-	}); ok {
-		return r.ResolveNamespace(ctx, ref, cr.Namespace, cr.TargetNamespace())
-	}
-	return nil, &UnavailableError{
-		Cluster: cr.TargetClusterName(), Cause: CauseNamespaceNotAllowed,
-		Message: "this operator supports neither spec.targetNamespace nor spec.targetClusterRef.namespaced: create the Cinder without them",
-	}
-}
-
-// Resolve returns the cluster that ref names, for a custom resource in the namespace hubNamespace.
-// A nil ref means the hub. Resolve answers from memory. Every error is an *UnavailableError.
-func (r *Registry) Resolve(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace string) (Target, error) {
-	return r.ResolveNamespace(ctx, ref, hubNamespace, hubNamespace)
-}
-
-// ResolveNamespace is Resolve for a custom resource whose children live in targetNamespace.
-func (r *Registry) ResolveNamespace(_ context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string) (Target, error) {
-	return r.resolveFor(ref, hubNamespace, targetNamespace, false)
-}
-
-// ResolveInstalled is ResolveNamespace for a registration without a list of allowed namespaces. Such a
+// resolveInstalled is Resolve for a registration without a list of allowed namespaces. Such a
 // registration admits a Cinder that has children on the cluster. Only the cluster can prove that: a rebuilt
 // hub has no status, and users can set finalizers and annotations themselves.
-func (r *Registry) ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (Target, error) {
-	resolve := func(hasChildren bool) (Target, error) {
-		return r.resolveFor(cr.Spec.TargetClusterRef, cr.Namespace, cr.TargetNamespace(), hasChildren)
-	}
-	if r.opts.HasChildren == nil {
-		return resolve(false)
-	}
-	on, err := resolve(true)
+func (r *Registry) resolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (Target, error) {
+	on, err := r.resolveFor(cr, true)
 	if err != nil {
 		return nil, err
 	}
 	found, err := r.opts.HasChildren(ctx, on, cr)
 	if err == nil {
-		return resolve(found)
+		return r.resolveFor(cr, found)
 	}
 	if _, ok := AsUnavailable(err); ok {
 		return nil, err
@@ -84,16 +47,13 @@ func (r *Registry) ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (T
 	return nil, target.Connecting(on.Name(), CauseConnecting, "its registration has no list of allowed namespaces, and the children of this Cinder cannot be read: "+err.Error(), err)
 }
 
-func (r *Registry) resolveFor(ref *v1alpha1.TargetClusterRefSpec, hubNamespace, targetNamespace string, hasChildren bool) (Target, error) {
+func (r *Registry) resolveFor(cr *v1alpha1.Cinder, hasChildren bool) (Target, error) {
+	ref, hubNamespace, targetNamespace := cr.Spec.TargetClusterRef, cr.Namespace, cr.TargetNamespace()
 	if err := r.CheckNamespace(hubNamespace); err != nil {
 		return nil, err
 	}
-	switch name := ref.RegisteredName(hubNamespace); {
-	case targetNamespace == hubNamespace:
-	case ref == nil:
-		return nil, target.NamespaceNotAllowedAsTarget(name, targetNamespace, "create the Cinder with spec.targetClusterRef")
-	case r.opts.Namespace != "":
-		return nil, target.NamespaceNotAllowedAsTarget(name, targetNamespace, "start the operator without --namespace, which limits it on every cluster")
+	if targetNamespace != hubNamespace && r.opts.Namespace != "" {
+		return nil, target.NamespaceNotAllowedAsTarget(ref.RegisteredName(hubNamespace), targetNamespace, "start the operator without --namespace, which limits it on every cluster")
 	}
 	on, err := r.admit(ref, hubNamespace, targetNamespace, hasChildren)
 	if err != nil {

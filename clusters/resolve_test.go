@@ -25,7 +25,7 @@ func cinderOn(cluster, hubNamespace, targetNamespace string) *v1alpha1.Cinder {
 func (f *fleet) admits(cr *v1alpha1.Cinder) (on Target) {
 	f.t.Helper()
 	testenv.Eventually(f.t, "admit the Cinder", func(ctx context.Context) (err error) {
-		on, err = ResolveCinder(ctx, f.Registry, cr)
+		on, err = f.Resolve(ctx, cr)
 		return err
 	})
 	return on
@@ -35,7 +35,7 @@ func (f *fleet) admits(cr *v1alpha1.Cinder) (on Target) {
 func (f *fleet) refuses(cr *v1alpha1.Cinder, cause UnavailableCause, text string) {
 	f.t.Helper()
 	testenv.Eventually(f.t, "refuse the Cinder", func(ctx context.Context) error {
-		_, err := ResolveCinder(ctx, f.Registry, cr)
+		_, err := f.Resolve(ctx, cr)
 		if u, ok := AsUnavailable(err); !ok || u.Cause != cause || !strings.Contains(u.Message, text) {
 			return fmt.Errorf("got %w, want %s with %q", err, cause, text)
 		}
@@ -61,9 +61,6 @@ func TestTargetNamespace_NeedsThePermissionOfTheRegistration(t *testing.T) {
 	f.refuses(cinderOn("edge", "a", "unserved"), CauseNamespaceNotServed, `"unserved"`)
 	if refusal, err := f.HostAccessRefusal(cr.Spec.TargetClusterRef, cr.Namespace); refusal == "" {
 		t.Errorf("the Cinder has the host access of its target namespace (%v)", err)
-	}
-	if _, err := ResolveCinder(t.Context(), struct{ Resolver }{f.Registry}, cr); err == nil || !strings.Contains(err.Error(), "supports neither") {
-		t.Errorf("a registry that knows no target namespaces answers %v", err)
 	}
 
 	register("")

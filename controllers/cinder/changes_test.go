@@ -367,7 +367,7 @@ func (f *fixture) updateAsAnEarlierOperator(child client.Object) {
 func (f *fixture) awaitCached(child client.Object) {
 	f.Helper()
 	testenv.Eventually(f, "the cache to have "+child.GetName(), func(ctx context.Context) error {
-		target, err := suite.deps.Registry.Resolve(ctx, f.get().Spec.TargetClusterRef, f.ns)
+		target, err := suite.deps.Registry.Resolve(ctx, f.get())
 		if err != nil {
 			return err
 		}

@@ -53,19 +53,11 @@ type probedRegistry struct {
 	health *health
 }
 
-func (r *probedRegistry) Resolve(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, ns string) (clusters.Target, error) {
+func (r *probedRegistry) Resolve(ctx context.Context, cr *v1alpha1.Cinder) (clusters.Target, error) {
 	r.health.mu.Lock()
-	r.health.passes[ns]++
+	r.health.passes[cr.Namespace]++
 	r.health.mu.Unlock()
-	return r.probed(r.Registry.Resolve(ctx, ref, ns))
-}
-
-func (r *probedRegistry) ResolveNamespace(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, ns, targetNamespace string) (clusters.Target, error) {
-	return r.probed(r.Registry.ResolveNamespace(ctx, ref, ns, targetNamespace))
-}
-
-func (r *probedRegistry) ResolveInstalled(ctx context.Context, cr *v1alpha1.Cinder) (clusters.Target, error) {
-	return r.probed(r.Registry.ResolveInstalled(ctx, cr))
+	return r.probed(r.Registry.Resolve(ctx, cr))
 }
 
 func (r *probedRegistry) ResolveForDeletion(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, ns string) (clusters.Target, error) {

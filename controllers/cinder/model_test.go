@@ -116,7 +116,7 @@ func (r registryOf) answer(deletion bool) (clusters.Target, error) {
 	return modelTarget{at: r.w.registered}, nil
 }
 
-func (r registryOf) Resolve(context.Context, *v1alpha1.TargetClusterRefSpec, string) (clusters.Target, error) {
+func (r registryOf) Resolve(context.Context, *v1alpha1.Cinder) (clusters.Target, error) {
 	return r.answer(false)
 }
 

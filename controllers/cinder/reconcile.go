@@ -126,7 +126,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, s *steps
 		pipeline.LogEarlyEnd(ctx, "", "the user accepted another cluster, and the next pass creates the children there")
 		return ctrl.Result{RequeueAfter: r.Intervals.NextPass}, nil
 	}
-	if p.Facts.HostAccessRefusal, err = clusters.HostAccessRefusal(r.Registry, p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err != nil {
+	if p.Facts.HostAccessRefusal, err = r.Registry.HostAccessRefusal(p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err != nil {
 		return r.endPass(ctx, p, err)
 	}
 	p.Facts.Unprepared = clusters.Unprepared(r.Registry, p.Cinder.TargetClusterName())

@@ -36,7 +36,7 @@ func (r *Reconciler) askRegistry(ctx context.Context, cr *v1alpha1.Cinder) (clus
 	if !cr.DeletionTimestamp.IsZero() && mayHaveChildren {
 		return clusterOf(ctx, r.Registry, cr)
 	}
-	return clusters.ResolveCinder(ctx, r.Registry, cr)
+	return r.Registry.Resolve(ctx, cr)
 }
 
 // HasChildren implements clusters.Options.HasChildren. It reads the cache, which has only the children of this hub.

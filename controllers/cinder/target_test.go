@@ -28,7 +28,7 @@ type answering struct {
 	target clusters.Target
 }
 
-func (a answering) Resolve(context.Context, *v1alpha1.TargetClusterRefSpec, string) (clusters.Target, error) {
+func (a answering) Resolve(context.Context, *v1alpha1.Cinder) (clusters.Target, error) {
 	return a.target, nil
 }
 

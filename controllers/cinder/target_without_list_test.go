@@ -33,7 +33,7 @@ func TestRegistration_WithoutAListServesOnlyCindersWithChildren(t *testing.T) {
 		t.Fatal(err)
 	}
 	refused := func(ctx context.Context, cr *v1alpha1.Cinder) error {
-		_, err := clusters.ResolveCinder(ctx, suite.deps.Registry, cr)
+		_, err := suite.deps.Registry.Resolve(ctx, cr)
 		if u, ok := clusters.AsUnavailable(err); !ok || u.Cause != clusters.CauseNamespaceNotAllowed {
 			return errors.Join(errors.New("the Cinder is not refused"), err)
 		}

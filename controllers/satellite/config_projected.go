@@ -34,7 +34,7 @@ func waitingForProjection(format string, args ...any) conditionResult {
 // wait for the rollout.
 func (r *reconciler) configProjected(ctx context.Context, target clusters.Target, parent *v1alpha1.Cinder, s satellite, values storage.Values) (conditionResult, error) {
 	if s.needsHostAccess {
-		if refusal, err := clusters.HostAccessRefusal(r.Registry, parent.Spec.TargetClusterRef, s.GetNamespace()); err != nil || refusal != "" {
+		if refusal, err := r.Registry.HostAccessRefusal(parent.Spec.TargetClusterRef, s.GetNamespace()); err != nil || refusal != "" {
 			return conditionResult{metav1.ConditionFalse, v1alpha1.ReasonHostAccessNotAllowed, refusal}, err
 		}
 	}

@@ -109,10 +109,14 @@ var _ Registry = (*registry)(nil)
 
 type queue = workqueue.TypedRateLimitingInterface[mcreconcile.Request]
 
-func (r *registry) Resolve(context.Context, *v1alpha1.TargetClusterRefSpec, string) (clusters.Target, error) {
+func (r *registry) Resolve(context.Context, *v1alpha1.Cinder) (clusters.Target, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.target, r.err
+}
+
+func (r *registry) HostAccessRefusal(*v1alpha1.TargetClusterRefSpec, string) (string, error) {
+	return "spec.driver.hostAccess is not allowed", nil
 }
 
 func (r *registry) CheckNamespace(string) error { return r.reserved }

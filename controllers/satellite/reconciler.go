@@ -136,7 +136,7 @@ func (r *reconciler) observe(ctx context.Context, s satellite) (passResult, erro
 		return requeue, nil
 	}
 
-	target, err := clusters.ResolveCinder(ctx, r.Registry, parent)
+	target, err := r.Registry.Resolve(ctx, parent)
 	if err != nil {
 		return r.handleError(s, v1alpha1.ConditionCredentialsReady, err)
 	}

@@ -43,7 +43,8 @@ import (
 // Registry is the part of clusters.Registry that the controllers use.
 type Registry interface {
 	CheckNamespace(namespace string) error
-	Resolve(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace string) (clusters.Target, error)
+	Resolve(ctx context.Context, cr *v1alpha1.Cinder) (clusters.Target, error)
+	HostAccessRefusal(ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error)
 	ClusterSource(mapFn func(ctx context.Context, cluster string) []reconcile.Request) source.TypedSource[mcreconcile.Request]
 	ObjectSource(mapFn func(ctx context.Context, ev clusters.Event) []reconcile.Request) source.TypedSource[mcreconcile.Request]
 }

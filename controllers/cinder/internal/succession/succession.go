@@ -156,7 +156,7 @@ func (r Reconciler) canTakeOver(ctx context.Context, p *pass.Pass, at projection
 		return false, nil
 	}
 	// The cluster can have another registration in that namespace. The status of the successor says why it is refused.
-	target, err := clusters.ResolveCinder(ctx, r.Registry, next)
+	target, err := r.Registry.Resolve(ctx, next)
 	sameCluster := err == nil && !target.IsHub() && target.HasUID(p.Target.UID())
 	return sameCluster && next.TargetNamespace() == p.Cinder.TargetNamespace(), nil
 }
