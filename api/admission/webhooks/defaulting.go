@@ -15,8 +15,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	crwebhook "sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
+
+// defaulters are the mutating webhooks, by kind.
+var defaulters = map[string]crwebhook.Handler{
+	v1alpha1.KindCinder:              newDefaulter(admission.DefaultCinder, func(obj *v1alpha1.Cinder) any { return obj.Spec }),
+	v1alpha1.KindCinderBackend:       newDefaulter(admission.DefaultCinderBackend, func(obj *v1alpha1.CinderBackend) any { return obj.Spec }),
+	v1alpha1.KindCinderBackupBackend: newDefaulter(admission.DefaultCinderBackupBackend, func(obj *v1alpha1.CinderBackupBackend) any { return obj.Spec }),
+}
 
 // defaulter sets the defaults in a request, and changes nothing else. It accepts an object that it
 // cannot decode: the API server validates the schema afterwards, and returns a more precise error.
@@ -24,6 +32,13 @@ type defaulter[T client.Object] struct {
 	empty func() T
 	fill  func(T)
 	spec  func(T) any
+}
+
+func newDefaulter[T any, P interface {
+	*T
+	client.Object
+}](fill func(P), spec func(P) any) defaulter[P] {
+	return defaulter[P]{empty: func() P { return new(T) }, fill: fill, spec: spec}
 }
 
 // Handle implements crwebhook.Handler.

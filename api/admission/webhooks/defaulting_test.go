@@ -18,16 +18,11 @@ import (
 // patchOf returns the patch of the defaulting webhook for a Cinder, as "op path".
 func patchOf(t *testing.T, document, old string) []string {
 	t.Helper()
-	d := defaulter[*v1alpha1.Cinder]{
-		empty: func() *v1alpha1.Cinder { return &v1alpha1.Cinder{} },
-		fill:  admission.DefaultCinder,
-		spec:  func(obj *v1alpha1.Cinder) any { return obj.Spec },
-	}
 	req := crwebhook.Request{Object: runtime.RawExtension{Raw: []byte(document)}}
 	if old != "" {
 		req.OldObject.Raw = []byte(old)
 	}
-	response := d.Handle(t.Context(), req)
+	response := defaulters[v1alpha1.KindCinder].Handle(t.Context(), req)
 	if !response.Allowed {
 		t.Fatalf("the defaulting refuses %s: %v", document, response.Result)
 	}

@@ -21,15 +21,8 @@ import (
 // Default returns the JSON of an object as the mutating webhook of its kind leaves it, without a server. old is the JSON
 // of the stored object, or empty.
 func Default(ctx context.Context, kind string, document, old []byte) ([]byte, error) {
-	var handler crwebhook.Handler
-	switch kind {
-	case v1alpha1.KindCinder:
-		handler = newDefaulter(admission.DefaultCinder, func(obj *v1alpha1.Cinder) any { return obj.Spec })
-	case v1alpha1.KindCinderBackend:
-		handler = newDefaulter(admission.DefaultCinderBackend, func(obj *v1alpha1.CinderBackend) any { return obj.Spec })
-	case v1alpha1.KindCinderBackupBackend:
-		handler = newDefaulter(admission.DefaultCinderBackupBackend, func(obj *v1alpha1.CinderBackupBackend) any { return obj.Spec })
-	default:
+	handler, ok := defaulters[kind]
+	if !ok {
 		return document, nil
 	}
 	var req crwebhook.Request
@@ -52,23 +45,16 @@ func Default(ctx context.Context, kind string, document, old []byte) ([]byte, er
 	return patch.Apply(document)
 }
 
-func newDefaulter[T any, P interface {
-	*T
-	client.Object
-}](fill func(P), spec func(P) any) defaulter[P] {
-	return defaulter[P]{empty: func() P { return new(T) }, fill: fill, spec: spec}
-}
-
 // Validate returns the answer of the validating webhook for an object, without a server. old is the stored object, or nil.
 // The warnings do not begin with the object. The error of an invalid object is a status with its causes.
 func (o Options) Validate(ctx context.Context, obj, old client.Object) ([]string, error) {
 	switch obj := obj.(type) {
 	case *v1alpha1.Cinder:
-		return validator[*v1alpha1.Cinder]{v1alpha1.KindCinder, o, cinder(o)}.offline(ctx, obj, old)
+		return validator[*v1alpha1.Cinder]{v1alpha1.KindCinder, o, o.cinder}.offline(ctx, obj, old)
 	case *v1alpha1.CinderBackend:
-		return validator[*v1alpha1.CinderBackend]{v1alpha1.KindCinderBackend, o, cinderBackend(o.Reader)}.offline(ctx, obj, old)
+		return validator[*v1alpha1.CinderBackend]{v1alpha1.KindCinderBackend, o, o.cinderBackend}.offline(ctx, obj, old)
 	case *v1alpha1.CinderBackupBackend:
-		return validator[*v1alpha1.CinderBackupBackend]{v1alpha1.KindCinderBackupBackend, o, cinderBackupBackend(o.Reader)}.offline(ctx, obj, old)
+		return validator[*v1alpha1.CinderBackupBackend]{v1alpha1.KindCinderBackupBackend, o, o.cinderBackupBackend}.offline(ctx, obj, old)
 	case *v1alpha1.CinderRollout:
 		return admission.RolloutWarnings(obj, admission.CinderRolloutFacts{Namespace: o.RolloutNamespace}), nil
 	}

@@ -33,18 +33,18 @@ func TestWebhook_FailedLookupIsAnErrorNotAViolation(t *testing.T) {
 	cached := newBackend(namespace, "nfs-a")
 	cached.Spec.ImageVolumeCache = &v1alpha1.ImageVolumeCacheSpec{Enabled: true}
 	backup := newBackupBackend(namespace, "backup")
-	_, err := validator[*v1alpha1.Cinder]{"Cinder", Options{CheckNamespace: checkNamespace}, cinder(Options{Reader: failing{}})}.ValidateCreate(t.Context(), prioritized)
+	_, err := validator[*v1alpha1.Cinder]{"Cinder", Options{CheckNamespace: checkNamespace}, Options{Reader: failing{}}.cinder}.ValidateCreate(t.Context(), prioritized)
 	if !apierrors.IsServiceUnavailable(err) {
 		t.Errorf("a priority class: %v, want an answer that has the caller ask again", err)
 	}
-	backups := validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", Options{CheckNamespace: checkNamespace}, cinderBackupBackend(failing{})}
+	backups := validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", Options{CheckNamespace: checkNamespace}, Options{Reader: failing{}}.cinderBackupBackend}
 	_, created := backups.ValidateCreate(t.Context(), backup)
 	_, updated := backups.ValidateUpdate(t.Context(), backup.DeepCopy(), backup)
 	if !apierrors.IsServiceUnavailable(created) || !apierrors.IsServiceUnavailable(updated) {
 		t.Errorf("the siblings of a backup target: %v and %v, want an answer that has the caller ask again", created, updated)
 	}
 	// The Cinder is read only for a warning, so a failed read does not refuse the request.
-	if warnings, err := (validator[*v1alpha1.CinderBackend]{"CinderBackend", Options{CheckNamespace: checkNamespace}, cinderBackend(failing{})}).ValidateCreate(t.Context(), cached); err != nil || len(warnings) > 0 {
+	if warnings, err := (validator[*v1alpha1.CinderBackend]{"CinderBackend", Options{CheckNamespace: checkNamespace}, Options{Reader: failing{}}.cinderBackend}).ValidateCreate(t.Context(), cached); err != nil || len(warnings) > 0 {
 		t.Errorf("the Cinder of a backend: %v, %q", err, warnings)
 	}
 }
@@ -55,7 +55,7 @@ func TestWebhook_LimitsTheErrorsOfAResponse(t *testing.T) {
 	for i := range 2 * maxErrors {
 		obj.Spec.ExtraConfig["DEFAULT"][fmt.Sprint("#", i)] = ""
 	}
-	_, err := validator[*v1alpha1.Cinder]{"Cinder", Options{CheckNamespace: checkNamespace}, cinder(Options{})}.ValidateCreate(t.Context(), obj)
+	_, err := validator[*v1alpha1.Cinder]{"Cinder", Options{CheckNamespace: checkNamespace}, Options{}.cinder}.ValidateCreate(t.Context(), obj)
 	var status *apierrors.StatusError
 	if !errors.As(err, &status) || len(status.ErrStatus.Details.Causes) != maxErrors {
 		t.Errorf("want %d causes, got: %.200v", maxErrors, err)

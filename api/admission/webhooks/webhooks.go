@@ -6,6 +6,7 @@ package webhooks
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	schedulingv1 "k8s.io/api/scheduling/v1"
@@ -58,38 +59,23 @@ type Options struct {
 
 // SetupWithManager registers the webhooks with the manager's webhook server.
 func SetupWithManager(mgr manager.Manager, opts Options) error {
-	for path, handler := range map[string]crwebhook.Handler{
-		"/mutate-cinder-openstack-c5c3-io-v1alpha1-cinder": defaulter[*v1alpha1.Cinder]{
-			empty: func() *v1alpha1.Cinder { return &v1alpha1.Cinder{} },
-			fill:  admission.DefaultCinder,
-			spec:  func(obj *v1alpha1.Cinder) any { return obj.Spec },
-		},
-		"/mutate-cinder-openstack-c5c3-io-v1alpha1-cinderbackend": defaulter[*v1alpha1.CinderBackend]{
-			empty: func() *v1alpha1.CinderBackend { return &v1alpha1.CinderBackend{} },
-			fill:  admission.DefaultCinderBackend,
-			spec:  func(obj *v1alpha1.CinderBackend) any { return obj.Spec },
-		},
-		"/mutate-cinder-openstack-c5c3-io-v1alpha1-cinderbackupbackend": defaulter[*v1alpha1.CinderBackupBackend]{
-			empty: func() *v1alpha1.CinderBackupBackend { return &v1alpha1.CinderBackupBackend{} },
-			fill:  admission.DefaultCinderBackupBackend,
-			spec:  func(obj *v1alpha1.CinderBackupBackend) any { return obj.Spec },
-		},
-		rolloutPath: crwebhook.HandlerFunc(opts.validateRollout),
-	} {
-		mgr.GetWebhookServer().Register(path, &crwebhook.Webhook{Handler: handler})
+	server := mgr.GetWebhookServer()
+	for kind, handler := range defaulters {
+		server.Register("/mutate-cinder-openstack-c5c3-io-v1alpha1-"+strings.ToLower(kind), &crwebhook.Webhook{Handler: handler})
 	}
+	server.Register(rolloutPath, &crwebhook.Webhook{Handler: crwebhook.HandlerFunc(opts.validateRollout)})
 	if err := builder.WebhookManagedBy(mgr, &v1alpha1.Cinder{}).
-		WithValidator(validator[*v1alpha1.Cinder]{"Cinder", opts, cinder(opts)}).
+		WithValidator(validator[*v1alpha1.Cinder]{"Cinder", opts, opts.cinder}).
 		Complete(); err != nil {
 		return fmt.Errorf("set up the webhooks of Cinder: %w", err)
 	}
 	if err := builder.WebhookManagedBy(mgr, &v1alpha1.CinderBackend{}).
-		WithValidator(validator[*v1alpha1.CinderBackend]{"CinderBackend", opts, cinderBackend(opts.Reader)}).
+		WithValidator(validator[*v1alpha1.CinderBackend]{"CinderBackend", opts, opts.cinderBackend}).
 		Complete(); err != nil {
 		return fmt.Errorf("set up the webhooks of CinderBackend: %w", err)
 	}
 	if err := builder.WebhookManagedBy(mgr, &v1alpha1.CinderBackupBackend{}).
-		WithValidator(validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", opts, cinderBackupBackend(opts.Reader)}).
+		WithValidator(validator[*v1alpha1.CinderBackupBackend]{"CinderBackupBackend", opts, opts.cinderBackupBackend}).
 		Complete(); err != nil {
 		return fmt.Errorf("set up the webhooks of CinderBackupBackend: %w", err)
 	}
@@ -156,68 +142,62 @@ func named(kind string, obj client.Object, warnings []string) (out crwebhook.War
 	return out
 }
 
-func cinder(opts Options) func(_ context.Context, obj, old *v1alpha1.Cinder) ([]string, field.ErrorList, error) {
-	return func(ctx context.Context, obj, old *v1alpha1.Cinder) ([]string, field.ErrorList, error) {
-		facts := admission.CinderFacts{WithoutHubWorkloads: opts.WithoutHubWorkloads}
-		for _, name := range admission.PriorityClasses(obj, old) {
-			switch err := opts.Reader.Get(ctx, client.ObjectKey{Name: name}, &schedulingv1.PriorityClass{}); {
-			case apierrors.IsNotFound(err):
-				facts.MissingPriorityClasses = append(facts.MissingPriorityClasses, name)
-			case err != nil:
-				return nil, nil, fmt.Errorf("get PriorityClass %s: %w", name, err)
-			}
+func (o Options) cinder(ctx context.Context, obj, old *v1alpha1.Cinder) ([]string, field.ErrorList, error) {
+	facts := admission.CinderFacts{WithoutHubWorkloads: o.WithoutHubWorkloads}
+	for _, name := range admission.PriorityClasses(obj, old) {
+		switch err := o.Reader.Get(ctx, client.ObjectKey{Name: name}, &schedulingv1.PriorityClass{}); {
+		case apierrors.IsNotFound(err):
+			facts.MissingPriorityClasses = append(facts.MissingPriorityClasses, name)
+		case err != nil:
+			return nil, nil, fmt.Errorf("get PriorityClass %s: %w", name, err)
 		}
-		var unread []string
-		asksForUpgrade := old != nil && old.Status.InstalledRelease != "" && old.Status.InstalledRelease != obj.Spec.OpenStackRelease
-		if asksForUpgrade && old.Generation != obj.Generation {
-			// The backends decide only a warning, so a failed read refuses nothing.
-			specs, err := opts.readSpecs(ctx, obj)
-			if facts.Backends = specs.Backends; err != nil {
-				unread = append(unread, "cannot say whether the image of a backend holds this upgrade: "+err.Error())
-			}
-		}
-		warnings, errs := admission.ValidateCinder(obj, old, facts)
-		return append(warnings, unread...), errs, nil
 	}
+	var unread []string
+	asksForUpgrade := old != nil && old.Status.InstalledRelease != "" && old.Status.InstalledRelease != obj.Spec.OpenStackRelease
+	if asksForUpgrade && old.Generation != obj.Generation {
+		// The backends decide only a warning, so a failed read refuses nothing.
+		specs, err := o.readSpecs(ctx, obj)
+		if facts.Backends = specs.Backends; err != nil {
+			unread = append(unread, "cannot say whether the image of a backend holds this upgrade: "+err.Error())
+		}
+	}
+	warnings, errs := admission.ValidateCinder(obj, old, facts)
+	return append(warnings, unread...), errs, nil
 }
 
-func cinderBackend(reader client.Reader) func(_ context.Context, obj, old *v1alpha1.CinderBackend) ([]string, field.ErrorList, error) {
-	return func(ctx context.Context, obj, old *v1alpha1.CinderBackend) ([]string, field.ErrorList, error) {
-		facts := admission.CinderBackendFacts{}
-		if admission.AsksForParent(obj, old) {
-			parent := &v1alpha1.Cinder{}
-			// The Cinder is only needed for a warning, so ignore a failed read.
-			if err := reader.Get(ctx, client.ObjectKey{Namespace: obj.Namespace, Name: obj.Spec.CinderRef.Name}, parent); err == nil {
-				facts.Parent = parent
-			}
+func (o Options) cinderBackend(ctx context.Context, obj, old *v1alpha1.CinderBackend) ([]string, field.ErrorList, error) {
+	facts := admission.CinderBackendFacts{}
+	if admission.AsksForParent(obj, old) {
+		parent := &v1alpha1.Cinder{}
+		// The Cinder is only needed for a warning, so ignore a failed read.
+		if err := o.Reader.Get(ctx, client.ObjectKey{Namespace: obj.Namespace, Name: obj.Spec.CinderRef.Name}, parent); err == nil {
+			facts.Parent = parent
 		}
-		// The same holds for the backup targets.
-		if list := (&v1alpha1.CinderBackupBackendList{}); admission.AsksForBackupBackends(obj, old) && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
-			facts.BackupBackends = list
-		}
-		// Without this list, the Cinder controller still refuses a second backend with the same host.
-		if list := (&v1alpha1.CinderBackendList{}); old == nil && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
-			facts.Siblings = list
-		}
-		warnings, errs := admission.ValidateCinderBackend(obj, old, facts)
-		return warnings, errs, nil
 	}
+	// The same holds for the backup targets.
+	if list := (&v1alpha1.CinderBackupBackendList{}); admission.AsksForBackupBackends(obj, old) && o.Reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
+		facts.BackupBackends = list
+	}
+	// Without this list, the Cinder controller still refuses a second backend with the same host.
+	if list := (&v1alpha1.CinderBackendList{}); old == nil && o.Reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
+		facts.Siblings = list
+	}
+	warnings, errs := admission.ValidateCinderBackend(obj, old, facts)
+	return warnings, errs, nil
 }
 
-func cinderBackupBackend(reader client.Reader) func(_ context.Context, obj, old *v1alpha1.CinderBackupBackend) ([]string, field.ErrorList, error) {
-	return func(ctx context.Context, obj, old *v1alpha1.CinderBackupBackend) ([]string, field.ErrorList, error) {
-		siblings := &v1alpha1.CinderBackupBackendList{}
-		if admission.AsksForSiblings(obj, old) {
-			if err := reader.List(ctx, siblings, client.InNamespace(obj.Namespace)); err != nil {
-				return nil, nil, fmt.Errorf("list CinderBackupBackends in %s: %w", obj.Namespace, err)
-			}
+func (o Options) cinderBackupBackend(ctx context.Context, obj, old *v1alpha1.CinderBackupBackend) ([]string, field.ErrorList, error) {
+	siblings := &v1alpha1.CinderBackupBackendList{}
+	if admission.AsksForSiblings(obj, old) {
+		if err := o.Reader.List(ctx, siblings, client.InNamespace(obj.Namespace)); err != nil {
+			return nil, nil, fmt.Errorf("list CinderBackupBackends in %s: %w", obj.Namespace, err)
 		}
-		facts := admission.CinderBackupBackendFacts{Siblings: siblings.Items}
-		// The backends are only needed for a warning, so ignore a failed read.
-		if list := (&v1alpha1.CinderBackendList{}); admission.AsksForBackends(obj, old) && reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
-			facts.Backends = list.Items
-		}
-		warnings, errs := admission.ValidateCinderBackupBackend(obj, old, facts)
-		return warnings, errs, nil
 	}
+	facts := admission.CinderBackupBackendFacts{Siblings: siblings.Items}
+	// The backends are only needed for a warning, so ignore a failed read.
+	if list := (&v1alpha1.CinderBackendList{}); admission.AsksForBackends(obj, old) && o.Reader.List(ctx, list, client.InNamespace(obj.Namespace)) == nil {
+		facts.Backends = list.Items
+	}
+	warnings, errs := admission.ValidateCinderBackupBackend(obj, old, facts)
+	return warnings, errs, nil
 }
