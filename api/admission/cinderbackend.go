@@ -106,11 +106,7 @@ func (c *check) backendPod(path *field.Path, obj *v1alpha1.CinderBackend, parent
 		}
 	}
 	if d := obj.Spec.Deployment; d != nil {
-		at := path.Child("deployment")
-		c.resources(at.Child("resources"), d.Resources)
-		c.nodeSelector(at.Child("nodeSelector"), d.NodeSelector)
-		c.tolerations(at.Child("tolerations"), d.Tolerations)
-		c.podMetadata(at, d.PodMetadata)
+		c.podSettings(path.Child("deployment"), d.Resources, d.NodeSelector, d.Tolerations, d.PodMetadata)
 		if parent != nil {
 			c.storageNetworks("volume service", d.PodMetadata, parent.Spec.Jobs)
 		}

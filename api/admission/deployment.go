@@ -25,10 +25,7 @@ func (c *check) deployment(path *field.Path, cinder *v1alpha1.Cinder, component 
 	if d == nil {
 		return
 	}
-	c.resources(path.Child("resources"), d.Resources)
-	c.nodeSelector(path.Child("nodeSelector"), d.NodeSelector)
-	c.tolerations(path.Child("tolerations"), d.Tolerations)
-	c.podMetadata(path, d.PodMetadata)
+	c.podSettings(path, d.Resources, d.NodeSelector, d.Tolerations, d.PodMetadata)
 	c.verticalAutoscaling(path.Child("verticalAutoscaling"), d.VerticalAutoscaling)
 
 	switch component {
@@ -46,10 +43,15 @@ func (c *check) job(path *field.Path, j *v1alpha1.JobSpec) {
 	if j == nil {
 		return
 	}
-	c.resources(path.Child("resources"), j.Resources)
-	c.nodeSelector(path.Child("nodeSelector"), j.NodeSelector)
-	c.tolerations(path.Child("tolerations"), j.Tolerations)
-	c.podMetadata(path, j.PodMetadata)
+	c.podSettings(path, j.Resources, j.NodeSelector, j.Tolerations, j.PodMetadata)
+}
+
+// podSettings checks the fields that a Deployment, a Job and a backend have in common.
+func (c *check) podSettings(path *field.Path, r *corev1.ResourceRequirements, nodeSelector map[string]string, tolerations []corev1.Toleration, m v1alpha1.PodMetadata) {
+	c.resources(path.Child("resources"), r)
+	c.errs = append(c.errs, metav1validation.ValidateLabels(nodeSelector, path.Child("nodeSelector"))...)
+	c.tolerations(path.Child("tolerations"), tolerations)
+	c.podMetadata(path, m)
 }
 
 func (c *check) resources(path *field.Path, r *corev1.ResourceRequirements) {
@@ -71,10 +73,6 @@ func (c *check) resources(path *field.Path, r *corev1.ResourceRequirements) {
 			c.invalid(at, request.String(), "must be less than or equal to %s limit of %s", name, limit.String())
 		}
 	}
-}
-
-func (c *check) nodeSelector(path *field.Path, selector map[string]string) {
-	c.errs = append(c.errs, metav1validation.ValidateLabels(selector, path)...)
 }
 
 func (c *check) tolerations(path *field.Path, tolerations []corev1.Toleration) {

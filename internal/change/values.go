@@ -71,8 +71,7 @@ func addLeaves(leaves map[string]string, path string, tree any) {
 		addLeaves(leaves, path+"."+key, value)
 	}
 	if !isObject && tree != nil {
-		text, _ := json.Marshal(tree) //nolint:errchkjson // it was decoded from JSON
-		leaves[path] = string(text)
+		leaves[path] = toJSON(tree)
 	}
 }
 
