@@ -36,7 +36,7 @@ func (r *Reconciler) abandonedChildrenNote(ctx context.Context, cr *v1alpha1.Cin
 // read. They are only used in names of abandoned Secrets.
 func (r *Reconciler) listBackupTargets(ctx context.Context, cr *v1alpha1.Cinder) []string {
 	list := &v1alpha1.CinderBackupBackendList{}
-	err := r.env.Hub.List(ctx, list, client.InNamespace(cr.Namespace), client.MatchingFields{IndexCinderRef: cr.Name})
+	err := r.env.Hub.List(ctx, list, client.InNamespace(cr.Namespace), client.MatchingFields{pass.IndexCinderRef: cr.Name})
 	if err != nil || len(list.Items) == 0 {
 		return []string{"*"}
 	}

@@ -141,7 +141,7 @@ func (r *Reconciler) deletionInput(p *pass.Pass, why error) deletionInput {
 	case isAnotherCluster(why):
 		pl.formerCluster = cr.Status.TargetCluster
 	case p.Target != nil:
-		pl.formerCluster = formerCluster(p)
+		pl.formerCluster = otherCluster(cr, p.Target)
 	}
 	return pl
 }

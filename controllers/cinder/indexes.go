@@ -25,12 +25,8 @@ const (
 	IndexSecretRefs = "spec.secretRefs.name"
 	// IndexConfigMapRefs finds Cinders by the ConfigMaps that they name.
 	IndexConfigMapRefs = "spec.configMapRefs.name"
-	// IndexCinderRef finds backends by their Cinder.
-	IndexCinderRef = pass.IndexCinderRef
 	// IndexTargetCluster finds Cinders by their target cluster.
 	IndexTargetCluster = pass.IndexTargetCluster
-	// IndexConnections finds Cinders by the databases and virtual hosts that they use.
-	IndexConnections = pass.IndexConnections
 	// indexSuccessor finds Cinders by the namespace and name of their successor.
 	indexSuccessor = "spec.successor"
 )
@@ -45,12 +41,12 @@ func addIndexes(indexer client.FieldIndexer) error {
 		{&v1alpha1.Cinder{}, IndexSecretRefs, indexerFunc(secretsOfCinder)},
 		{&v1alpha1.Cinder{}, IndexConfigMapRefs, indexerFunc(configMapsOfCinder)},
 		{&v1alpha1.Cinder{}, IndexTargetCluster, indexerFunc(clusterOfCinder)},
-		{&v1alpha1.Cinder{}, IndexConnections, indexerFunc(sharing.Active)},
+		{&v1alpha1.Cinder{}, pass.IndexConnections, indexerFunc(sharing.Active)},
 		{&v1alpha1.Cinder{}, indexSuccessor, indexerFunc(successorOfCinder)},
 		{&v1alpha1.CinderBackend{}, IndexSecretRefs, indexerFunc(secretsOfBackend)},
-		{&v1alpha1.CinderBackend{}, IndexCinderRef, indexerFunc(singleValue(parentOfBackend))},
+		{&v1alpha1.CinderBackend{}, pass.IndexCinderRef, indexerFunc(singleValue(parentOfBackend))},
 		{&v1alpha1.CinderBackupBackend{}, IndexSecretRefs, indexerFunc(secretsOfBackupBackend)},
-		{&v1alpha1.CinderBackupBackend{}, IndexCinderRef, indexerFunc(singleValue(parentOfBackupBackend))},
+		{&v1alpha1.CinderBackupBackend{}, pass.IndexCinderRef, indexerFunc(singleValue(parentOfBackupBackend))},
 	} {
 		if err := indexer.IndexField(context.Background(), index.obj, index.field, index.fn); err != nil {
 			return fmt.Errorf("index %T by %s: %w", index.obj, index.field, err)

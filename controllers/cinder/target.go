@@ -75,13 +75,13 @@ func (r *Reconciler) resolveTarget(ctx context.Context, cr *v1alpha1.Cinder) (cl
 	target, err := r.askRegistry(ctx, cr)
 	switch name := cr.TargetClusterName(); {
 	case name == "":
-	case isNotRegistered(err):
+	case hasCause(err, clusters.CauseNotRegistered):
 		r.unregistered.add(name, r.env.Now())
 	default:
 		// Any other error means that the cluster is registered.
 		r.unregistered.forget(name)
 	}
-	if isHubWorkloadsOff(err) && len(ownFinalizers(cr)) > 0 {
+	if hasCause(err, clusters.CauseHubWorkloadsOff) && len(ownFinalizers(cr)) > 0 {
 		return nil, unmanagedOnHubError()
 	}
 	if err != nil {
@@ -128,12 +128,6 @@ func checkClusterIdentity(cr *v1alpha1.Cinder, target clusters.Target) error {
 	}
 }
 
-// formerCluster returns the cluster that holds the children if the user accepted another one under
-// its name; else nil.
-func formerCluster(p *pass.Pass) *v1alpha1.TargetClusterStatusRef {
-	return otherCluster(p.Cinder, p.Target)
-}
-
 // otherCluster returns the cluster that holds the children if that is not target; else nil.
 func otherCluster(cr *v1alpha1.Cinder, target clusters.Target) *v1alpha1.TargetClusterStatusRef {
 	known := cr.Status.TargetCluster
@@ -150,7 +144,7 @@ func otherCluster(cr *v1alpha1.Cinder, target clusters.Target) *v1alpha1.TargetC
 // about the children on the former one. It returns true if it did: the pass must end then, so that
 // the status names the cluster before any child is created there.
 func (r *Reconciler) acceptCluster(ctx context.Context, p *pass.Pass) bool {
-	left := formerCluster(p)
+	left := otherCluster(p.Cinder, p.Target)
 	if left == nil {
 		return false
 	}
@@ -175,10 +169,6 @@ func (r *Reconciler) connectionReplaced(p *pass.Pass) bool {
 }
 
 func isNotKnownYet(err error) bool { return hasCause(err, clusters.CauseNotKnownYet) }
-
-func isNotRegistered(err error) bool { return hasCause(err, clusters.CauseNotRegistered) }
-
-func isHubWorkloadsOff(err error) bool { return hasCause(err, clusters.CauseHubWorkloadsOff) }
 
 func isAnotherCluster(err error) bool { return hasCause(err, causeAnotherCluster) }
 

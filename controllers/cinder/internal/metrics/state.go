@@ -40,11 +40,12 @@ type stateCollector struct {
 	cinder, cluster, deletion, shared, waiting *prometheus.Desc
 }
 
-func newStateCollector(hub client.Reader, reports *probes.Reports, elected <-chan struct{}, targetClusters bool) *stateCollector {
+// RegisterState registers the collector. The fields of stateCollector describe the arguments.
+func RegisterState(to prometheus.Registerer, hub client.Reader, reports *probes.Reports, elected <-chan struct{}, targetClusters bool) error {
 	desc := func(name, help string, labels ...string) *prometheus.Desc {
 		return prometheus.NewDesc("cinder_operator_"+name+"_timestamp_seconds", help, labels, nil)
 	}
-	return &stateCollector{
+	collector := &stateCollector{
 		hub: hub, reports: reports, elected: elected, targetClusters: targetClusters,
 		cinder: desc("cinder_unmet_condition",
 			"Unix time since when a condition of a Cinder is not True. A condition that is True has no series. The reason of Ready is that of the first condition that keeps the Cinder from being ready.",
@@ -62,6 +63,10 @@ func newStateCollector(hub client.Reader, reports *probes.Reports, elected <-cha
 			"Always 1, for each change that has not begun. The kind is spec or operator. The other labels are state, rollout.name and rollout.state of status.change or status.operatorUpdate.",
 			[]string{"cinder", "namespace", "target_cluster", "kind", "state", "rollout", "rollout_state"}, nil),
 	}
+	if err := to.Register(collector); err != nil {
+		return fmt.Errorf("register the metrics of what is wrong: %w", err)
+	}
+	return nil
 }
 
 // Describe implements prometheus.Collector.
@@ -160,12 +165,4 @@ func (s *stateCollector) collectShared(to chan<- prometheus.Metric, cinders []v1
 	for labels := range series {
 		to <- prometheus.MustNewConstMetric(s.shared, prometheus.GaugeValue, 1, labels[:]...)
 	}
-}
-
-// RegisterState registers the collector. The fields of stateCollector describe the arguments.
-func RegisterState(to prometheus.Registerer, hub client.Reader, reports *probes.Reports, elected <-chan struct{}, targetClusters bool) error {
-	if err := to.Register(newStateCollector(hub, reports, elected, targetClusters)); err != nil {
-		return fmt.Errorf("register the metrics of what is wrong: %w", err)
-	}
-	return nil
 }

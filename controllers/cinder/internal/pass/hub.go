@@ -20,7 +20,7 @@ import (
 const (
 	IndexCinderRef     = "spec.cinderRef.name"
 	IndexTargetCluster = "spec.targetClusterRef.name"
-	IndexConnections   = "status.connections"
+	IndexConnections   = "status.connections" // the databases and virtual hosts that a Cinder uses
 )
 
 // ListCinders lists the Cinders whose children live on a cluster. The namespace is that on the hub, or
