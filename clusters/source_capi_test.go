@@ -122,7 +122,7 @@ func TestClusterAPI_RegistersOnceTheControlPlaneIsReady(t *testing.T) {
 		t.Errorf("source %s, owners %+v", tc.Status.Source, tc.OwnerReferences)
 	}
 
-	if !Unprepared(f.Registry, "edge") || Unprepared(f.Registry, "") {
+	if !f.Unprepared("edge") || f.Unprepared("") {
 		t.Error("only the cluster with the kubeconfig of Cluster API is unprepared")
 	}
 

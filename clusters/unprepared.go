@@ -7,12 +7,6 @@ import (
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
-// Unprepared calls the method of this name. It is false for a registry without that method.
-func Unprepared(registry any, cluster string) bool {
-	r, ok := registry.(interface{ Unprepared(cluster string) bool })
-	return ok && r.Unprepared(cluster)
-}
-
 // Unprepared reports whether the operator uses the administrator's kubeconfig of Cluster API. Nobody has to
 // apply an account or a policy to such a cluster.
 func (r *Registry) Unprepared(cluster string) bool {

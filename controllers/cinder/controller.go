@@ -59,6 +59,7 @@ const (
 type Registry interface {
 	Resolve(ctx context.Context, cr *v1alpha1.Cinder) (clusters.Target, error)
 	HostAccessRefusal(ref *v1alpha1.TargetClusterRefSpec, namespace string) (string, error)
+	Unprepared(cluster string) bool
 	ResolveForDeletion(ctx context.Context, ref *v1alpha1.TargetClusterRefSpec, hubNamespace string) (clusters.Target, error)
 	ClusterSource(mapFn func(ctx context.Context, cluster string) []reconcile.Request) source.TypedSource[mcreconcile.Request]
 	ObjectSource(mapFn func(ctx context.Context, ev clusters.Event) []reconcile.Request) source.TypedSource[mcreconcile.Request]

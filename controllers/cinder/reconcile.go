@@ -129,7 +129,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, p *pass.Pass, s *steps
 	if p.Facts.HostAccessRefusal, err = r.Registry.HostAccessRefusal(p.Cinder.Spec.TargetClusterRef, p.Cinder.Namespace); err != nil {
 		return r.endPass(ctx, p, err)
 	}
-	p.Facts.Unprepared = clusters.Unprepared(r.Registry, p.Cinder.TargetClusterName())
+	p.Facts.Unprepared = r.Registry.Unprepared(p.Cinder.TargetClusterName())
 	if moving, res, err := r.runMove(ctx, p); moving {
 		return res, err
 	}
