@@ -98,3 +98,20 @@ func TestUnknownCredentials_ReplaceAnEarlierError(t *testing.T) {
 	f.awaitCondition(v1alpha1.ConditionBackendsReady, metav1.ConditionTrue, v1alpha1.ReasonAllBackendsProjected)
 	f.awaitSays(v1alpha1.ConditionBackupBackendReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackupBackend, "nfs-b")
 }
+
+func TestUnknownCredentials_StopNoNewPassword(t *testing.T) {
+	t.Parallel()
+	f := onHub(t)
+	f.secrets()
+	f.cinder()
+	f.keySecret("key")
+	b := f.rbdBackend("ceph", "cinder", "key")
+	f.endJob(syncJob, true)
+	f.awaitReady()
+	f.sayCredentials(b, &b.Status.Conditions, metav1.ConditionFalse, v1alpha1.ReasonTargetClusterUnavailable)
+	f.passes()
+	f.rotatePassword("cinder-volume-ceph")
+	f.sayCredentials(b, &b.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsAvailable)
+	f.rotatePassword("cinder-volume-ceph")
+	f.awaitReady()
+}

@@ -16,6 +16,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -214,9 +215,10 @@ func TestBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 	b := &v1alpha1.CinderBackend{Namespace: f.ns, Name: "nfs-a"}
 	f.edit(b, func() { b.Spec.ExtraOptions = map[string]string{"nfs_used_ratio": "0.9"} })
 	f.awaitSaysUnknown(v1alpha1.ConditionBackendsReady, "CinderBackend nfs-a", "no Secret for nfs-a")
-	f.awaitNewPassword("cinder-volume-nfs-c", "cinder-backup", cinderName)
-	if now := f.deployment(was.Name); now.UID != was.UID || now.DeletionTimestamp != nil || now.Generation != was.Generation {
-		t.Errorf("its Deployment went from generation %d of %s to %d of %s", was.Generation, was.UID, now.Generation, now.UID)
+	f.awaitNewPassword("cinder-volume-nfs-a", "cinder-volume-nfs-c", "cinder-backup", cinderName)
+	kept := f.deployment(was.Name)
+	if kept.UID != was.UID || kept.DeletionTimestamp != nil || !equality.Semantic.DeepEqual(kept.Spec.Template.Spec, was.Spec.Template.Spec) {
+		t.Errorf("its Deployment has got more than the password: %v", kept)
 	}
 	if mounted, err := f.mountedByBackup("/nfs-a"); err != nil || !mounted {
 		t.Errorf("the backup service mounts its export: %t, %v", mounted, err)
@@ -227,7 +229,7 @@ func TestBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 
 	allow()
 	testenv.Eventually(f, "the new Secret in use", func(context.Context) error {
-		if f.deployment(was.Name).Generation == was.Generation {
+		if f.deployment(was.Name).Generation == kept.Generation {
 			return errors.New("the Deployment is as it was")
 		}
 		return nil
@@ -249,9 +251,9 @@ func TestBackupBackend_KeepsItsDeploymentAfterARenderError(t *testing.T) {
 	b := &v1alpha1.CinderBackupBackend{Namespace: f.ns, Name: "nfs-b"}
 	f.edit(b, func() { b.Spec.Compression = "zstd" })
 	f.awaitSaysUnknown(v1alpha1.ConditionBackupBackendReady, "no Secret for nfs-b")
-	f.awaitNewPassword("cinder-volume-nfs-a", cinderName)
-	if now := f.deployment(was.Name); now.UID != was.UID || now.DeletionTimestamp != nil || now.Generation != was.Generation {
-		t.Errorf("its Deployment went from generation %d of %s to %d of %s", was.Generation, was.UID, now.Generation, now.UID)
+	f.awaitNewPassword("cinder-volume-nfs-a", "cinder-backup", cinderName)
+	if now := f.deployment(was.Name); now.UID != was.UID || now.DeletionTimestamp != nil || !equality.Semantic.DeepEqual(now.Spec.Template.Spec, was.Spec.Template.Spec) {
+		t.Errorf("its Deployment has got more than the password: %v", now)
 	}
 	if n := f.revisions("cinder-backup-nfs-b-"); n != 1 {
 		t.Errorf("%d Secrets of the target are left, want one", n)

@@ -30,6 +30,8 @@ import (
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/internal/render/workload"
 	"c5c3.io/cinder-operator/test/testutil/testenv"
 )
 
@@ -371,7 +373,9 @@ func (s *storage) endJobs() {
 		s.Fatal(err)
 	}
 	for _, job := range list.Items {
-		if len(job.Status.Conditions) > 0 || job.DeletionTimestamp != nil {
+		// The suite ends the check of a release, and a second end would be invalid.
+		checksRelease := workload.IsReleaseFeature(job.Annotations[render.AnnotationRerunKey])
+		if checksRelease || len(job.Status.Conditions) > 0 || job.DeletionTimestamp != nil {
 			continue
 		}
 		s.ended = append(s.ended, job)

@@ -38,7 +38,7 @@ func (r *Run) UseSpecs(ctx context.Context) (bool, error) {
 	running := r.plan.Record.Running()
 	isWritten := running == nil || running.Written
 	p.Keep, r.unwritten = r.keep, !isWritten && p.Next == nil
-	p.Facts.NeedsCredentials = r.unwritten && slices.ContainsFunc(running.Changed, func(field string) bool {
+	p.Facts.CopyMayNotFit = r.unwritten && slices.ContainsFunc(running.Changed, func(field string) bool {
 		return strings.HasPrefix(field, "spec.") && field != "spec.image" && field != "spec.openStackRelease"
 	})
 	r.checked.Begun(ctx, served, isWritten && !upgrade.MigratesFirst(p.Cinder))

@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
 	"c5c3.io/cinder-operator/internal/change"
 	"c5c3.io/cinder-operator/internal/render"
@@ -36,7 +37,7 @@ func (r *Run) keep(ctx context.Context, intent *appsv1.Deployment) (*appsv1.Depl
 	case live.Name == "", !live.DeletionTimestamp.IsZero():
 	case r.p.Facts.Waits, lacksFormer:
 		if t.Waiting = cmp.Or(t.Waiting, digestOf(live)); t.Waiting == digestOf(live) {
-			if live = live.DeepCopy(); takeLogins(r.p, &live.Spec.Template, intent.Spec.Template) {
+			if live = live.DeepCopy(); deployments.TakeLogins(r.p, &live.Spec.Template, intent.Spec.Template) {
 				t.Waiting = ""
 			}
 			keep, err = stillWorks(ctx, r.p, live.Spec.Template, intent.Spec.Template)
@@ -97,21 +98,10 @@ func digestOf(d *appsv1.Deployment) string {
 	return render.Digest(string(text))[:16]
 }
 
-// takeLogins gives a template the digests of the logins in intent, and reports whether one has changed. Its new pods read
-// the logins from Secrets whose names stay.
-func takeLogins(p *pass.Pass, template *corev1.PodTemplateSpec, intent corev1.PodTemplateSpec) (changed bool) {
-	for _, key := range []string{render.AnnotationDBConnectionHash, render.AnnotationTransportURLHash, render.AnnotationAuthtokenHash} {
-		if was, is := template.Annotations[key], intent.Annotations[key]; was != "" && is != "" && !p.SameCredential(was, is) {
-			template.Annotations[key], changed = is, true
-		}
-	}
-	return changed
-}
-
 // stillWorks reports whether a pod of the old template can start, and has the credentials of the new one. They may
 // have been rotated before this operator first saw the Cinder.
 func stillWorks(ctx context.Context, p *pass.Pass, old, intent corev1.PodTemplateSpec) (bool, error) {
-	if takeLogins(p, old.DeepCopy(), intent) {
+	if deployments.TakeLogins(p, old.DeepCopy(), intent) {
 		return false, nil
 	}
 	for _, was := range old.Spec.Volumes {

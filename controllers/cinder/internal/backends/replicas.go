@@ -26,7 +26,7 @@ import (
 type replicaRun struct {
 	p       *pass.Pass
 	service assembly.Service
-	// frozen leaves all Deployments as they are, and noNew creates none.
+	// frozen changes only the logins of the Deployments, and noNew creates none.
 	frozen, noNew bool
 
 	lockServer string
@@ -111,8 +111,11 @@ func (r *replicaRun) states(ctx context.Context) []replicaState {
 func (r *replicaRun) change(ctx context.Context, replica render.Replica, first assembly.Service) (err error) {
 	live := r.live[replica.Index]
 	switch action := decideReplica(r.states(ctx), replica.Index); {
-	case r.frozen, r.noNew && live == nil, action == replicaLeave:
+	case r.frozen && live == nil, r.noNew && live == nil, action == replicaLeave:
 		return nil
+	case r.frozen:
+		r.live[replica.Index], err = deployments.RenewLogins(ctx, r.p, live, first.Render())
+		return err
 	case action == replicaDelete:
 		r.live[replica.Index] = live.DeepCopy()
 		r.live[replica.Index].DeletionTimestamp = new(metav1.NewTime(r.p.Now()))

@@ -126,7 +126,8 @@ func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 	if !held {
 		planned.Plan = s.Driver.Plan(nil)
 	}
-	if s.state.mounted = mountedUsable; ptr.Deref(live.Spec.Replicas, 1) == 0 {
+	s.state.mounted = mountedUsable
+	if ptr.Deref(live.Spec.Replicas, 1) == 0 {
 		wanted, valid := s.specLocation(p)
 		moves := valid && wanted.Leaves(conf.Location(secret.Data))
 		s.state.awaitsMove = held || moves
@@ -137,8 +138,10 @@ func (s *service) readMounted(ctx context.Context, p *pass.Pass) error {
 	case !s.state.backup && !conf.MayStay(p.Cinder, s.section, string(secret.Data[render.KeyBackendConf])+string(secret.Data[storage.KeySecretOptions])):
 		s.state.mounted = mountedRefused
 	}
-	if s.config = workload.KeptBackend(planned, template, secret.Data); s.state.backup {
+	if s.state.backup {
 		s.config = workload.KeptBackup(planned, template, secret.Data)
+	} else {
+		s.config = workload.KeptBackend(planned, template, secret.Data)
 	}
 	if p.Facts.HostAccessRefusal != "" {
 		// A service that has never had host access runs on without it.

@@ -181,7 +181,8 @@ func (r *Run) Begun(ctx context.Context, served change.Specs, hasRun bool) {
 	for _, object := range s.objects() {
 		data := r.storage(ctx, object, unchanged(s), true)
 		pod := slices.Concat(r.images(ctx, object, served, ofObject(uses, object)), r.fsGroup(ctx, object, r.firstMounts(ctx, s, object)))
-		switch facts.Held = slices.Concat(facts.Held, pod, data); {
+		facts.Held = slices.Concat(facts.Held, pod, data)
+		switch {
 		case s.storage[object] == nil:
 		case len(pod) > 0:
 			facts.Allowed[object] = pass.Freeze

@@ -75,7 +75,7 @@ func (r *Run) fsGroup(ctx context.Context, object string, added []workload.FSGro
 	case apierrors.IsNotFound(err):
 		state = "is not installed; " + install // File is the default of its chart, and a waiting pod would mount at once
 	case err != nil:
-		state = fmt.Sprintf("cannot be read (%v); let the operator get it", err)
+		state = fmt.Sprintf("cannot be read (%v); give the operator the permission to get it", err)
 	case ptr.Deref(driver.Spec.FSGroupPolicy, "") != storagev1.FileFSGroupPolicy:
 		return nil // the default policy skips volumes without an fsType, such as ours
 	}

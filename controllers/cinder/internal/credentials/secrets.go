@@ -81,8 +81,8 @@ func applyAPIKeys(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	return ctrl.Result{}, err
 }
 
-// awaitLockServerSecrets keeps the services from a restart into pods that cannot mount their certificates, of which there
-// is no copy. Their configuration has one of the URL.
+// awaitLockServerSecrets ends the pass while a certificate of the lock server is missing, because new pods could not mount it.
+// Without the URL, installed services go on with the copy in their configuration.
 func awaitLockServerSecrets(ctx context.Context, p *pass.Pass) (ctrl.Result, error) {
 	for _, ref := range references.OfCinder(&p.Cinder.Spec) {
 		if ref.Use != references.LockServer && ref.Use != references.LockServerTLS {

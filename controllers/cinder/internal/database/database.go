@@ -112,7 +112,7 @@ func (s *Steps) migrateAhead(ctx context.Context, p *pass.Pass) (ctrl.Result, er
 func hasSpecsAlready(ctx context.Context, p *pass.Pass) bool {
 	waitsForAccount := !p.Facts.HasAccount || databaseChanged(p.Cinder)
 	waitsForCheck := p.Facts.Hold(change.CinderObject) != nil && !p.Facts.HoldsConfig()
-	// A restored database may need its migration first, but the rollout of an upgrade shows that it has had it.
+	// After a stop, a restored database may need its migration first. In the last phase of an upgrade, the schema is already new.
 	mayNeedMigration := p.Facts.Down && p.Cinder.Status.UpgradePhase != v1alpha1.UpgradePhaseContracting
 	if p.Cinder.Status.Stop != nil || mayNeedMigration || waitsForAccount || waitsForCheck {
 		return false

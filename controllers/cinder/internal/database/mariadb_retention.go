@@ -71,7 +71,10 @@ func keepDatabase(ctx context.Context, p *pass.Pass) error {
 	if !spec.Retained() {
 		return nil
 	}
-	if served, _ := p.Target.Serves(projection.MariaDBDatabase); !served {
+	switch served, err := p.Target.Serves(projection.MariaDBDatabase); {
+	case err != nil && spec.Managed():
+		return err
+	case !served:
 		return nil
 	}
 	live := mariaDBObject(p.Cinder, projection.MariaDBDatabase)

@@ -105,7 +105,7 @@ func UseCopy(p *pass.Pass, reason, message string) {
 	if !p.Facts.LacksCredentials {
 		p.SetFalse(v1alpha1.ConditionSecretsReady, reason, "%s; the services go on with the credentials that they have, and changes wait", message)
 	}
-	p.Facts.LacksCredentials, p.Facts.Waits = true, p.Facts.NeedsCredentials
+	p.Facts.LacksCredentials, p.Facts.Waits = true, p.Facts.CopyMayNotFit
 	p.PollAfter(p.Intervals.SecretPolling)
 }
 

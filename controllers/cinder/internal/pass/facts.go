@@ -38,8 +38,8 @@ type Facts struct {
 	Actions map[string]Action
 	// LacksCredentials says that the services keep the copy of a credential, because its source is missing or unusable.
 	LacksCredentials bool
-	// NeedsCredentials says that the steps bring a change which may not fit such a copy.
-	NeedsCredentials bool
+	// CopyMayNotFit says that the steps bring a change which may need other credentials than such a copy has.
+	CopyMayNotFit bool
 	// Waits says that the services of the remaining steps must not get the running change yet, because a credential is missing, or because
 	// an upgrade has not reached them. They are still repaired.
 	Waits bool
@@ -102,7 +102,7 @@ const (
 	Serve Action = "Serve"
 	// KeepConfig runs the service with its last configuration. It still follows upgrades.
 	KeepConfig Action = "KeepConfig"
-	// Freeze leaves the Deployment exactly as it is, and reports its state.
+	// Freeze gives the Deployment nothing but new logins, and reports its state.
 	Freeze Action = "Freeze"
 	// Wait creates and deletes nothing, because no configuration is known.
 	Wait Action = "Wait"

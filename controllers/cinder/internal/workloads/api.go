@@ -72,7 +72,8 @@ func API(ctx context.Context, p *pass.Pass, exposed *exposure.Steps) (ctrl.Resul
 	if _, unused := p.Cinder.Spec.EffectivePodDisruptionBudget(); unused != "" && missing == "" {
 		note = pass.WithNote("spec.podDisruptionBudget is not used: "+unused, note)
 	}
-	switch apiReady.Report(p, missing, note); {
+	apiReady.Report(p, missing, note)
+	switch {
 	case !p.InRollingUpdate():
 		return ctrl.Result{}, nil
 	case missing != "":
