@@ -4,7 +4,6 @@
 package admission
 
 import (
-	"cmp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -35,13 +34,12 @@ func (c *check) backendNames(path *field.Path, obj, old *v1alpha1.CinderBackend,
 	if cluster := defaultOption(cinder, "cluster"); names.Cluster != old.EffectiveNames().Cluster && old.EffectiveNames().Cluster == "" && names.Cluster != cluster {
 		c.invalid(at.Child("cluster"), names.Cluster, "can be added only with the value of cluster in spec.extraConfig of the Cinder, which is %q", cluster)
 	}
-	zone := cmp.Or(unquoted(old.Spec.ExtraOptions["backend_availability_zone"]), unquoted(cinder.ExtraConfig["backend_defaults"]["backend_availability_zone"]),
-		string(cinder.AvailabilityZone), defaultOption(cinder, v1alpha1.OptionStorageZone), "nova")
+	zone := old.EffectiveZone(cinder)
 	if is := string(obj.Spec.AvailabilityZone); old.Spec.AvailabilityZone == "" && is != "" && is != zone {
 		c.invalid(path.Child("availabilityZone"), is, "can be added only with the value that is in effect, which is %q, because the volumes keep their zone", zone)
 	}
 }
 
 func defaultOption(spec *v1alpha1.CinderSpec, name string) string {
-	return unquoted(spec.ExtraConfig[catalog.DefaultSection][name])
+	return v1alpha1.Unquote(spec.ExtraConfig[catalog.DefaultSection][name])
 }

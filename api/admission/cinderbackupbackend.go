@@ -48,7 +48,13 @@ func ValidateCinderBackupBackend(obj, old *v1alpha1.CinderBackupBackend, facts C
 	c.chunks(path, spec)
 	c.extraOptions(path.Child("extraOptions"), spec.ExtraOptions, spec.Type.DeniedExtraOptions())
 	c.ignoredNameTemplates(path.Child("extraOptions"), spec.ExtraOptions)
-	c.onlyOne(path.Child("cinderRef", "name"), obj, facts.Siblings)
+	if d := spec.Deployment; d != nil {
+		c.podSettings(path.Child("deployment"), d.Resources, d.NodeSelector, d.Tolerations, d.PodMetadata)
+	}
+	if zone, set := spec.ExtraOptions[v1alpha1.OptionStorageZone]; set && obj.Zone() != "" {
+		c.invalid(path.Child("extraOptions").Key(v1alpha1.OptionStorageZone), zone, "is set by spec.availabilityZone; remove the option")
+	}
+	c.onlyOne(path, obj, facts.Siblings)
 	if old != nil {
 		c.strandedBackups(path, spec, &old.Spec)
 	}
@@ -99,6 +105,14 @@ func (c *check) onlyOne(path *field.Path, obj *v1alpha1.CinderBackupBackend, sib
 		if s.Spec.CinderRef.Name != obj.Spec.CinderRef.Name || s.Name == obj.Name || s.DeletionTimestamp != nil {
 			continue
 		}
-		c.invalid(path, obj.Spec.CinderRef.Name, "Cinder %q already has CinderBackupBackend %q: at most one may be attached", obj.Spec.CinderRef.Name, s.Name)
+		switch cinder := obj.Spec.CinderRef.Name; {
+		case s.Zone() != obj.Zone():
+		case obj.Zone() == "":
+			c.invalid(path.Child("cinderRef", "name"), cinder,
+				"Cinder %q already has CinderBackupBackend %q: at most one may be attached without a zone; set spec.availabilityZone", cinder, s.Name)
+		default:
+			c.invalid(path.Child("availabilityZone"), obj.Zone(),
+				"Cinder %q already has CinderBackupBackend %q in this zone: choose another zone, or replace that target", cinder, s.Name)
+		}
 	}
 }

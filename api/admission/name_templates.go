@@ -4,8 +4,6 @@
 package admission
 
 import (
-	"strings"
-
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -19,15 +17,6 @@ type nameTemplate struct{ option, objects string }
 var nameTemplates = []nameTemplate{
 	{v1alpha1.OptionVolumeNameTemplate, "volumes"},
 	{v1alpha1.OptionSnapshotNameTemplate, "snapshots"},
-}
-
-// unquoted returns a value as oslo.config reads it: without white space and one pair of quotes around it.
-func unquoted(value string) string {
-	value = strings.TrimSpace(value)
-	if n := len(value); n > 1 && value[0] == value[n-1] && strings.ContainsAny(value[:1], `"'`) {
-		return value[1 : n-1]
-	}
-	return value
 }
 
 // ignoredNameTemplates warns of a template in the extraOptions of a backend or a backup target.

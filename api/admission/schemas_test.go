@@ -110,7 +110,7 @@ func TestReservedPodKeys_AreTheSameInEveryFieldOfTheSchema(t *testing.T) {
 			}
 		}
 	}
-	if fields != 14 {
-		t.Errorf("%d fields have labels or annotations for pods, want 14", fields)
+	if fields != 16 {
+		t.Errorf("%d fields have labels or annotations for pods, want 16", fields)
 	}
 }

@@ -11,3 +11,12 @@ type Specs struct {
 	Backends       []v1alpha1.CinderBackend
 	BackupBackends []v1alpha1.CinderBackupBackend
 }
+
+// BackupsByZone groups backup targets by their zones. A Cinder uses at most one of each group.
+func BackupsByZone(targets []v1alpha1.CinderBackupBackend) map[string][]v1alpha1.CinderBackupBackend {
+	byZone := map[string][]v1alpha1.CinderBackupBackend{}
+	for _, b := range targets {
+		byZone[b.Zone()] = append(byZone[b.Zone()], b)
+	}
+	return byZone
+}

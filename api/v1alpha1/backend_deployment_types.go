@@ -11,9 +11,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// BackendDeploymentSpec configures the pod of one volume service. Each field that
-// is set replaces the same field of spec.volume.deployment of the Cinder, and an
-// empty value means none. Labels and annotations are added to those of the Cinder.
+// BackendDeploymentSpec configures the pod of one volume or backup service. Each
+// field that is set replaces the same field of spec.volume.deployment or
+// spec.backup.deployment of the Cinder, and an empty value means none. Labels and
+// annotations are added to those of the Cinder.
 type BackendDeploymentSpec struct {
 	// resources are the container's requests and limits. CPU and memory have the same
 	// defaults as in the Cinder.
@@ -39,7 +40,7 @@ type BackendDeploymentSpec struct {
 	PodMetadata `json:",inline"`
 }
 
-// Over returns a copy of the Cinder's settings for all volume services, with those of the backend
+// Over returns a copy of the Cinder's settings for all such services, with those of the backend
 // applied. shared may be nil.
 func (b *BackendDeploymentSpec) Over(shared *DeploymentSpec) *DeploymentSpec {
 	d, own := cmp.Or(shared, &DeploymentSpec{}).DeepCopy(), b.DeepCopy()

@@ -470,8 +470,14 @@ type CinderStatus struct {
 	// +listMapKey=backend
 	VolumeServices []VolumeServiceStatus `json:"volumeServices,omitempty"`
 
+	// backupServices are the backup targets that have a service. The list is empty
+	// while none of them has a zone.
+	// +optional
+	// +listType=atomic
+	BackupServices []BackupServiceStatus `json:"backupServices,omitempty"`
+
 	// services are the states of the scheduler, the volume services and the backup
-	// service, with the capacity of each backend.
+	// services, with the capacity of each backend.
 	// +optional
 	// +listType=atomic
 	Services []ServiceStatus `json:"services,omitempty"`

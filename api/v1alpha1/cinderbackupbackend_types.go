@@ -34,6 +34,8 @@ const (
 // CinderBackupBackendSpec is where a Cinder writes volume backups to.
 //
 // +kubebuilder:validation:XValidation:rule="(self.type == 'NFS') == has(self.nfs) && (self.type == 'RBD') == has(self.rbd) && (self.type == 'S3') == has(self.s3) && (self.type == 'Swift') == has(self.swift)",message="exactly the block that matches type must be set: nfs for NFS, rbd for RBD, s3 for S3, swift for Swift"
+// +kubebuilder:validation:XValidation:rule="has(self.availabilityZone) == has(oldSelf.availabilityZone) && (!has(self.availabilityZone) || self.availabilityZone == oldSelf.availabilityZone)",message="availabilityZone is immutable; create another CinderBackupBackend for the other zone",fieldPath=".availabilityZone"
+// +kubebuilder:validation:XValidation:rule="has(self.availabilityZone) || !has(self.additionalBackends)",message="needs availabilityZone: the target without a zone reaches all backends",fieldPath=".additionalBackends"
 type CinderBackupBackendSpec struct {
 	// cinderRef names the Cinder in this namespace that writes its backups here. It
 	// cannot be changed, because another Cinder could not read the backups.
@@ -46,6 +48,27 @@ type CinderBackupBackendSpec struct {
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable"
 	Type CinderBackupBackendType `json:"type"`
+
+	// availabilityZone is the zone whose volumes are backed up here. A Cinder has at
+	// most one target for each zone, and one without a zone for all other zones. It
+	// cannot be changed. At most 255 characters.
+	// +optional
+	AvailabilityZone AvailabilityZone `json:"availabilityZone,omitempty"`
+
+	// additionalBackends are CinderBackends of other zones that this target can back
+	// up and restore into. Its pod gets their keys and mounts. It needs
+	// availabilityZone. At most 64.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=253
+	AdditionalBackends []string `json:"additionalBackends,omitempty"`
+
+	// deployment has the resources, the placement and the metadata of the pod of this
+	// backup service. Use it to run the pod on the nodes of its zone.
+	// +optional
+	Deployment *BackendDeploymentSpec `json:"deployment,omitempty"`
 
 	// nfs is the export that holds the backups. Required if type is NFS.
 	// +optional
@@ -134,8 +157,8 @@ type CinderBackupBackendStatus struct {
 }
 
 // CinderBackupBackend is where a Cinder writes volume backups to: an NFS export,
-// a Ceph pool, an S3 bucket or a Swift container. A Cinder can use one of them.
-// Without one it runs no backup service.
+// a Ceph pool, an S3 bucket or a Swift container. Each has its own backup service.
+// A Cinder can have one for each availability zone, and one without a zone.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status

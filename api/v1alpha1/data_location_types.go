@@ -8,11 +8,15 @@ import (
 	"strings"
 )
 
-// DataLocation is where a volume service or the backup service has kept its data last.
+// DataLocation is where a volume service or a backup service has kept its data last.
 type DataLocation struct {
 	// backend is the CinderBackend. It is empty for the backups.
 	// +optional
 	Backend string `json:"backend,omitempty"`
+
+	// availabilityZone is the zone of a backup target that has one.
+	// +optional
+	AvailabilityZone string `json:"availabilityZone,omitempty"`
 
 	// storage is the kind of storage, with the name of a pool or a project.
 	// +optional

@@ -161,3 +161,12 @@ func (s *CinderSpec) FixedOptions() []FixedOption {
 		{OptionStorageZone, "nova", string(s.AvailabilityZone)},
 	}
 }
+
+// Unquote returns the value of an option as oslo.config reads it: without white space and one pair of quotes around it.
+func Unquote(value string) string {
+	value = strings.TrimSpace(value)
+	if last := len(value) - 1; last > 0 && value[0] == value[last] && strings.ContainsAny(value[:1], `"'`) {
+		return value[1:last]
+	}
+	return value
+}

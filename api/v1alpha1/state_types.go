@@ -74,7 +74,8 @@ type ServiceStatus struct {
 	// +optional
 	Type ServiceType `json:"type,omitempty"`
 
-	// backend is the name of the CinderBackend of a volume service.
+	// backend is the name of the CinderBackend of a volume service, or that of a
+	// CinderBackupBackend with a zone.
 	// +optional
 	Backend string `json:"backend,omitempty"`
 
@@ -107,7 +108,7 @@ type CapacityStatus struct {
 	FullPercent *int32 `json:"fullPercent,omitempty"`
 }
 
-// ServiceOf returns the state of a service. backend is empty unless the type is ServiceVolume. The result is empty if the
+// ServiceOf returns the state of a service. backend is as in ServiceStatus. The result is empty if the
 // status does not list the service.
 func (s *CinderStatus) ServiceOf(typ ServiceType, backend string) ServiceStatus {
 	for _, service := range s.Services {

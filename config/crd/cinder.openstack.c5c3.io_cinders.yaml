@@ -6068,6 +6068,23 @@ spec:
                   appliedRevision is a digest of the specs with which the services run: those of
                   the Cinder and of its backends.
                 type: string
+              backupServices:
+                description: |-
+                  backupServices are the backup targets that have a service. The list is empty
+                  while none of them has a zone.
+                items:
+                  description: BackupServiceStatus names the service of a backup target.
+                  properties:
+                    availabilityZone:
+                      description: availabilityZone is its zone. It is empty for the
+                        target of all other zones.
+                      type: string
+                    backend:
+                      description: backend is the name of the CinderBackupBackend.
+                      type: string
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               causes:
                 description: |-
                   causes classify conditions that are not True, where a program needs more than
@@ -6365,7 +6382,7 @@ spec:
                   dataLocations say where the volumes and backups are. Before a service gets another
                   location, the operator checks that the data is there.
                 items:
-                  description: DataLocation is where a volume service or the backup
+                  description: DataLocation is where a volume service or a backup
                     service has kept its data last.
                   properties:
                     addresses:
@@ -6374,6 +6391,10 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    availabilityZone:
+                      description: availabilityZone is the zone of a backup target
+                        that has one.
+                      type: string
                     backend:
                       description: backend is the CinderBackend. It is empty for the
                         backups.
@@ -6682,13 +6703,14 @@ spec:
               services:
                 description: |-
                   services are the states of the scheduler, the volume services and the backup
-                  service, with the capacity of each backend.
+                  services, with the capacity of each backend.
                 items:
                   description: ServiceStatus is the state of one service.
                   properties:
                     backend:
-                      description: backend is the name of the CinderBackend of a volume
-                        service.
+                      description: |-
+                        backend is the name of the CinderBackend of a volume service, or that of a
+                        CinderBackupBackend with a zone.
                       type: string
                     capacity:
                       description: capacity is the capacity of the backend, if it

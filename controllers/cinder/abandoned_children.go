@@ -62,8 +62,8 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 		d := spec.DeploymentSpecOf(component)
 		add(projection.VerticalPodAutoscaler.Kind, name, d != nil && d.VerticalAutoscaling != nil)
 	}
-	replicas := func(component v1alpha1.Component, backend string, count int) {
-		for _, replica := range render.Replicas(cr.Name, backend, count) {
+	replicas := func(component v1alpha1.Component, first render.Replica, count int) {
+		for _, replica := range first.First(count) {
 			workload(component, replica.Name())
 			add("PodDisruptionBudget", replica.Name(), replica.Index == 0 && count > 1)
 		}
@@ -71,12 +71,14 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	workload(v1alpha1.ComponentAPI, cr.Name)
 	workload(v1alpha1.ComponentScheduler, render.SchedulerName(cr.Name))
 	for _, v := range cr.Status.VolumeServices {
-		replicas(v1alpha1.ComponentVolume, v.Backend, int(v.Replicas))
+		replicas(v1alpha1.ComponentVolume, render.Replica{Cinder: cr.Name, Backend: v.Backend}, int(v.Replicas))
 	}
 	backup := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady)
 	withBackup := backup != nil && backup.Reason != v1alpha1.ReasonBackupNotConfigured
 	if withBackup {
-		replicas(v1alpha1.ComponentBackup, "", spec.BackupReplicas())
+		for _, b := range cr.Status.EffectiveBackupServices() {
+			replicas(v1alpha1.ComponentBackup, render.BackupReplica(cr.Name, b.AvailabilityZone), spec.BackupReplicas())
+		}
 	}
 	for _, gvk := range []string{projection.MariaDBDatabase.Kind, projection.MariaDBUser.Kind, projection.MariaDBGrant.Kind} {
 		add(gvk, cr.Name, managed)

@@ -266,7 +266,8 @@ func TestCeph_ConflictingKeysAreReported(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(files) != 1 || !strings.Contains(files["ceph.client.cinder.keyring"], cephKey("key-a")) {
+	const keyring = "ceph.client.cinder.keyring"
+	if len(files) != 2 || !strings.Contains(files[keyring], cephKey("key-a")) || !strings.Contains(files["backends/cinder@rbd-b/"+keyring], cephKey("key-b")) {
 		t.Errorf("/etc/ceph of the backup service is %q", files)
 	}
 

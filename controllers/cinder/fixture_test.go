@@ -193,7 +193,7 @@ func (f *fixture) backend(name string, change ...func(*v1alpha1.CinderBackend)) 
 // nfsServer differs between tests, so that their Cinders share no export.
 func (f *fixture) nfsServer() string { return f.ns + ".nfs.example.org" }
 
-func (f *fixture) backupBackend(name string) *v1alpha1.CinderBackupBackend {
+func (f *fixture) backupBackend(name string, change ...func(*v1alpha1.CinderBackupBackend)) *v1alpha1.CinderBackupBackend {
 	f.Helper()
 	b := &v1alpha1.CinderBackupBackend{
 		Name: name, Namespace: f.ns,
@@ -201,6 +201,9 @@ func (f *fixture) backupBackend(name string) *v1alpha1.CinderBackupBackend {
 			CinderRef: v1alpha1.CinderRefSpec{Name: cinderName}, Type: v1alpha1.CinderBackupBackendTypeNFS,
 			NFS: &v1alpha1.NFSBackupBackendSpec{Server: "nfs.example.org", Path: "/" + name},
 		},
+	}
+	for _, c := range change {
+		c(b)
 	}
 	f.create(f.hub, b)
 	f.sayCredentials(b, &b.Status.Conditions, metav1.ConditionTrue, v1alpha1.ReasonCredentialsNotRequired)

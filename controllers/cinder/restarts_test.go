@@ -208,6 +208,11 @@ var otherRestarts = []restart{
 	{"CinderBackupBackend spec.extraOptions", "b", "", nil, func(s *storage) {
 		s.edit(s.target, func() { s.target.Spec.ExtraOptions = map[string]string{"backup_timer_interval": "60"} })
 	}},
+	{"CinderBackupBackend spec.deployment", "b", "", nil, func(s *storage) {
+		s.edit(s.target, func() {
+			s.target.Spec.Deployment = &v1alpha1.BackendDeploymentSpec{NodeSelector: selected().NodeSelector}
+		})
+	}},
 	{"Secret of spec.database.secretRef", "asvb", "", nil, func(s *storage) { s.setKey("db", "password", "another") }},
 	{"Secret of spec.messaging.secretRef", "asvb", "", nil, func(s *storage) {
 		s.setKey("bus", "transport_url", "rabbit://cinder:another@rabbit.openstack.svc:5671/"+s.ns)
@@ -474,19 +479,21 @@ func (s *storage) wantRestarts(line restart, before map[string]string, volumes .
 
 // noLine lists the fields that are not in the table, with the reason.
 var noLine = map[string]string{
-	"Cinder.defaultVolumeType":      "it needs the result of a Job; see setup_test.go",
-	"Cinder.availabilityZone":       "keeps the value in effect",
-	"Cinder.nameTemplates":          "keeps the values in effect",
-	"Cinder.openStackRelease":       "an upgrade, of which the page says more",
-	"Cinder.secretStoreRef":         "a gate in front of the credentials, which no pod knows of",
-	"Cinder.targetClusterRef":       "immutable",
-	"Cinder.successor":              "restarts nothing, and needs a target cluster; see succession_test.go",
-	"Cinder.targetNamespace":        "immutable",
-	"CinderBackend.cinderRef":       "immutable",
-	"CinderBackend.type":            "immutable",
-	"CinderBackupBackend.cinderRef": "immutable",
-	"CinderBackupBackend.type":      "immutable",
-	"CinderBackupBackend.rbd":       "a line names it",
+	"Cinder.defaultVolumeType":               "it needs the result of a Job; see setup_test.go",
+	"Cinder.availabilityZone":                "keeps the value in effect",
+	"Cinder.nameTemplates":                   "keeps the values in effect",
+	"Cinder.openStackRelease":                "an upgrade, of which the page says more",
+	"Cinder.secretStoreRef":                  "a gate in front of the credentials, which no pod knows of",
+	"Cinder.targetClusterRef":                "immutable",
+	"Cinder.successor":                       "restarts nothing, and needs a target cluster; see succession_test.go",
+	"Cinder.targetNamespace":                 "immutable",
+	"CinderBackend.cinderRef":                "immutable",
+	"CinderBackend.type":                     "immutable",
+	"CinderBackupBackend.cinderRef":          "immutable",
+	"CinderBackupBackend.availabilityZone":   "immutable",
+	"CinderBackupBackend.additionalBackends": "needs a zone; see backup_zones_test.go",
+	"CinderBackupBackend.type":               "immutable",
+	"CinderBackupBackend.rbd":                "a line names it",
 }
 
 // restartLists returns the rows as Markdown, with one list for each set of restarted services.

@@ -47,7 +47,7 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 	if err != nil {
 		return conditionResult{}, fmt.Errorf("find the children of Cinder %s/%s: %w", parent.Namespace, parent.Name, err)
 	}
-	name := r.kind.deployment(parent.Name, s.GetName())
+	name := s.service.Name()
 	deployment := &appsv1.Deployment{}
 	if err := scope.Get(ctx, name, deployment); apierrors.IsNotFound(err) {
 		if r.kind.name == v1alpha1.KindCinderBackend && slices.ContainsFunc(parent.Status.Warnings, func(w v1alpha1.WarningStatus) bool {
@@ -70,7 +70,7 @@ func (r *reconciler) configProjected(ctx context.Context, target clusters.Target
 			return conditionResult{}, err
 		}
 		if maps.EqualFunc(live.Data, files, func(data []byte, text string) bool { return string(data) == text }) {
-			if behind, err := replicaWithout(ctx, scope, r.kind.replicas(parent.Name, s.GetName()), secret); err != nil || behind != "" {
+			if behind, err := replicaWithout(ctx, scope, s.service.All(), secret); err != nil || behind != "" {
 				return waitingForProjection("Deployment %s/%s on %s gets the current configuration when the other replicas are available", parent.TargetNamespace(), behind, target), err
 			}
 			return conditionResult{
@@ -118,7 +118,7 @@ func (r *reconciler) noticeLostDeployment(ctx context.Context, target clusters.T
 	if err != nil {
 		return fmt.Errorf("find the children of Cinder %s/%s: %w", parent.Namespace, parent.Name, err)
 	}
-	name := r.kind.deployment(parent.Name, s.GetName())
+	name := s.service.Name()
 	err = scope.Get(ctx, name, &appsv1.Deployment{})
 	if apierrors.IsNotFound(err) {
 		s.setCondition(v1alpha1.ConditionConfigProjected, waitingForProjection("Deployment %s/%s on %s does not exist", parent.TargetNamespace(), name, target))

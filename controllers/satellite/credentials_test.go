@@ -92,7 +92,7 @@ func TestCredentials_ReadyRBDBackendLosesReadinessWithItsKey(t *testing.T) {
 	f.expect(b, v1alpha1.ConditionReady, "False/"+v1alpha1.ReasonNotAllReady)
 
 	// But none stays True for a Deployment that is gone.
-	must(t, api.Delete(f.ctx, deployment(f.namespace, kindOf(b).deployment(cinderName, b.Name), "")))
+	must(t, api.Delete(f.ctx, deployment(f.namespace, satelliteOf(b).service.Name(), "")))
 	f.mustPass(b)
 	f.expect(b, v1alpha1.ConditionConfigProjected, "False/"+v1alpha1.ReasonWaitingForProjection)
 }

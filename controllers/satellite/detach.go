@@ -176,7 +176,7 @@ func (r *reconciler) releaseAbandoned(ctx context.Context, s satellite, parent *
 	}
 	return r.removeFinalizer(ctx, s, corev1.EventTypeWarning, eventRemoteChildrenAbandoned, fmt.Sprintf(
 		"abandoned by annotation: the service %s and its volumes stay in the database of Cinder %s; Deployment %s and the revisions of Secret %s stay in namespace %s on %s until the operator reaches them",
-		s.serviceHost, parent.Name, r.kind.deployment(parent.Name, s.GetName()),
+		s.serviceHost, parent.Name, s.service.Name(),
 		r.kind.revisionBase(parent.Name, s.GetName()), parent.TargetNamespace(), where))
 }
 

@@ -154,7 +154,7 @@ func TestSatellites_AreReconciledByEventsAlone(t *testing.T) {
 	for _, obj := range all {
 		f.project(obj)
 		d := &appsv1.Deployment{}
-		must(t, api.Get(f.ctx, client.ObjectKey{Namespace: f.namespace, Name: kindOf(obj).deployment(cinderName, obj.GetName())}, d))
+		must(t, api.Get(f.ctx, client.ObjectKey{Namespace: f.namespace, Name: satelliteOf(obj).service.Name()}, d))
 		f.registry.happened(clusters.Event{Cluster: "edge-1", Object: d})
 		f.awaitCondition(obj, v1alpha1.ConditionReady, "True/"+v1alpha1.ReasonAllReady)
 	}
@@ -216,7 +216,7 @@ func TestBackend_IsReconciledWhenItsConfigurationMayHaveChanged(t *testing.T) {
 
 	scope, err := f.options.Projector.Scope(f.target, f.cinder)
 	must(t, err)
-	service := deployment(f.namespace, r.kind.deployment(cinderName, backend.Name), "s")
+	service := deployment(f.namespace, satelliteOf(backend).service.Name(), "s")
 	service.Labels = scope.Labels()
 	changed, podsChanged := service.DeepCopy(), service.DeepCopy()
 	changed.Generation++

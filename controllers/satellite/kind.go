@@ -21,14 +21,9 @@ type kind struct {
 	hasFinalizer bool
 	object       func() client.Object
 	list         func() client.ObjectList
-	// replicas returns all replicas that can mount the configuration.
-	replicas func(cinder, name string) []render.Replica
 	// revisionBase returns the name prefix of the Secrets with the configuration.
 	revisionBase func(cinder, name string) string
 }
-
-// deployment returns the name of the Deployment of the first replica.
-func (k kind) deployment(cinder, name string) string { return k.replicas(cinder, name)[0].Name() }
 
 func backends() kind {
 	return kind{
@@ -36,7 +31,6 @@ func backends() kind {
 		hasFinalizer: true,
 		object:       func() client.Object { return &v1alpha1.CinderBackend{} },
 		list:         func() client.ObjectList { return &v1alpha1.CinderBackendList{} },
-		replicas:     render.AllReplicas,
 		revisionBase: render.BackendBase,
 	}
 }
@@ -46,7 +40,6 @@ func backupBackends() kind {
 		name:         v1alpha1.KindCinderBackupBackend,
 		object:       func() client.Object { return &v1alpha1.CinderBackupBackend{} },
 		list:         func() client.ObjectList { return &v1alpha1.CinderBackupBackendList{} },
-		replicas:     func(cinder, _ string) []render.Replica { return render.AllReplicas(cinder, "") },
 		revisionBase: render.BackupBase,
 	}
 }
@@ -57,6 +50,8 @@ type satellite struct {
 
 	cinder, typ string
 	driver      storage.Driver
+	// service is the first replica that mounts the configuration.
+	service render.Replica
 	// serviceHost and needsHostAccess are set only for a volume backend.
 	serviceHost     string
 	needsHostAccess bool
@@ -76,6 +71,7 @@ func satelliteOf(o any) satellite {
 	if b, ok := o.(*v1alpha1.CinderBackend); ok {
 		return satellite{
 			Object: b, cinder: b.Spec.CinderRef.Name, typ: string(b.Spec.Type), driver: storage.ForBackend(b),
+			service:     render.Replica{Cinder: b.Spec.CinderRef.Name, Backend: b.Name},
 			serviceHost: b.ServiceHost(), needsHostAccess: b.Spec.HostAccess() != nil,
 			files:          func(c *v1alpha1.Cinder, v storage.Values) (map[string]string, error) { return conf.Backend(c, b, v) },
 			ignoredOptions: conf.LeftOutOfBackend(b),
@@ -90,13 +86,14 @@ func satelliteOf(o any) satellite {
 	b := o.(*v1alpha1.CinderBackupBackend) //nolint:forcetypeassert // the other kind
 	return satellite{
 		Object: b, cinder: b.Spec.CinderRef.Name, typ: string(b.Spec.Type), driver: storage.ForBackup(b),
+		service:        render.BackupReplica(b.Spec.CinderRef.Name, b.Zone()),
 		files:          func(c *v1alpha1.Cinder, v storage.Values) (map[string]string, error) { return conf.Backup(c, b, v) },
 		ignoredOptions: conf.LeftOutOfBackup(b),
 		conditions:     &b.Status.Conditions, observedGeneration: &b.Status.ObservedGeneration, reason: &b.Status.Reason,
 		copyService: func(parent *v1alpha1.CinderStatus) {
-			// A Cinder can have several backup targets, and uses at most one.
+			// A Cinder can have several backup targets, and uses at most one in each zone.
 			if b.Status.Service = ""; meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.ConditionConfigProjected) {
-				b.Status.Service = parent.ServiceOf(v1alpha1.ServiceBackup, "").State
+				b.Status.Service = parent.ServiceOf(v1alpha1.ServiceBackup, v1alpha1.BackupServiceStatus{Backend: b.Name, AvailabilityZone: b.Zone()}.ServiceBackend()).State
 			}
 		},
 	}

@@ -51,7 +51,7 @@ func (f *fixture) project(obj client.Object) {
 	}
 	secret, err := scope.ApplyRevision(f.ctx, k.revisionBase(cinderName, obj.GetName()), intent)
 	must(f.t, err)
-	_, err = projection.Apply(f.ctx, scope, deployment(f.namespace, k.deployment(cinderName, obj.GetName()), secret))
+	_, err = projection.Apply(f.ctx, scope, deployment(f.namespace, satelliteOf(obj).service.Name(), secret))
 	must(f.t, err)
 }
 

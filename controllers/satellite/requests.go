@@ -83,8 +83,8 @@ func (r *reconciler) requestsForEvent(ctx context.Context, ev clusters.Event) []
 		if ev.Old != nil && !pipeline.SpecOrMetadataChanged(ev.Old, ev.Object) {
 			return nil // only the pod template says which configuration the service has
 		}
-		return r.requestsForChild(ctx, ev, func(cinder string, s satellite) bool {
-			return slices.ContainsFunc(r.kind.replicas(cinder, s.GetName()), func(replica render.Replica) bool { return replica.Name() == o.Name })
+		return r.requestsForChild(ctx, ev, func(_ string, s satellite) bool {
+			return slices.ContainsFunc(s.service.All(), func(replica render.Replica) bool { return replica.Name() == o.Name })
 		})
 	case *corev1.Secret:
 		return r.requestsForChild(ctx, ev, func(cinder string, s satellite) bool {

@@ -131,5 +131,7 @@ func (in *Input) lacksBackends(applied Specs) bool {
 			return true
 		}
 	}
-	return in.Record.Specs != nil && len(in.Wanted.BackupBackends) == 0 && in.awaitsBackend(render.BackupName(in.Cinder.Name), v1alpha1.ConditionBackupServiceReady)
+	return in.Record.Specs != nil && slices.ContainsFunc(append(applied.BackupZones(), ""), func(zone string) bool {
+		return len(in.Wanted.BackupsOf(zone)) == 0 && in.awaitsBackend(render.BackupReplica(in.Cinder.Name, zone).Name(), v1alpha1.ConditionBackupServiceReady)
+	})
 }

@@ -4,6 +4,7 @@
 package change
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -15,12 +16,25 @@ import (
 	"c5c3.io/cinder-operator/internal/address"
 )
 
-// The objects that a check can hold, beside those of BackendObject. All CinderBackupBackends count as one, because
-// only one is in use.
-const (
-	CinderObject = v1alpha1.KindCinder
-	BackupObject = v1alpha1.KindCinderBackupBackend
-)
+// CinderObject is an object that a check can hold, beside those of BackendObject and BackupObject.
+const CinderObject = v1alpha1.KindCinder
+
+// ofZone precedes the zone in the object of a backup target.
+const ofZone = " of zone "
+
+// BackupObject returns the object of the backup target of a zone. All targets of a zone count as one, because only one is in use.
+func BackupObject(zone string) string {
+	if zone == "" {
+		return v1alpha1.KindCinderBackupBackend
+	}
+	return v1alpha1.KindCinderBackupBackend + ofZone + zone
+}
+
+// BackupZoneOf is the reverse of BackupObject.
+func BackupZoneOf(object string) (zone string, isBackup bool) {
+	kind, zone, _ := strings.Cut(object, ofZone)
+	return zone, kind == v1alpha1.KindCinderBackupBackend
+}
 
 // BackendObject returns the object of a CinderBackend.
 func BackendObject(name string) string { return v1alpha1.KindCinderBackend + "/" + name }
@@ -108,21 +122,21 @@ func (s Specs) ChangedObjects(wanted Specs) []string {
 	for _, name := range differences("", s.Backends, wanted.Backends) {
 		objects = append(objects, BackendObject(name))
 	}
-	if len(differences("", s.BackupBackends, wanted.BackupBackends)) > 0 {
-		objects = append(objects, BackupObject)
+	for _, zone := range differences("", s.backupsByZone(), wanted.backupsByZone()) {
+		objects = append(objects, BackupObject(zone))
 	}
 	return objects
 }
 
 // WithObject returns s with the spec that one object has in from.
 func (s Specs) WithObject(object string, from Specs) Specs {
-	switch kind, name, _ := strings.Cut(object, "/"); kind {
-	case CinderObject:
-		s.Cinder = from.Cinder
-	case BackupObject:
-		s.BackupBackends = from.BackupBackends
-	default:
+	if zone, isBackup := BackupZoneOf(object); isBackup {
+		s.BackupBackends = s.backupsWithout(zone)
+		maps.Copy(s.BackupBackends, from.BackupsOf(zone))
+	} else if name, isBackend := BackendOf(object); isBackend {
 		s.Backends = withEntry(s.Backends, from.Backends, name)
+	} else {
+		s.Cinder = from.Cinder
 	}
 	return s
 }

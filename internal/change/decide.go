@@ -95,8 +95,10 @@ func Decide(in *Input) Plan {
 
 	applied, known := in.appliedSpecs(plan.CanWait)
 	if in.lacksBackends(applied) {
-		if len(in.Wanted.BackupBackends) == 0 {
-			applied.BackupBackends = nil // its step says that the resource is missing
+		for _, zone := range applied.BackupZones() {
+			if len(in.Wanted.BackupsOf(zone)) == 0 {
+				applied.BackupBackends = applied.backupsWithout(zone) // its step says that the resource is missing
+			}
 		}
 		plan.Specs, plan.Incomplete, plan.HubIncomplete = &applied, true, true
 		return plan

@@ -136,7 +136,18 @@ func predictChecks(before, after admission.Specs) (checks []PredictedCheck, err 
 	for _, object := range movedObjects(was, is) {
 		add(CheckData, "the data of %s is in its new place", object)
 	}
-	for _, ref := range newReferences(SpecsOf(before), SpecsOf(after)) {
+	from, to := SpecsOf(before), SpecsOf(after)
+	for _, zone := range from.BackupZones() {
+		if RemovesBackups(zone, from, to) {
+			add(CheckData, "the deleted %s has no backups", BackupObject(zone))
+		}
+	}
+	for _, zone := range to.BackupZones() {
+		if isNew := len(from.BackupsOf(zone)) == 0; isNew && len(from.BackupBackends) > 0 && to.InheritsBackups(zone) {
+			add(CheckData, "the new %s has the existing backups that it gets", BackupObject(zone))
+		}
+	}
+	for _, ref := range newReferences(from, to) {
 		if ref.Checked() {
 			add(CheckInput, "the %s %s exists on the target cluster, and has its keys", ref.Kind, ref.Name)
 		}

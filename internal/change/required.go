@@ -46,15 +46,27 @@ func Required(object string, current, next Setup) Requirements {
 	return r
 }
 
-// movedObjects returns the backends and the backup target that leave the location of their data.
+// movedObjects returns the backends and the backup targets that leave the location of their data.
 func movedObjects(from, to render.Facts) (objects []string) {
 	for _, b := range to.SortedBackends() {
 		if slices.ContainsFunc(from.Backends, func(former render.Backend) bool { return former.Name == b.Name && b.Location.Leaves(former.Location) }) {
 			objects = append(objects, BackendObject(b.Name))
 		}
 	}
-	if from.Backup != nil && to.Backup != nil && to.Backup.Location.Leaves(from.Backup.Location) {
-		objects = append(objects, BackupObject)
+	for _, target := range to.Backups {
+		if former, _ := from.BackupOf(target.Zone); target.Location.Leaves(former.Location) {
+			objects = append(objects, BackupObject(target.Zone))
+		}
 	}
 	return objects
 }
+
+// RemovesBackups reports whether the backup target of a zone may go only if it has no backups. The only target of a Cinder
+// may go at once: its backups wait until it is back. Beside other targets, users could not tell which backups are lost.
+func RemovesBackups(zone string, applied, wanted Specs) bool {
+	isOnlyOne := len(applied.backupsWithout("")) == 0 && len(wanted.BackupBackends) == 0
+	return len(applied.BackupsOf(zone)) > 0 && len(wanted.BackupsOf(zone)) == 0 && !isOnlyOne
+}
+
+// InheritsBackups reports whether the backup target of a zone gets backups that none of our targets with a zone has made.
+func (s Specs) InheritsBackups(zone string) bool { return zone == "" || len(s.BackupsOf("")) == 0 }

@@ -54,6 +54,34 @@ func (s Specs) Objects(c *v1alpha1.Cinder) admission.Specs {
 	return objects
 }
 
+// BackupZones returns the zones that have a backup target, sorted. The empty zone stands for all others.
+func (s Specs) BackupZones() []string { return slices.Sorted(maps.Keys(s.backupsByZone())) }
+
+// BackupsOf returns the backup targets of a zone.
+func (s Specs) BackupsOf(zone string) map[string]v1alpha1.CinderBackupBackendSpec {
+	return s.backupsByZone()[zone]
+}
+
+func (s Specs) backupsByZone() map[string]map[string]v1alpha1.CinderBackupBackendSpec {
+	byZone := map[string]map[string]v1alpha1.CinderBackupBackendSpec{}
+	for name, spec := range s.BackupBackends {
+		zone := string(spec.AvailabilityZone)
+		byZone[zone] = withEntry(byZone[zone], s.BackupBackends, name)
+	}
+	return byZone
+}
+
+// backupsWithout returns a copy of the backup targets without those of a zone.
+func (s Specs) backupsWithout(zone string) map[string]v1alpha1.CinderBackupBackendSpec {
+	others := map[string]v1alpha1.CinderBackupBackendSpec{}
+	for name, spec := range s.BackupBackends {
+		if string(spec.AvailabilityZone) != zone {
+			others[name] = spec
+		}
+	}
+	return others
+}
+
 // WithImmediate returns s with those fields of from that never wait. They restart no service, and they do not
 // depend on other fields. Most are needed in an emergency, or protect data.
 func (s Specs) WithImmediate(from *v1alpha1.CinderSpec) Specs {

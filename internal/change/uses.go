@@ -15,10 +15,11 @@ import (
 
 // Use is what one part of the specs needs of one Job that checks an image.
 type Use struct {
-	// Backend is empty for the Cinder and its backup target.
+	// Backend is empty for the Cinder and its backup targets.
 	Backend string
-	// Backup says that the backup service needs the features.
+	// Backup says that the backup service of Zone needs the features.
 	Backup   bool
+	Zone     string
 	Image    v1alpha1.ImageSpec
 	Job      string
 	Features []string
@@ -27,8 +28,8 @@ type Use struct {
 // UsesOf begins with the use of the Cinder itself.
 func UsesOf(cr *v1alpha1.Cinder, f render.Facts) []Use {
 	uses := Use{Image: cr.Spec.Image}.perJob(cr, workload.CinderFeatures(cr, f))
-	if f.Backup != nil {
-		uses = append(uses, Use{Backup: true, Image: cr.Spec.Image}.perJob(cr, workload.StorageFeatures(*f.Backup))...)
+	for _, target := range f.Backups {
+		uses = append(uses, Use{Backup: true, Zone: target.Zone, Image: cr.Spec.Image}.perJob(cr, workload.StorageFeatures(target))...)
 	}
 	for _, b := range f.SortedBackends() {
 		features := slices.Concat(workload.CommonFeatures(f), workload.StorageFeatures(b), workload.StorageFeatures(b.Destinations...))
@@ -38,8 +39,10 @@ func UsesOf(cr *v1alpha1.Cinder, f render.Facts) []Use {
 		case b.Image.Release() == cr.Spec.OpenStackRelease: // no pod gets an image of another release
 			uses = append(uses, Use{Backend: b.Name, Image: *b.Image}.perJob(cr, features)...)
 		}
-		if f.Backup != nil {
-			uses = append(uses, Use{Backend: b.Name, Backup: true, Image: cr.Spec.Image}.perJob(cr, workload.BackupFeatures(b))...)
+		for _, target := range f.Backups {
+			if target.Reaches(b) {
+				uses = append(uses, Use{Backend: b.Name, Backup: true, Zone: target.Zone, Image: cr.Spec.Image}.perJob(cr, workload.BackupFeatures(b))...)
+			}
 		}
 	}
 	return uses
@@ -91,7 +94,7 @@ func (u Use) without(found []string) []string {
 func (u Use) Object() string {
 	switch {
 	case u.Backup:
-		return BackupObject
+		return BackupObject(u.Zone)
 	case u.Backend == "":
 		return CinderObject
 	}

@@ -81,8 +81,8 @@ type Facts struct {
 
 	// Backends are the volume backends that have a rendered Secret, in any order.
 	Backends []Backend
-	// Backup is the backup target that has a rendered Secret, or nil.
-	Backup *Backend
+	// Backups are the backup targets that have a rendered Secret, sorted by their zones.
+	Backups []Backend
 	// Staged says that the services do not have the spec of a Job yet, so the Secret of its service user may not exist.
 	Staged bool
 	// MigrationSecret has the URL of the next database for a data check, if the Secret of the services lacks it.
@@ -120,7 +120,11 @@ type Backend struct {
 	// Destinations are the backends to which volumes can move. The DataPath of each is what this
 	// backend needs of it.
 	Destinations []Backend
-	// Image and Deployment override the settings of the Cinder for a volume service. Each may be nil.
+	// Zone is the availability zone. It is empty for the backup target of all other zones.
+	Zone string
+	// AdditionalBackends are the backends of other zones that a backup target reaches.
+	AdditionalBackends []string
+	// Image and Deployment override the settings of the Cinder for the service. Each may be nil.
 	Image      *v1alpha1.ImageSpec
 	Deployment *v1alpha1.BackendDeploymentSpec
 	// Replicas is the number of pods of a volume service; zero means one. Names are those of the first pod.
@@ -128,13 +132,8 @@ type Backend struct {
 	Names    v1alpha1.BackendNames
 }
 
-// AllStorage returns the volume backends and the backup target.
-func (f Facts) AllStorage() []Backend {
-	if f.Backup == nil {
-		return f.Backends
-	}
-	return append(slices.Clip(f.Backends), *f.Backup)
-}
+// AllStorage returns the volume backends and the backup targets.
+func (f Facts) AllStorage() []Backend { return slices.Concat(f.Backends, f.Backups) }
 
 // SortedBackends returns the backends sorted by name.
 func (f Facts) SortedBackends() []Backend {

@@ -51,9 +51,6 @@ func VolumeName(cinder, backend string) string {
 	return Replica{Cinder: cinder, Backend: backend}.Name()
 }
 
-// BackupName returns the name of the backup Deployment.
-func BackupName(cinder string) string { return Replica{Cinder: cinder}.Name() }
-
 // ReporterName returns the name of the Deployment and the Service of the reporter.
 func ReporterName(cinder string) string { return FitName(MaxName, cinder, "reporter") }
 
@@ -199,11 +196,6 @@ func BackendUsageName(cinder, backend string) string {
 func AlternativeName(cinder, job string) string {
 	return FitName(MaxName, job, Digest(cinder)[:hashLength])
 }
-
-// BackupHost returns the host name of the backup service in the service registry of Cinder. It does
-// not contain the name of the backup target, so existing backups stay usable when the target is
-// replaced.
-func BackupHost(cinder string) string { return cinder + "-backup" }
 
 // SchedulerHost returns the host name of the scheduler in the service registry of Cinder.
 func SchedulerHost(cinder string) string { return cinder + "-scheduler" }

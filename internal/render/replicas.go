@@ -23,26 +23,34 @@ const (
 	AnnotationReplicaConf = "cinder.c5c3.io/replica-conf"
 )
 
-// Replica is one pod of a volume service or of the backup service. Each has its own Deployment, and its own
+// Replica is one pod of a volume service or of a backup service. Each has its own Deployment, and its own
 // host name in Cinder. The first one has the names of a service with one pod.
 type Replica struct {
 	Cinder string
-	// Backend is empty for the backup service.
-	Backend string
+	// Backend is empty for a backup service. Zone is the zone of a backup service that has one.
+	Backend, Zone string
 	// Index is 0 for the first replica.
 	Index int
 }
 
-// Replicas returns the first replicas of a service, and at least one.
+// Replicas returns the first replicas of a volume service, and at least one.
 func Replicas(cinder, backend string, count int) []Replica {
+	return Replica{Cinder: cinder, Backend: backend}.First(count)
+}
+
+// First returns the first replicas of the service of r, and at least one.
+func (r Replica) First(count int) []Replica {
 	replicas := make([]Replica, min(max(count, 1), v1alpha1.MaxReplicas))
-	for i := range replicas {
-		replicas[i] = Replica{cinder, backend, i}
+	for r.Index = range replicas {
+		replicas[r.Index] = r
 	}
 	return replicas
 }
 
-// AllReplicas returns every replica that a service can have.
+// All returns every replica that the service of r can have.
+func (r Replica) All() []Replica { return r.First(v1alpha1.MaxReplicas) }
+
+// AllReplicas returns every replica that a volume service can have.
 func AllReplicas(cinder, backend string) []Replica {
 	return Replicas(cinder, backend, v1alpha1.MaxReplicas)
 }
@@ -55,7 +63,7 @@ func IsReplicaOf(deployment, cinder, backend string) bool {
 // Name returns the name of the Deployment.
 func (r Replica) Name() string { return FitName(MaxName, r.Cinder, r.suffix()) }
 
-// Component returns the value of LabelComponent, such as volume2-ceph or backup2.
+// Component returns the value of LabelComponent, such as volume2-ceph, backup2 or backup-az1.
 func (r Replica) Component() string { return FitName(MaxName, r.suffix()) }
 
 // suffix has the number before the backend, whose own name can end with a number.
@@ -64,7 +72,10 @@ func (r Replica) suffix() string {
 	if r.Index > 0 {
 		number = strconv.Itoa(r.Index + 1)
 	}
-	if r.Backend == "" {
+	switch {
+	case r.Zone != "":
+		return ComponentBackup + number + "-" + ZoneLabel(r.Zone)
+	case r.Backend == "":
 		return ComponentBackup + number
 	}
 	return "volume" + number + "-" + r.Backend
@@ -88,15 +99,15 @@ func FirstHost(host string) string { return replicaMark.ReplaceAllString(host, "
 // HostLabel returns the value of LabelReplicaHost.
 func HostLabel(host string) string { return Digest(host)[:16] }
 
-// ReplicaSelector selects the pods of a volume service or of the backup service. It does not depend on their
+// ReplicaSelector selects the pods of the service of a replica. It does not depend on their
 // number, so it also selects a replica that still finishes its work.
-func ReplicaSelector(c *v1alpha1.Cinder, backend string) *metav1.LabelSelector {
+func ReplicaSelector(of Replica) *metav1.LabelSelector {
 	var components []string
-	for _, r := range AllReplicas(c.Name, backend) {
+	for _, r := range of.All() {
 		components = append(components, r.Component())
 	}
 	return &metav1.LabelSelector{
-		MatchLabels:      InstanceLabels(c.Name),
+		MatchLabels:      InstanceLabels(of.Cinder),
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: LabelComponent, Operator: metav1.LabelSelectorOpIn, Values: components}},
 	}
 }

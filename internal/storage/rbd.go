@@ -27,6 +27,11 @@ const cephMessenger2, cephMessenger1, cephFirst, cephLast = 3300, 6789, 6800, 75
 
 const cephDir, keyCephConf = "/etc/ceph/", "ceph.conf"
 
+// IsKeyring reports whether os-brick would read a file as the keyring of a Ceph user.
+func IsKeyring(path string) bool {
+	return strings.HasPrefix(path, cephDir) && strings.HasSuffix(path, ".keyring")
+}
+
 type rbd struct{ pool v1alpha1.RBDPoolSpec }
 
 func (r rbd) key() v1alpha1.KeyRefSpec {

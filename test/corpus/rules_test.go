@@ -102,6 +102,7 @@ var admissionRules = map[string]map[string]verbs{
 		"swift-names":      both, // no control characters
 		"cinder-immutable": updateOnly,
 		"type-immutable":   updateOnly,
+		"zone-option":      createOnly,
 		"one-per-cinder":   createOnly, // api/admission/webhooks tests the update
 	}),
 }

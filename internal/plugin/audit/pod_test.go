@@ -45,8 +45,8 @@ func sample() *inspect.Subject {
 		b.Destinations = []render.Backend{rendertest.Backend(other, "other", "")}
 		f.Backends, s.Deployments = append(f.Backends, b), append(s.Deployments, *workload.Volume(c, f, b))
 	}
-	f.Backup = rendertest.BackupTarget(&s.BackupBackends[0], "backups", "")
-	backup, _ := workload.Backup(c, f)
+	f.Backups = rendertest.BackupTargets(&s.BackupBackends[0], "backups", "")
+	backup, _ := workload.Backup(c, f, f.Backups[0])
 	s.Deployments = append(s.Deployments, *backup, *workload.Scheduler(c, f))
 	return s
 }

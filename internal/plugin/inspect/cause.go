@@ -175,7 +175,7 @@ func (s *Subject) next(reason string) (command, on string) {
 	case v1alpha1.ReasonWaitingForScheduler:
 		return pods(render.ComponentScheduler)
 	case v1alpha1.ReasonWaitingForBackupService:
-		if c.Spec.BackupReplicas() > 1 {
+		if c.Spec.BackupReplicas() > 1 || len(c.Status.BackupServices) > 0 {
 			return allPods, target
 		}
 		return pods(render.ComponentBackup)

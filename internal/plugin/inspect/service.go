@@ -17,7 +17,7 @@ import (
 )
 
 // ServiceHelp explains the argument SERVICE in a help text.
-const ServiceHelp = "SERVICE is api, scheduler, volume-BACKEND, backup or reporter."
+const ServiceHelp = "SERVICE is api, scheduler, volume-BACKEND, backup, backup-ZONE or reporter."
 
 // ReadServices reads a Cinder in the namespace of the command, and fails unless it sees its Deployments.
 func ReadServices(ctx context.Context, env *cli.Env, name string) (*Subject, *cli.Cluster, error) {
@@ -68,11 +68,11 @@ func (s *Subject) Service(name string) ([]appsv1.Deployment, error) {
 }
 
 func (s *Subject) serviceOf(d *appsv1.Deployment) string {
-	if render.IsReplicaOf(d.Name, s.Cinder.Name, "") {
-		return render.ComponentBackup
+	component := d.Labels[render.LabelComponent]
+	if zone, isBackup := render.BackupZoneOf(component); isBackup {
+		return render.BackupReplica(s.Cinder.Name, zone).Component()
 	}
 	// The labels name the backends too, so a user need not have permission to list those.
-	component := d.Labels[render.LabelComponent]
 	_, backend, _ := strings.Cut(component, "-")
 	backends := []string{backend}
 	for i := range s.Backends {

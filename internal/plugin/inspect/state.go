@@ -64,7 +64,9 @@ func NextFor(c *v1alpha1.Cinder) (command, on string) {
 			return "kubectl get cinderbackends -n " + c.Namespace, ""
 		case v1alpha1.ServiceDown, v1alpha1.ServiceUnknownToScheduler:
 			service := strings.ToLower(string(s.Type))
-			if s.Backend != "" {
+			if s.Type == v1alpha1.ServiceBackup {
+				service = render.BackupReplica(c.Name, c.Status.BackupZoneOf(s.Backend)).Component()
+			} else if s.Backend != "" {
 				service = render.VolumeComponent(s.Backend)
 			}
 			return fmt.Sprintf("kubectl cinder logs %s %s -n %s", c.Name, service, c.Namespace), c.TargetClusterName()

@@ -28,7 +28,7 @@ const askEvery = 3 * time.Second
 
 // idleLimit returns the longest wait for running work. Only volume and backup services have such work.
 func idleLimit(c *v1alpha1.Cinder, service string) time.Duration {
-	hasWork := service == render.ComponentBackup || strings.HasPrefix(service, "volume")
+	hasWork := strings.HasPrefix(service, render.ComponentBackup) || strings.HasPrefix(service, "volume")
 	if !hasWork || c.Spec.Maintenance == nil {
 		return 0
 	}

@@ -18,7 +18,7 @@ type Service struct {
 	// Name is the name of the Deployment.
 	Name  string
 	Facts render.Facts
-	// Backend is the backend of a volume service.
+	// Backend is the backend of a volume service, or the target of a backup service.
 	Backend render.Backend
 }
 
@@ -37,9 +37,17 @@ func Volume(c *v1alpha1.Cinder, f render.Facts, b render.Backend) Service {
 	return Service{Cinder: c, Component: v1alpha1.ComponentVolume, Name: render.VolumeName(c.Name, b.Name), Facts: f, Backend: b}
 }
 
-// Backup returns the backup service of a Cinder. f.Backup must not be nil.
-func Backup(c *v1alpha1.Cinder, f render.Facts) Service {
-	return Service{Cinder: c, Component: v1alpha1.ComponentBackup, Name: render.BackupName(c.Name), Facts: f}
+// Backup returns the backup service of a target.
+func Backup(c *v1alpha1.Cinder, f render.Facts, target render.Backend) Service {
+	return Service{Cinder: c, Component: v1alpha1.ComponentBackup, Name: render.BackupReplica(c.Name, target.Zone).Name(), Facts: f, Backend: target}
+}
+
+// FirstReplica returns the first replica of a volume service or of a backup service.
+func (s Service) FirstReplica() render.Replica {
+	if s.Component == v1alpha1.ComponentBackup {
+		return render.BackupReplica(s.Cinder.Name, s.Backend.Zone)
+	}
+	return render.Replica{Cinder: s.Cinder.Name, Backend: s.Backend.Name}
 }
 
 // Replicas returns the number of Deployments of the service.
@@ -50,7 +58,7 @@ func (s Service) Replicas() int {
 	return max(s.Backend.Replicas, 1)
 }
 
-// Replica returns one replica of a volume service or of the backup service. Call it before Over.
+// Replica returns one replica of a volume service or of a backup service. Call it before Over.
 func (s Service) Replica(r render.Replica) Service {
 	s.Name, s.Facts.Replica = r.Name(), r.Index
 	return s
@@ -72,5 +80,5 @@ func (s Service) RenderWithConflicts() (*appsv1.Deployment, []workload.Conflict)
 	case v1alpha1.ComponentVolume:
 		return workload.Volume(s.Cinder, s.Facts, s.Backend), nil
 	}
-	return workload.Backup(s.Cinder, s.Facts)
+	return workload.Backup(s.Cinder, s.Facts, s.Backend)
 }

@@ -55,8 +55,14 @@ func (s Storage) Render(values storage.Values) (render.Backend, map[string][]byt
 // WithOverrides returns a backend with the settings in which its volume service differs from the Cinder's.
 func WithOverrides(b render.Backend, c *v1alpha1.Cinder, from *v1alpha1.CinderBackend) render.Backend {
 	b.Image, b.Deployment = from.Spec.Image, from.Spec.Deployment
-	b.Names = from.EffectiveNames()
+	b.Names, b.Zone = from.EffectiveNames(), from.EffectiveZone(&c.Spec)
 	b.Replicas, _ = from.EffectiveReplicas(&c.Spec)
+	return b
+}
+
+// WithBackupOverrides returns a backup target with its zone, and with the settings of its pod.
+func WithBackupOverrides(b render.Backend, from *v1alpha1.CinderBackupBackend) render.Backend {
+	b.Zone, b.AdditionalBackends, b.Deployment = from.Zone(), from.Spec.AdditionalBackends, from.Spec.Deployment
 	return b
 }
 

@@ -90,7 +90,10 @@ func Backup(c *v1alpha1.Cinder, b *v1alpha1.CinderBackupBackend, values storage.
 	templates := []string{v1alpha1.OptionVolumeNameTemplate, v1alpha1.OptionSnapshotNameTemplate}
 	addOptions(doc, ini.DefaultSection, b.Spec.ExtraOptions, append(templates, b.Spec.Type.DeniedExtraOptions()...))
 	doc.Set(ini.DefaultSection, "backup_use_same_host", "false")
-	doc.Set(ini.DefaultSection, "host", render.BackupHost(c.Name))
+	doc.Set(ini.DefaultSection, "host", render.BackupHost(c.Name, b.Zone()))
+	if b.Zone() != "" {
+		doc.Set(ini.DefaultSection, v1alpha1.OptionStorageZone, b.Zone())
+	}
 	return withDriver(doc, render.KeyBackupConf, ini.DefaultSection, "backup_driver", storage.ForBackup(b), values)
 }
 

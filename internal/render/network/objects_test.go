@@ -20,9 +20,9 @@ func TestServicePolicies_OpenObjectStorageForTheBackupPodAlone(t *testing.T) {
 		rendertest.S3Backup("s3"): {8443}, rendertest.SwiftBackup("swift"): {443, 8080, 5001},
 	} {
 		f := rendertest.Facts()
-		f.Backup = nil
+		f.Backups = nil
 		without, _ := network.Policy(c, f, network.Peers{})
-		f.Backup = rendertest.BackupTarget(target, "s", "k")
+		f.Backups = rendertest.BackupTargets(target, "s", "k")
 		if with, err := network.Policy(c, f, network.Peers{}); err != nil || !reflect.DeepEqual(with, without) {
 			t.Errorf("%s changes the policy of all pods to %+v (%v)", target.Name, with, err)
 		}

@@ -148,7 +148,7 @@ func egressRules(c *v1alpha1.Cinder, f render.Facts) ([]networkingv1.NetworkPoli
 		return nil, err
 	}
 	rules = append(rules, services...)
-	rules = append(rules, storageRules(f, false)...)
+	rules = append(rules, storageRules(f.AllStorage(), false)...)
 	rules = append(rules, networkingv1.NetworkPolicyEgressRule{To: dnsPods()})
 	for _, extra := range c.Spec.NetworkPolicy.AdditionalEgress {
 		rule := extra.DeepCopy()

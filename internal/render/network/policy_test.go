@@ -54,7 +54,7 @@ func full() (*v1alpha1.Cinder, render.Facts, network.Peers) {
 	target := rendertest.RBDBackup("t")
 	// The ports of these monitors are added to the default ports of Ceph.
 	target.Spec.RBD.Monitors = []v1alpha1.CephHost{"mon-a:7569", "mon-b:3301", "mon-c:6789", "mon-d:3300", "mon-e:6800", "mon-f:7568", "mon-g:3301"}
-	f.Backup = rendertest.BackupTarget(target, "s", "k")
+	f.Backups = rendertest.BackupTargets(target, "s", "k")
 	return c, f, network.Peers{APIServerCIDRs: []string{"10.1.0.2/32", "10.1.0.1/32", "10.1.0.2/32"}}
 }
 

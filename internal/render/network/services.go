@@ -46,7 +46,6 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 		}
 		policies = append(policies, policy)
 	}
-	var dataPaths []v1alpha1.DriverEgress
 	for _, b := range f.SortedBackends() {
 		connections := slices.Clone(b.Pod.Connections)
 		for _, destination := range b.Destinations {
@@ -55,11 +54,14 @@ func ServicePolicies(c *v1alpha1.Cinder, f render.Facts) (policies []*networking
 		for _, r := range render.Replicas(c.Name, b.Name, b.Replicas) {
 			add(r, connections)
 		}
-		dataPaths = append(dataPaths, b.DataPath.Connections...)
 	}
-	if f.Backup != nil {
-		for _, r := range render.Replicas(c.Name, "", c.Spec.BackupReplicas()) {
-			add(r, dataPaths, storageRules(f, true)...)
+	for _, target := range f.Backups {
+		var dataPaths []v1alpha1.DriverEgress
+		for _, b := range f.ReachedBy(target) {
+			dataPaths = append(dataPaths, b.DataPath.Connections...)
+		}
+		for _, r := range render.BackupReplica(c.Name, target.Zone).First(c.Spec.BackupReplicas()) {
+			add(r, dataPaths, storageRules([]render.Backend{target}, true)...)
 		}
 	}
 	if f.TestsVolumes && c.Spec.NetworkPolicy != nil {

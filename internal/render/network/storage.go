@@ -13,11 +13,11 @@ import (
 	"c5c3.io/cinder-operator/internal/storage"
 )
 
-// storageRules returns one egress rule for each protocol of the backends and the backup target. backupOnly
+// storageRules returns one egress rule for each protocol of some backends and backup targets. backupOnly
 // chooses between the rules of the backup pod and those of all pods.
-func storageRules(f render.Facts, backupOnly bool) (rules []networkingv1.NetworkPolicyEgressRule) {
+func storageRules(backends []render.Backend, backupOnly bool) (rules []networkingv1.NetworkPolicyEgressRule) {
 	merged := map[string]storage.Egress{}
-	for _, b := range f.AllStorage() {
+	for _, b := range backends {
 		if all := merged[b.Egress.Protocol]; len(b.Egress.Ports) > 0 && b.Egress.BackupOnly == backupOnly {
 			merged[b.Egress.Protocol] = storage.Egress{
 				Ports:       b.Egress.Ports,

@@ -172,10 +172,10 @@ func Backend(b *v1alpha1.CinderBackend, secretName, key string) render.Backend {
 	return render.Backend{Name: b.Name, SecretName: secretName, Plan: driver.Plan(Values(driver, key))}
 }
 
-// BackupTarget returns a backup target whose configuration is in the given Secret.
-func BackupTarget(b *v1alpha1.CinderBackupBackend, secretName, key string) *render.Backend {
+// BackupTargets returns one backup target, whose configuration is in the given Secret.
+func BackupTargets(b *v1alpha1.CinderBackupBackend, secretName, key string) []render.Backend {
 	driver := storage.ForBackup(b)
-	return &render.Backend{Name: b.Name, SecretName: secretName, Plan: driver.Plan(Values(driver, key))}
+	return []render.Backend{{Name: b.Name, SecretName: secretName, Plan: driver.Plan(Values(driver, key)), Zone: b.Zone()}}
 }
 
 // Facts returns the facts of the sample Cinder, without backends.

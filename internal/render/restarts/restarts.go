@@ -19,7 +19,7 @@ import (
 )
 
 // Of returns the services that exist before and after a change, and restart: api, scheduler,
-// volume-<backend> and backup, in this order. A backup service or a replica that stops counts too, because it may
+// volume-<backend>, backup and backup-<zone>, in this order. A backup service or a replica that stops counts too, because it may
 // have running work. The error says why specs cannot be rendered.
 func Of(before, after admission.Specs) ([]string, error) {
 	children := newMemory()
@@ -45,18 +45,23 @@ func Of(before, after admission.Specs) ([]string, error) {
 			names = append(names, label)
 		}
 	}
-	// Of several targets, the controller uses the only one that has credentials, or else none.
-	if len(was.backups) > 1 && !meta.IsStatusConditionTrue(before.Cinder.Status.Conditions, v1alpha1.ConditionBackupBackendReady) {
-		return names, nil
+	for _, zone := range slices.Sorted(maps.Keys(was.backups)) {
+		// Of several targets in a zone, the controller uses the only one that has credentials, or else none.
+		if len(was.backups[zone]) > 1 && !meta.IsStatusConditionTrue(before.Cinder.Status.Conditions, v1alpha1.ConditionBackupBackendReady) {
+			continue
+		}
+		restarts, err := backupRestarts(was.backups[zone], is.backups[zone], children)
+		if err != nil {
+			return nil, err
+		}
+		if restarts {
+			names = append(names, render.BackupReplica("", zone).Component())
+		}
 	}
-	restarts, err := backupRestarts(was.backups, is.backups, children)
-	if restarts {
-		names = append(names, render.ComponentBackup)
-	}
-	return names, err
+	return names, nil
 }
 
-// backupRestarts compares the backup service for each target that may be in use. Another set of targets may
+// backupRestarts compares the backup service of a zone for each target that may be in use. Another set of targets may
 // stop the service.
 func backupRestarts(was, is map[string]assembly.Service, children *memory) (bool, error) {
 	targets := slices.Sorted(maps.Keys(was))

@@ -26,17 +26,14 @@ import (
 type assembled struct {
 	// services are the API, the scheduler and the volume services.
 	services []assembly.Service
-	// backups has the backup service for each target.
-	backups map[string]assembly.Service
+	// backups has the backup service for each target, by its zone and its name.
+	backups map[string]map[string]assembly.Service
 	facts   render.Facts
 }
 
-// Facts returns the facts of the specs, with stand-ins. It has the backup target only if there is exactly one.
+// Facts returns the facts of the specs, with stand-ins. It has a backup target only if that is the only one of its zone.
 func Facts(s admission.Specs) (render.Facts, error) {
 	all, err := assemble(s, newMemory())
-	if len(all.backups) != 1 {
-		all.facts.Backup = nil
-	}
 	return all.facts, err
 }
 
@@ -65,22 +62,26 @@ func assemble(s admission.Specs, children *memory) (assembled, error) {
 		}
 		f.Backends = append(f.Backends, assembly.WithOverrides(backend, c, &specs[i]))
 	}
-	all := assembled{services: []assembly.Service{assembly.API(c, f), assembly.Scheduler(c, f)}, backups: map[string]assembly.Service{}}
+	all := assembled{services: []assembly.Service{assembly.API(c, f), assembly.Scheduler(c, f)}, backups: map[string]map[string]assembly.Service{}}
 	for i, backend := range f.Backends {
 		backend.Destinations = assembly.Destinations(backend, specs[i].Spec.MigrateTo, f.Backends)
 		all.services = append(all.services, assembly.Volume(c, f, backend))
 	}
-	targets := slices.DeleteFunc(slices.Clone(s.BackupBackends), func(b v1alpha1.CinderBackupBackend) bool { return b.DeletionTimestamp != nil })
-	for i := range targets {
-		b := &targets[i]
-		target, err := renderStorage(assembly.BackupStorage(c, b), children)
-		if err != nil && len(targets) == 1 {
-			return assembled{}, fmt.Errorf("CinderBackupBackend %s: %w", b.Name, err)
+	byZone := admission.BackupsByZone(slices.DeleteFunc(slices.Clone(s.BackupBackends), func(b v1alpha1.CinderBackupBackend) bool { return b.DeletionTimestamp != nil }))
+	for _, zone := range slices.Sorted(maps.Keys(byZone)) {
+		services := map[string]assembly.Service{}
+		for _, b := range byZone[zone] {
+			target, err := renderStorage(assembly.BackupStorage(c, &b), children)
+			if err != nil && len(byZone[zone]) == 1 {
+				return assembled{}, fmt.Errorf("CinderBackupBackend %s: %w", b.Name, err)
+			}
+			// Beside another target, an invalid one is no error: it is not in use.
+			if err == nil {
+				services[b.Name] = assembly.Backup(c, f, assembly.WithBackupOverrides(target, &b))
+			}
 		}
-		// Beside another target, an invalid one is no error: it is not in use.
-		if err == nil {
-			f.Backup = &target
-			all.backups[b.Name] = assembly.Backup(c, f)
+		if all.backups[zone] = services; len(services) == 1 {
+			f.Backups = append(f.Backups, slices.Collect(maps.Values(services))[0].Backend)
 		}
 	}
 	all.facts = f
@@ -132,16 +133,18 @@ func standInFacts(c *v1alpha1.Cinder) (render.Facts, error) {
 	return f, nil
 }
 
-// Storage renders the backends, and the backup target if there is only one. It leaves out those with an invalid spec.
+// Storage renders the backends, and each backup target that is the only one of its zone. It leaves out those with an invalid spec.
 func Storage(s admission.Specs) (f render.Facts) {
 	for i := range s.Backends {
 		if b, err := renderStorage(assembly.VolumeStorage(s.Cinder, &s.Backends[i]), newMemory()); err == nil {
 			f.Backends = append(f.Backends, b)
 		}
 	}
-	if len(s.BackupBackends) == 1 {
-		if b, err := renderStorage(assembly.BackupStorage(s.Cinder, &s.BackupBackends[0]), newMemory()); err == nil {
-			f.Backup = &b
+	byZone := admission.BackupsByZone(s.BackupBackends)
+	for _, zone := range slices.Sorted(maps.Keys(byZone)) {
+		target := &byZone[zone][0]
+		if b, err := renderStorage(assembly.BackupStorage(s.Cinder, target), newMemory()); err == nil && len(byZone[zone]) == 1 {
+			f.Backups = append(f.Backups, assembly.WithBackupOverrides(b, target))
 		}
 	}
 	return f

@@ -52,10 +52,25 @@ type AuditRequest struct {
 	Stopped          bool              `json:"stopped"`
 	Moves            Move              `json:"moves"`
 	ReportInterval   int64             `json:"report_interval,omitempty"`
+	// Target says which backups the part AuditBackups looks at.
+	Target AuditTarget `json:"target,omitzero"`
 	// Early marks a data check that begins before the Cinder's turn. The pod does not need to know that.
 	Early bool `json:"-"`
 	// Former is a pod with the TLS files of the database that the Cinder leaves.
 	Former *corev1.PodSpec `json:"-"`
+}
+
+// AuditTarget is a backup target. Target in rows.py explains the fields.
+type AuditTarget struct {
+	Zone     string `json:"zone"`
+	Label    string `json:"label"`
+	Inherits bool   `json:"inherits"`
+	Removed  bool   `json:"removed"`
+}
+
+// AuditTargetOf returns the target of a zone. inherits says that the Cinder has no target without a zone.
+func AuditTargetOf(zone string, inherits bool) AuditTarget {
+	return AuditTarget{Zone: zone, Label: render.ZoneLabel(zone), Inherits: inherits && zone != ""}
 }
 
 // BackendsByService returns the names of the backends by the host of their first replica, and by their cluster.

@@ -43,7 +43,7 @@ func nfs() (*v1alpha1.Cinder, render.Facts) {
 		rendertest.Backend(other, "cinder-backend-nfs-b-1", ""),
 		rendertest.Backend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),
 	}
-	f.Backup = rendertest.BackupTarget(rendertest.NFSBackup("nfs-backups"), "cinder-backup-nfs-backups-1", "")
+	f.Backups = rendertest.BackupTargets(rendertest.NFSBackup("nfs-backups"), "cinder-backup-nfs-backups-1", "")
 	return rendertest.KeystoneCinder(), f
 }
 
@@ -93,7 +93,7 @@ func full() (*v1alpha1.Cinder, render.Facts) {
 		rendertest.Backend(rendertest.RBDBackend("rbd-a"), "cinder-backend-rbd-a-1", "key-a"),
 		rendertest.Backend(rendertest.NFSBackend("nfs-a"), "cinder-backend-nfs-a-1", ""),
 	}
-	f.Backup = rendertest.BackupTarget(rendertest.RBDBackup("rbd-backups"), "cinder-backup-rbd-backups-1", "key-b")
+	f.Backups = rendertest.BackupTargets(rendertest.RBDBackup("rbd-backups"), "cinder-backup-rbd-backups-1", "key-b")
 	return c, f
 }
 
@@ -120,8 +120,8 @@ func objects(c *v1alpha1.Cinder, f render.Facts) map[string]object {
 		out["service-remove-"+backend.Name] = workload.ServiceRemove(c, f, b, false)
 		out["usage-"+backend.Name] = workload.BackendUsage(c, f, b, "")
 	}
-	if f.Backup != nil {
-		out["backup"], _ = workload.Backup(c, f)
+	if f.Backups != nil {
+		out["backup"], _ = workload.Backup(c, f, f.Backups[0])
 	}
 	if hpa := workload.HPA(c); hpa != nil {
 		out["hpa"] = hpa
@@ -176,9 +176,9 @@ func TestGolden_EveryObjectMatchesItsFile(t *testing.T) {
 
 func TestRender_DoesNotDependOnTheOrderOfBackends(t *testing.T) {
 	c, f := nfs()
-	want, _ := workload.Backup(c, f)
+	want, _ := workload.Backup(c, f, f.Backups[0])
 	slices.Reverse(f.Backends)
-	got, _ := workload.Backup(c, f)
+	got, _ := workload.Backup(c, f, f.Backups[0])
 	if a, b := rendertest.YAML(t, want), rendertest.YAML(t, got); a != b {
 		t.Errorf("the backup Deployment follows the order:\n%s\n%s", a, b)
 	}

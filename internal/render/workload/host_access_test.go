@@ -26,9 +26,9 @@ func TestHostAccess_GoesOnlyToThePodsThatAskForIt(t *testing.T) {
 		Protocols: []v1alpha1.HostProtocol{v1alpha1.HostProtocolNVMeoF, v1alpha1.HostProtocolFibreChannel}, HostNetwork: true,
 		HostPaths: []v1alpha1.HostPath{{Path: "/etc/vendor.conf", ReadOnly: true}, {Path: "/dev"}}, HostCommands: []v1alpha1.HostCommand{"vendorctl", "nvme"},
 	})
-	f.Backup = rendertest.BackupTarget(rendertest.NFSBackup("backups"), "secret-backups", "")
+	f.Backups = rendertest.BackupTargets(rendertest.NFSBackup("backups"), "secret-backups", "")
 	f.Backends = []render.Backend{nfs, nvme}
-	if d, _ := workload.Backup(c, f); workload.HasHostAccess(d.Spec.Template) {
+	if d, _ := workload.Backup(c, f, f.Backups[0]); workload.HasHostAccess(d.Spec.Template) {
 		t.Error("the backup service has host access, although no backend asks for backups")
 	}
 	nfs.Destinations = []render.Backend{iscsi}
@@ -37,7 +37,7 @@ func TestHostAccess_GoesOnlyToThePodsThatAskForIt(t *testing.T) {
 	}
 
 	f.Backends, nvme.Destinations = []render.Backend{iscsi, nvme}, []render.Backend{iscsi}
-	backup, _ := workload.Backup(c, f)
+	backup, _ := workload.Backup(c, f, f.Backups[0])
 	rendertest.Golden(t, "host-access-backup.yaml", rendertest.YAML(t, backup))
 	rendertest.Golden(t, "host-access-volume.yaml", rendertest.YAML(t, workload.Volume(c, f, nvme)))
 }

@@ -218,10 +218,10 @@ func ServiceRemove(c *v1alpha1.Cinder, f render.Facts, b *v1alpha1.CinderBackend
 	})
 }
 
-// BackupCleanup renders the Job that removes the backup service from the service registry.
-func BackupCleanup(c *v1alpha1.Cinder, f render.Facts) *batchv1.Job {
+// BackupCleanup renders the Job that removes a backup service from the service registry.
+func BackupCleanup(c *v1alpha1.Cinder, f render.Facts, host string) *batchv1.Job {
 	return job(c, f, jobIntent{
-		name: render.BackupCleanupName(c.Name), command: manage("service", "remove", ContainerBackup, render.BackupHost(c.Name)), deadline: detachDeadline,
+		name: render.BackupCleanupName(c.Name), command: manage("service", "remove", ContainerBackup, host), deadline: detachDeadline,
 	})
 }
 

@@ -32,7 +32,7 @@ func mounted(template corev1.PodTemplateSpec) map[string]corev1.Volume {
 func TestMounts_ExportsAreWhereCinderExpectsThem(t *testing.T) {
 	c, f := nfs()
 	const volumes = "/var/lib/cinder/mnt/6f3cb55ed3b423dbb7791aaf3783754f"
-	backup, notes := workload.Backup(c, f)
+	backup, notes := workload.Backup(c, f, f.Backups[0])
 	for name, template := range map[string]corev1.PodTemplateSpec{
 		"volume service": workload.Volume(c, f, f.Backends[1]).Spec.Template, "backup service": backup.Spec.Template,
 	} {
@@ -72,8 +72,8 @@ func TestMounts_SharedExportUsesOptionsOfTheFirstBackend(t *testing.T) {
 	// The backup target uses the same export and has its own mount.
 	target := rendertest.NFSBackup("t")
 	target.Spec.NFS.Path = "/volumes"
-	f.Backup = rendertest.BackupTarget(target, "s-t", "")
-	backup, notes := workload.Backup(c, f)
+	f.Backups = rendertest.BackupTargets(target, "s-t", "")
+	backup, notes := workload.Backup(c, f, f.Backups[0])
 	all := mounted(backup.Spec.Template)
 	const hash = "6f3cb55ed3b423dbb7791aaf3783754f"
 	if csi := all["/var/lib/cinder/mnt/"+hash].CSI; csi == nil || csi.VolumeAttributes["mountOptions"] != "soft" {
@@ -109,7 +109,7 @@ func cephItems(template corev1.PodTemplateSpec) []string {
 	return items
 }
 
-func TestMounts_FirstCephFileOfANameWins(t *testing.T) {
+func TestMounts_ASecondKeyOfACephUserGetsAFolder(t *testing.T) {
 	c, f := plain()
 	same := rendertest.Backend(rendertest.RBDBackend("b-same"), "s-same", "key-1")
 	other := rendertest.Backend(rendertest.RBDBackend("c-other"), "s-other", "key-2")
@@ -118,11 +118,15 @@ func TestMounts_FirstCephFileOfANameWins(t *testing.T) {
 	site.Spec.RBD.ClusterName = "site"
 	apart := rendertest.Backend(site, "s-apart", "key-3")
 	f.Backends = []render.Backend{apart, other, same, first}
+	for i := range f.Backends {
+		f.Backends[i].Names = v1alpha1.BackendNames{Host: "cinder", Section: f.Backends[i].Name}
+	}
 
-	f.Backup = rendertest.BackupTarget(rendertest.NFSBackup("t"), "s-t", "")
-	backup, notes := workload.Backup(c, f)
+	f.Backups = rendertest.BackupTargets(rendertest.NFSBackup("t"), "s-t", "")
+	backup, notes := workload.Backup(c, f, f.Backups[0])
 	if got, want := cephItems(backup.Spec.Template), []string{
-		"s-first:keyring>ceph.client.cinder.keyring", "s-apart:keyring>site.client.cinder.keyring",
+		"s-first:keyring>ceph.client.cinder.keyring", "s-other:keyring>backends/cinder@c-other/ceph.client.cinder.keyring",
+		"s-apart:keyring>site.client.cinder.keyring",
 	}; !reflect.DeepEqual(got, want) {
 		t.Errorf("with an NFS target: %v, want %v", got, want)
 	}
@@ -133,10 +137,11 @@ func TestMounts_FirstCephFileOfANameWins(t *testing.T) {
 
 	target := rendertest.RBDBackup("t")
 	target.Spec.RBD.User = "cinder"
-	f.Backup = rendertest.BackupTarget(target, "s-t", "key-2")
-	backup, notes = workload.Backup(c, f)
+	f.Backups = rendertest.BackupTargets(target, "s-t", "key-2")
+	backup, notes = workload.Backup(c, f, f.Backups[0])
 	if got, want := cephItems(backup.Spec.Template), []string{
-		"s-t:ceph.conf>ceph.conf", "s-t:keyring>ceph.client.cinder.keyring", "s-apart:keyring>site.client.cinder.keyring",
+		"s-t:ceph.conf>ceph.conf", "s-t:keyring>ceph.client.cinder.keyring", "s-first:keyring>backends/cinder@a-first/ceph.client.cinder.keyring",
+		"s-same:keyring>backends/cinder@b-same/ceph.client.cinder.keyring", "s-apart:keyring>site.client.cinder.keyring",
 	}; !reflect.DeepEqual(got, want) {
 		t.Errorf("with an RBD target: %v, want %v", got, want)
 	}
@@ -164,10 +169,10 @@ func TestKeptBackend_RendersTheSamePodAfterTheSpecChanged(t *testing.T) {
 		if got := workload.Volume(c, f, kept).Spec.Template; !reflect.DeepEqual(got, live) {
 			t.Errorf("%s has the volumes %v, want %v", b.Name, got.Spec.Volumes, live.Spec.Volumes)
 		}
-		f.Backup, f.Backends = rendertest.BackupTarget(rendertest.NFSBackup("t"), "s-t", ""), []render.Backend{before}
-		want, _ := workload.Backup(c, f)
+		f.Backups, f.Backends = rendertest.BackupTargets(rendertest.NFSBackup("t"), "s-t", ""), []render.Backend{before}
+		want, _ := workload.Backup(c, f, f.Backups[0])
 		f.Backends = []render.Backend{kept}
-		if got, _ := workload.Backup(c, f); !reflect.DeepEqual(got, want) {
+		if got, _ := workload.Backup(c, f, f.Backups[0]); !reflect.DeepEqual(got, want) {
 			t.Errorf("with %s the backup pod has the volumes %v, want %v", b.Name, got.Spec.Template.Spec.Volumes, want.Spec.Template.Spec.Volumes)
 		}
 	}
@@ -206,8 +211,8 @@ func TestTLSFilesAreMountedWhileTLSIsOn(t *testing.T) {
 
 func TestMounts_TheBackupServiceGetsTheCAAndTheRegionOfS3(t *testing.T) {
 	c, f := nfs()
-	f.Backup = rendertest.BackupTarget(rendertest.S3Backup("t"), "s-t", "key")
-	backup, _ := workload.Backup(c, f)
+	f.Backups = rendertest.BackupTargets(rendertest.S3Backup("t"), "s-t", "key")
+	backup, _ := workload.Backup(c, f, f.Backups[0])
 	if files := workload.MountedFiles(backup.Spec.Template)["s-t"]; len(files) != 2 || files[1].Path != "/etc/cinder/backup-ca/ca.crt" {
 		t.Errorf("the pod mounts %+v, want its configuration and the CA bundle", files)
 	}

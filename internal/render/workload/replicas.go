@@ -30,7 +30,7 @@ func storageService(c *v1alpha1.Cinder, f render.Facts, component v1alpha1.Compo
 		s.annotations[render.AnnotationLockServer] = f.LockServer
 	}
 	if c.Spec.Coordination != nil {
-		s.peers = render.ReplicaSelector(c, r.Backend)
+		s.peers = render.ReplicaSelector(r)
 	}
 	if r.Index > 0 {
 		s.labels = map[string]string{render.LabelReplicaHost: render.HostLabel(r.Host(host))}
@@ -58,7 +58,7 @@ func backupReplicaConf(r render.Replica) string {
 	if r.Index == 0 {
 		return ""
 	}
-	return "[DEFAULT]\nhost = " + r.Host(render.BackupHost(r.Cinder)) + "\n"
+	return "[DEFAULT]\nhost = " + r.Host(render.BackupHost(r.Cinder, r.Zone)) + "\n"
 }
 
 // addReplicaConf mounts options that differ between the replicas, which share their Secrets. It returns the
@@ -94,10 +94,12 @@ func ReplicaBudgets(c *v1alpha1.Cinder, f render.Facts) (budgets []*policyv1.Pod
 	schedulers := int(c.Spec.EffectiveReplicas(v1alpha1.ComponentScheduler))
 	add(render.SchedulerName(c.Name), render.ComponentScheduler, schedulers, selectorOf(c, render.ComponentScheduler))
 	for _, b := range f.SortedBackends() {
-		add(render.VolumeName(c.Name, b.Name), render.VolumeComponent(b.Name), b.Replicas, render.ReplicaSelector(c, b.Name))
+		r := render.Replica{Cinder: c.Name, Backend: b.Name}
+		add(r.Name(), r.Component(), b.Replicas, render.ReplicaSelector(r))
 	}
-	if f.Backup != nil {
-		add(render.BackupName(c.Name), render.ComponentBackup, c.Spec.BackupReplicas(), render.ReplicaSelector(c, ""))
+	for _, target := range f.Backups {
+		r := render.BackupReplica(c.Name, target.Zone)
+		add(r.Name(), r.Component(), c.Spec.BackupReplicas(), render.ReplicaSelector(r))
 	}
 	return budgets
 }

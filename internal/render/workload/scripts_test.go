@@ -39,18 +39,18 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 	for name, b := range map[string]*v1alpha1.CinderBackupBackend{
 		"nfs": rendertest.NFSBackup("b"), "ceph": rendertest.RBDBackup("b"), "s3": rendertest.S3Backup("b"), "swift": rendertest.SwiftBackup("b"),
 	} {
-		f.Backup = rendertest.BackupTarget(b, "secret", "key")
-		all["backup-"+name], _ = workload.Backup(c, f)
+		f.Backups = rendertest.BackupTargets(b, "secret", "key")
+		all["backup-"+name], _ = workload.Backup(c, f, f.Backups[0])
 	}
-	f.Backends, f.Backup = []render.Backend{rendertest.Backend(array, "secret", "key")}, rendertest.BackupTarget(rendertest.NFSBackup("b"), "secret", "")
-	all["backup-host"], _ = workload.Backup(c, f)
+	f.Backends, f.Backups = []render.Backend{rendertest.Backend(array, "secret", "key")}, rendertest.BackupTargets(rendertest.NFSBackup("b"), "secret", "")
+	all["backup-host"], _ = workload.Backup(c, f, f.Backups[0])
 
 	company := rendertest.KeystoneCinder()
 	company.Spec.OpenStackRelease, company.Spec.Region = "2025.1", "north"
 	company.Spec.Notifications, company.Spec.API = &v1alpha1.NotificationsSpec{}, &v1alpha1.APISpec{AuditLog: v1alpha1.AuditToLog}
 	company.Spec.Coordination = &v1alpha1.CoordinationSpec{}
-	f.Backends, f.Backup = nil, rendertest.BackupTarget(rendertest.RBDBackup("b"), "secret", "key")
-	all["backup-company"], _ = workload.Backup(company, f)
+	f.Backends, f.Backups = nil, rendertest.BackupTargets(rendertest.RBDBackup("b"), "secret", "key")
+	all["backup-company"], _ = workload.Backup(company, f, f.Backups[0])
 	all["replica-cleanup"] = workload.ReplicaCleanup(company, f, nil)
 	all["api-company"] = workload.API(company, f)
 	all["audit"] = workload.UsageAudit(company, f)
@@ -60,7 +60,7 @@ func everyKindOfPod(keys map[string]string) map[string]corev1.PodTemplateSpec {
 	all["remove"] = workload.ServiceRemove(c, f, array, false)
 	all["remove-with-volumes"] = workload.ServiceRemove(c, f, array, true)
 	all["reporter"] = workload.Reporter(c, f, "token")
-	all["cleanup"] = workload.BackupCleanup(c, f)
+	all["cleanup"] = workload.BackupCleanup(c, f, "cinder-backup")
 	return templates(all)
 }
 

@@ -101,27 +101,3 @@ func volumeResources(c *v1alpha1.Cinder, backend render.Backend) corev1.Resource
 	}
 	return c.Spec.EffectiveResources(v1alpha1.ComponentVolume)
 }
-
-// Backup renders the Deployment of the backup service. f.Backup must not be nil. The pod also
-// gets the data path of every backend, because the backup service reads the volumes itself.
-func Backup(c *v1alpha1.Cinder, f render.Facts) (*appsv1.Deployment, []Conflict) {
-	backends := f.SortedBackends()
-	m := serviceMounts(c, f)
-	m.add(volumeBackupConfig, render.BackupDir, true, secret(f.Backup.SecretName, sameName(render.KeyBackupConf)))
-	for _, b := range backends {
-		m.addExports(b, b.DataPath.Exports)
-	}
-	m.addNeeds(*f.Backup, f.Backup.Pod, "")
-	for _, b := range backends {
-		m.addFiles(b, b.DataPath.Files)
-		if access := b.DataPath.Host; access != nil && access.Backups {
-			m.host = append(m.host, access)
-		}
-	}
-	m.env = append(m.env, fewArenas, memoryVariable(c.Spec.EffectiveResources(v1alpha1.ComponentBackup), v1alpha1.DefaultBackupMemory))
-	m.addScripts(c, f, scripts.Pod{Component: v1alpha1.ComponentBackup, Storage: f.Backup.Probe.Test})
-	r := render.Replica{Cinder: c.Name, Index: f.Replica}
-	s := storageService(c, f, v1alpha1.ComponentBackup, r, render.BackupHost(c.Name))
-	dirs := m.addReplicaConf(s, backupReplicaConf(r), render.BackupDir)
-	return busService(c, f, s, m, ContainerBackup, dirs...), m.conflicts
-}

@@ -128,7 +128,7 @@ func TestVolumeAndBackupAreOnePodEach(t *testing.T) {
 	}
 	c.Spec.Volume = &v1alpha1.VolumeSpec{Deployment: &several}
 	c.Spec.Backup = &v1alpha1.BackupSpec{Deployment: &several}
-	backup, _ := workload.Backup(c, f)
+	backup, _ := workload.Backup(c, f, f.Backups[0])
 	for _, d := range []*appsv1.Deployment{workload.Volume(c, f, f.Backends[0]), backup} {
 		if *d.Spec.Replicas != 1 || d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType || d.Spec.Strategy.RollingUpdate != nil {
 			t.Errorf("%s: %d replicas, %+v", d.Name, *d.Spec.Replicas, d.Spec.Strategy)
@@ -159,7 +159,7 @@ func TestStrategy_VolumeAndBackupPodsNeverOverlap(t *testing.T) {
 	if n := len(c.Spec.Volume.Deployment.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution); n != 1 {
 		t.Errorf("the spec's own affinity has %d terms now", n)
 	}
-	backup, _ := workload.Backup(c, f)
+	backup, _ := workload.Backup(c, f, f.Backups[0])
 	if got, want := backup.Spec.Template.Spec.Affinity, (&corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{
 		RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{own("backup")},
 	}}); !reflect.DeepEqual(got, want) {
@@ -313,8 +313,8 @@ func TestTemplate_ReportsItsMounts(t *testing.T) {
 	if got := workload.MountedBackend(workload.Volume(c, f, f.Backends[0]).Spec.Template); got != f.Backends[0].SecretName {
 		t.Errorf("the volume service mounts %q", got)
 	}
-	backup, _ := workload.Backup(c, f)
-	if got := workload.MountedBackup(backup.Spec.Template); got != f.Backup.SecretName {
+	backup, _ := workload.Backup(c, f, f.Backups[0])
+	if got := workload.MountedBackup(backup.Spec.Template); got != f.Backups[0].SecretName {
 		t.Errorf("the backup service mounts %q", got)
 	}
 	if name, keys := workload.MountedConfig(corev1.PodTemplateSpec{}); name != "" || keys != nil {

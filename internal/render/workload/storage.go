@@ -28,6 +28,8 @@ type Conflict struct {
 	// File is the path of the file, or Export is the export as `server:path`.
 	File, Export  string
 	Kept, Dropped render.Backend
+	// MovedTo is the other path at which the pod has the file of Dropped, if any.
+	MovedTo string
 }
 
 type pathOwner struct {
@@ -59,27 +61,31 @@ func (m *mounts) addExports(b render.Backend, exports []storage.Export) {
 	}
 }
 
-// addFiles adds files from the Secret of b. Each directory is one projected volume, unless the pod
-// already mounts that Secret there.
+// addFiles adds files from the Secret of b.
 func (m *mounts) addFiles(b render.Backend, files []storage.File) {
 	for _, file := range files {
-		if !m.claim(file.Path, cmp.Or(file.Identity, file.Content), Conflict{File: file.Path, Dropped: b}) {
-			continue
+		if m.claim(file.Path, cmp.Or(file.Identity, file.Content), Conflict{File: file.Path, Dropped: b}) {
+			m.addItem(b, path.Dir(file.Path), file.Key, path.Base(file.Path))
 		}
-		dir, item := path.Dir(file.Path), corev1.KeyToPath{Key: file.Key, Path: path.Base(file.Path)}
-		i := slices.IndexFunc(m.mounts, func(mount corev1.VolumeMount) bool { return mount.MountPath == dir })
-		if i < 0 {
-			i = len(m.volumes)
-			m.add(path.Base(dir), dir, true, projected(nil))
-		}
-		if own := m.volumes[i].Secret; own != nil {
-			own.Items = append(own.Items, item)
-		} else if p := m.volumes[i].Projected; len(p.Sources) > 0 && p.Sources[len(p.Sources)-1].Secret.Name == b.SecretName {
-			last := p.Sources[len(p.Sources)-1].Secret
-			last.Items = append(last.Items, item)
-		} else {
-			p.Sources = append(p.Sources, projectedSecret(b.SecretName, item))
-		}
+	}
+}
+
+// addItem mounts a key of the Secret of b below dir. Each such directory is one projected volume, unless the pod
+// already mounts that Secret there.
+func (m *mounts) addItem(b render.Backend, dir, key, below string) {
+	item := corev1.KeyToPath{Key: key, Path: below}
+	i := slices.IndexFunc(m.mounts, func(mount corev1.VolumeMount) bool { return mount.MountPath == dir })
+	if i < 0 {
+		i = len(m.volumes)
+		m.add(path.Base(dir), dir, true, projected(nil))
+	}
+	if own := m.volumes[i].Secret; own != nil {
+		own.Items = append(own.Items, item)
+	} else if p := m.volumes[i].Projected; len(p.Sources) > 0 && p.Sources[len(p.Sources)-1].Secret.Name == b.SecretName {
+		last := p.Sources[len(p.Sources)-1].Secret
+		last.Items = append(last.Items, item)
+	} else {
+		p.Sources = append(p.Sources, projectedSecret(b.SecretName, item))
 	}
 }
 

@@ -19,8 +19,8 @@ import (
 var vpaKind = schema.GroupVersionKind{Group: "autoscaling.k8s.io", Version: "v1", Kind: "VerticalPodAutoscaler"}
 
 // VPAs renders the VerticalPodAutoscalers, each with the name of its Deployment. The Deployments
-// are the API, the scheduler, one volume service for each backend, and the backup service if
-// f.Backup is set. A component gets a VerticalPodAutoscaler only if its part of the spec has
+// are the API, the scheduler, one volume service for each backend, and one backup service for
+// each target. A component gets a VerticalPodAutoscaler only if its part of the spec has
 // verticalAutoscaling.
 func VPAs(c *v1alpha1.Cinder, f render.Facts) []*unstructured.Unstructured {
 	var out []*unstructured.Unstructured
@@ -37,9 +37,9 @@ func VPAs(c *v1alpha1.Cinder, f render.Facts) []*unstructured.Unstructured {
 			add(v1alpha1.ComponentVolume, r.Name(), r.Component(), ContainerVolume, volumeResources(withOverrides(c, b), b))
 		}
 	}
-	if f.Backup != nil {
-		for _, r := range render.Replicas(c.Name, "", c.Spec.BackupReplicas()) {
-			add(v1alpha1.ComponentBackup, r.Name(), r.Component(), ContainerBackup, c.Spec.EffectiveResources(v1alpha1.ComponentBackup))
+	for _, target := range f.Backups {
+		for _, r := range render.BackupReplica(c.Name, target.Zone).First(c.Spec.BackupReplicas()) {
+			add(v1alpha1.ComponentBackup, r.Name(), r.Component(), ContainerBackup, withBackupOverrides(c, target).Spec.EffectiveResources(v1alpha1.ComponentBackup))
 		}
 	}
 	return out

@@ -50,7 +50,7 @@ func TestVerticalPodAutoscalersFollowTheDeploymentsThatExist(t *testing.T) {
 		want   string
 	}{
 		"all":              {func(*v1alpha1.Cinder, *render.Facts) {}, "cinder cinder-scheduler cinder-volume-nfs-a cinder-volume-nfs-b cinder-backup"},
-		"no backup target": {func(_ *v1alpha1.Cinder, f *render.Facts) { f.Backup = nil }, "cinder cinder-scheduler cinder-volume-nfs-a cinder-volume-nfs-b"},
+		"no backup target": {func(_ *v1alpha1.Cinder, f *render.Facts) { f.Backups = nil }, "cinder cinder-scheduler cinder-volume-nfs-a cinder-volume-nfs-b"},
 		"one backend left": {func(_ *v1alpha1.Cinder, f *render.Facts) { f.Backends = f.Backends[1:] }, "cinder cinder-scheduler cinder-volume-nfs-a cinder-backup"},
 		"the API alone asks": {func(c *v1alpha1.Cinder, _ *render.Facts) {
 			c.Spec.Scheduler, c.Spec.Volume, c.Spec.Backup = nil, nil, nil

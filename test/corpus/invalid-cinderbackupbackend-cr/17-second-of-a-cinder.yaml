@@ -3,7 +3,7 @@
 
 # rule: one-per-cinder
 # only: create
-# expect: spec.cinderRef.name: Cinder "cinder" already has CinderBackupBackend "first": at most one may be attached
+# expect: spec.cinderRef.name: Cinder "cinder" already has CinderBackupBackend "first": at most one may be attached without a zone; set spec.availabilityZone
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:

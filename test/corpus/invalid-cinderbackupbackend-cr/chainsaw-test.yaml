@@ -347,7 +347,7 @@ spec:
         file: 17-second-of-a-cinder.yaml
         expect:
         - check:
-            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "second" is invalid: spec.cinderRef.name: Invalid value: "cinder": Cinder "cinder" already has CinderBackupBackend "first": at most one may be attached'
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "second" is invalid: spec.cinderRef.name: Invalid value: "cinder": Cinder "cinder" already has CinderBackupBackend "first": at most one may be attached without a zone; set spec.availabilityZone'
     - delete: {file: 17-second-of-a-cinder.before.yaml}
   - name: 18-second-of-another-type
     try:
@@ -356,5 +356,21 @@ spec:
         file: 18-second-of-another-type.yaml
         expect:
         - check:
-            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "second" is invalid: spec.cinderRef.name: Invalid value: "cinder": Cinder "cinder" already has CinderBackupBackend "first": at most one may be attached'
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "second" is invalid: spec.cinderRef.name: Invalid value: "cinder": Cinder "cinder" already has CinderBackupBackend "first": at most one may be attached without a zone; set spec.availabilityZone'
     - delete: {file: 18-second-of-another-type.before.yaml}
+  - name: 51-second-of-a-zone
+    try:
+    - create: {file: 51-second-of-a-zone.before.yaml}
+    - create:
+        file: 51-second-of-a-zone.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "second" is invalid: spec.availabilityZone: Invalid value: "az1": Cinder "cinder" already has CinderBackupBackend "first" in this zone: choose another zone, or replace that target'
+    - delete: {file: 51-second-of-a-zone.before.yaml}
+  - name: 52-zone-in-the-options
+    try:
+    - create:
+        file: 52-zone-in-the-options.yaml
+        expect:
+        - check:
+            ($error): 'admission webhook "validate-cinderbackupbackend.cinder.openstack.c5c3.io" denied the request: CinderBackupBackend.cinder.openstack.c5c3.io "storage" is invalid: spec.extraOptions[storage_availability_zone]: Invalid value: "az2": is set by spec.availabilityZone; remove the option'

@@ -73,7 +73,7 @@ func TestBackupBackend_IsTheOnlyReadyOne(t *testing.T) {
 				t.Errorf("chosen is %v, want %q", got, c.chosen)
 			}
 			p := (&pass.Env{}).NewPass(&v1alpha1.Cinder{}, nil)
-			setBackupBackendReady(p, choice, "")
+			setBackupBackendReady(p, choice)
 			i := slices.IndexFunc(*p.Conditions(), func(c metav1.Condition) bool { return c.Type == v1alpha1.ConditionBackupBackendReady })
 			if got := (*p.Conditions())[i]; got.Reason != c.reason || got.Status != c.status {
 				t.Errorf("condition is %s/%s, want %s/%s", got.Status, got.Reason, c.status, c.reason)

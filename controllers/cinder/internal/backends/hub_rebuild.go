@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
@@ -18,7 +17,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render"
 )
 
-// On a rebuilt hub, a Cinder may be created before its CinderBackends and its CinderBackupBackend,
+// On a rebuilt hub, a Cinder may be created before its CinderBackends and its CinderBackupBackends,
 // while its services still run. Without the checks below, the first pass would treat the missing
 // resources as deleted, and stop the volume services. The checks apply until the step of these
 // services has run once.
@@ -36,16 +35,17 @@ func servicesWithoutBackend(ctx context.Context, p *pass.Pass) (string, error) {
 	return strings.Join(missing, "; "), err
 }
 
-// backupServiceWithoutBackend returns a message if the backup service runs without a CinderBackupBackend; else it returns nothing.
-func backupServiceWithoutBackend(ctx context.Context, p *pass.Pass) (string, error) {
+// backupServicesWithoutBackend is the same for backup services.
+func backupServicesWithoutBackend(ctx context.Context, p *pass.Pass) (string, error) {
 	if !p.HadReason(v1alpha1.ConditionBackupServiceReady, v1alpha1.ReasonPending) {
 		return "", nil
 	}
-	live, err := backupServiceWithoutTarget(ctx, p)
-	if live == nil {
-		return "", err
+	live, err := backupServicesWithoutTarget(ctx, p)
+	var missing []string
+	for i := range live {
+		missing = append(missing, withoutBackendMessage(p, &live[i], "its CinderBackupBackend"))
 	}
-	return withoutBackendMessage(p, live, "its CinderBackupBackend"), nil
+	return strings.Join(missing, "; "), err
 }
 
 // Gone names a backend that is being deleted, or whose service runs without it; empty if there is none.
@@ -61,7 +61,7 @@ func Gone(ctx context.Context, p *pass.Pass) (string, error) {
 	case len(live) > 0:
 		return "CinderBackend " + backendOf(&live[0]), nil
 	}
-	if live, err := backupServiceWithoutTarget(ctx, p); live == nil {
+	if live, err := backupServicesWithoutTarget(ctx, p); len(live) == 0 {
 		return "", err
 	}
 	return "the CinderBackupBackend", nil
@@ -83,15 +83,12 @@ func backendOf(d *appsv1.Deployment) string {
 	return backend
 }
 
-func backupServiceWithoutTarget(ctx context.Context, p *pass.Pass) (*appsv1.Deployment, error) {
-	if len(p.BackupBackends) > 0 {
-		return nil, nil
-	}
-	live := &appsv1.Deployment{}
-	if err := p.Scope.Get(ctx, render.BackupName(p.Cinder.Name), live); err != nil || !live.DeletionTimestamp.IsZero() {
-		return nil, client.IgnoreNotFound(err)
-	}
-	return live, nil
+func backupServicesWithoutTarget(ctx context.Context, p *pass.Pass) ([]appsv1.Deployment, error) {
+	live, err := deployments.List(ctx, p)
+	return slices.DeleteFunc(live, func(d appsv1.Deployment) bool {
+		zone, isBackup := render.BackupZoneOf(d.Labels[render.LabelComponent])
+		return !isBackup || !d.DeletionTimestamp.IsZero() || p.HasBackupTarget(zone)
+	}), err
 }
 
 func withoutBackendMessage(p *pass.Pass, d *appsv1.Deployment, resource string) string {

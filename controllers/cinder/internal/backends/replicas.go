@@ -22,7 +22,7 @@ import (
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
-// replicaRun applies the Deployments of one volume service or of the backup service.
+// replicaRun applies the Deployments of one volume service or of one backup service.
 type replicaRun struct {
 	p       *pass.Pass
 	service assembly.Service
@@ -38,7 +38,7 @@ type replicaRun struct {
 
 // run returns what the service waits for.
 func (r *replicaRun) run(ctx context.Context) (waits podstatus.Cause, _ error) {
-	replicas := render.AllReplicas(r.p.Cinder.Name, r.service.Backend.Name)
+	replicas := r.service.FirstReplica().All()
 	first, err := deployments.Assemble(ctx, r.p, r.service)
 	if err != nil {
 		return waits, err
@@ -157,10 +157,10 @@ func stopReplicas(ctx context.Context, p *pass.Pass, match func(*appsv1.Deployme
 	return errors.Join(errs...)
 }
 
-// missingReplicas checks the Deployments of a backend, or without one those of the backup service.
-func missingReplicas(ctx context.Context, children *readiness.Children, backend string, count int) (string, error) {
+// missingReplicas checks the Deployments of some replicas.
+func missingReplicas(ctx context.Context, children *readiness.Children, replicas []render.Replica) (string, error) {
 	var missing []string
-	for _, replica := range render.Replicas(children.Cinder.Name, backend, count) {
+	for _, replica := range replicas {
 		text, err := children.Missing(ctx, replica.Name(), &appsv1.Deployment{})
 		if err != nil {
 			return "", err

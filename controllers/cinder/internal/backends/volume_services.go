@@ -178,7 +178,7 @@ func missingVolumeServices(ctx context.Context, children *readiness.Children) (s
 	}
 	var missing []string
 	for _, v := range cr.Status.VolumeServices {
-		text, err := missingReplicas(ctx, children, v.Backend, int(v.Replicas))
+		text, err := missingReplicas(ctx, children, render.Replicas(cr.Name, v.Backend, int(v.Replicas)))
 		switch {
 		case err != nil:
 			return "", err

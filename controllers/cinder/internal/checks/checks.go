@@ -129,7 +129,9 @@ func (r *Run) object(ctx context.Context, object string, s step, missing []chang
 	}
 	checks := slices.Concat(missing, images, r.fsGroup(ctx, object, s.addedMounts()))
 	var data []change.Check
-	switch {
+	switch zone, isBackup := change.BackupZoneOf(object); {
+	case isBackup:
+		data = r.backups(ctx, zone, s)
 	case required.Storage:
 		data = r.storage(ctx, object, s, false)
 	case required.Database && !s.next.Cinder.Database.Managed(): // a managed database gets its account only when the change begins

@@ -8,15 +8,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/configuration"
@@ -34,9 +31,15 @@ import (
 	"c5c3.io/cinder-operator/internal/upgrade"
 )
 
-func storageJob(cinder, object string) string {
+// replicaOf returns the first replica of the service of a backend or a backup target.
+func replicaOf(cinder, object string) render.Replica {
 	backend, _ := change.BackendOf(object)
-	return render.DataCheckName(cinder, render.Replica{Backend: backend}.Component())
+	zone, _ := change.BackupZoneOf(object)
+	return render.Replica{Cinder: cinder, Backend: backend, Zone: zone}
+}
+
+func storageJob(cinder, object string) string {
+	return render.DataCheckName(cinder, replicaOf(cinder, object).Component())
 }
 
 func databaseJob(cinder, backend string) string {
@@ -45,29 +48,32 @@ func databaseJob(cinder, backend string) string {
 
 // storage checks that the service of an object would find its data after the step. begun says that the change has begun.
 func (r *Run) storage(ctx context.Context, object string, s step, begun bool) []change.Check {
-	p, name, next := r.p, storageJob(r.p.Cinder.Name, object), s.next.storage[object]
-	backend, isBackend := change.BackendOf(object)
+	next := s.next.storage[object]
 	if next == nil {
-		if isBackend || len(s.next.BackupBackends) > 0 {
-			r.keepJob(name)
-		}
+		r.keepJob(storageJob(r.p.Cinder.Name, object))
 		return nil
 	}
-	former := r.formerLocation(ctx, backend, next.Location)
+	former := r.formerLocation(ctx, object, next.Location)
 	if !next.Location.Leaves(former) {
 		return nil
 	}
-	m := move{
-		subject: "the backup target", objects: "backups", from: former.String(), to: cmp.Or(next.Location.String(), next.Class),
-		repair: repairByCopy, condition: v1alpha1.ConditionBackupBackendReady,
-	}
-	if isBackend {
-		m.subject, m.objects, m.condition = "CinderBackend "+backend, "volumes and snapshots", v1alpha1.ConditionBackendsReady
-		m.repair, m.writers = "detach the volumes, "+repairByCopy, "servers write to the former pool"
+	m := backupMove(next.Zone)
+	if backend, isBackend := change.BackendOf(object); isBackend {
+		m = move{
+			subject: "CinderBackend " + backend, objects: "volumes and snapshots", condition: v1alpha1.ConditionBackendsReady,
+			repair: "detach the volumes, " + repairByCopy, writers: "servers write to the former pool",
+		}
 		if hasExports := len(former.Addresses) > 0; hasExports {
 			m.repair = repairByMigration
 		}
 	}
+	m.from, m.to = former.String(), cmp.Or(next.Location.String(), next.Class)
+	return r.lookInStorage(ctx, object, m, s, begun)
+}
+
+// lookInStorage runs the Job that looks for the data of an object at its next place.
+func (r *Run) lookInStorage(ctx context.Context, object string, m move, s step, begun bool) []change.Check {
+	p, name := r.p, storageJob(r.p.Cinder.Name, object)
 	wanted := s.wanted.Objects(p.Cinder).Cinder
 	if m = m.on(wanted); m.accepted(p.Cinder) {
 		return nil
@@ -81,7 +87,7 @@ func (r *Run) storage(ctx context.Context, object string, s step, begun bool) []
 		r.keepJob(name)
 		return []change.Check{{
 			Object: object, ID: m.id, Condition: m.condition, Reason: v1alpha1.ReasonDataCheckInProgress,
-			Message: fmt.Sprintf("%s does not change from %s to %s yet: a Job will look for the %s there, when the next database is ready", m.subject, m.from, m.to, m.objects),
+			Message: fmt.Sprintf("%s yet: a Job will look for the %s there, when the next database is ready", m.held(), m.objects),
 		}}
 	}
 	return r.verdict(ctx, m, r.needData(ctx, job, m, s))
@@ -133,7 +139,7 @@ func (r *Run) askTheStorage(ctx context.Context, job dataJob, m move, s step) (c
 		if _, runs := s.running.Backends[b.Name]; !runs && next.Image != nil {
 			continue // its own image must get no credentials yet
 		}
-		if next.Location.Leaves(r.formerLocation(ctx, b.Name, next.Location)) {
+		if next.Location.Leaves(r.formerLocation(ctx, job.storage, next.Location)) {
 			job.moves = workload.MoveBoth
 		}
 		checks = append(checks, r.verdict(ctx, m, r.needData(ctx, job, m, s))...)
@@ -148,6 +154,8 @@ type dataJob struct {
 	moves                 workload.Move
 	// nextDatabase says that the Job reads the database of the next specs, and not that of the services.
 	nextDatabase, begun bool
+	// removed says that storage is a backup target that goes. The Job only looks for its rows.
+	removed bool
 }
 
 func (j dataJob) comparesDatabases() bool { return j.storage == "" }
@@ -210,9 +218,17 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 	}
 	staged, next := r.render(ctx, specs), p.With(specs)
 	f := &next.Facts.Facts
-	f.Backends, f.Backup, f.ScriptKeys = nil, nil, scripts.Keys()
+	f.Backends, f.Backups, f.ScriptKeys = nil, nil, scripts.Keys()
 	request := workload.AuditRequest{Part: workload.AuditDatabase, Backends: workload.BackendsByService(staged.backends), Moves: j.moves, Early: early}
-	if !j.comparesDatabases() {
+	if zone, isBackup := change.BackupZoneOf(j.storage); isBackup {
+		targets := s.wanted
+		if j.removed {
+			targets = s.running.Specs
+		}
+		request.Part, request.Target = workload.AuditBackups, workload.AuditTargetOf(zone, targets.InheritsBackups(zone))
+		request.Target.Removed = j.removed
+	}
+	if !j.comparesDatabases() && !j.removed {
 		b := staged.storage[j.storage]
 		if b == nil {
 			return nil, nil // its Secret has just changed
@@ -221,9 +237,10 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 		if b.SecretName, err = r.stageSecret(ctx, b.files); err != nil {
 			return nil, err
 		}
-		request.Part, f.Backup = workload.AuditBackups, &b.Backend
 		if backend, isBackend := change.BackendOf(j.storage); isBackend {
-			request.Part, request.Backend, f.Backends, f.Backup = workload.AuditVolumes, backend, []render.Backend{b.Backend}, nil
+			request.Part, request.Backend, f.Backends = workload.AuditVolumes, backend, []render.Backend{b.Backend}
+		} else {
+			f.Backups = []render.Backend{b.Backend}
 		}
 	}
 	if j.nextDatabase {
@@ -235,11 +252,11 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 		return nil, err
 	}
 	service := assembly.Scheduler(next.Cinder, *f)
-	switch request.Part {
-	case workload.AuditVolumes:
+	switch {
+	case len(f.Backends) > 0:
 		service = assembly.Volume(next.Cinder, *f, f.Backends[0])
-	case workload.AuditBackups:
-		service = assembly.Backup(next.Cinder, *f)
+	case len(f.Backups) > 0:
+		service = assembly.Backup(next.Cinder, *f, f.Backups[0])
 	}
 	rendered := service.Render()
 	if j.comparesDatabases() {
@@ -281,42 +298,4 @@ func (r *Run) stageDatabase(ctx context.Context, next *pass.Pass, begun bool) er
 	next.Facts.DatabasePort = db.Port
 	next.Facts.MigrationSecret, err = r.stageSecret(ctx, map[string][]byte{render.KeyMigration: []byte(url)})
 	return err
-}
-
-// formerLocation returns the location that the Deployment of a service has. The status remembers it, because the Deployment
-// does not exist between two backup targets.
-func (r *Run) formerLocation(ctx context.Context, backend string, next v1alpha1.DataLocation) v1alpha1.DataLocation {
-	known := &r.p.Cinder.Status.DataLocations
-	i, found := slices.BinarySearchFunc(*known, backend, func(l v1alpha1.DataLocation, name string) int { return strings.Compare(l.Backend, name) })
-	mounted, err := mountedLocation(ctx, r.p, backend, next)
-	switch {
-	case apierrors.IsNotFound(err) && found:
-		return (*known)[i]
-	case err != nil:
-		r.failed(client.IgnoreNotFound(err))
-		return v1alpha1.DataLocation{}
-	}
-	mounted.Backend = backend
-	if found {
-		(*known)[i] = mounted
-	} else {
-		*known = slices.Insert(*known, i, mounted)
-	}
-	return mounted
-}
-
-func mountedLocation(ctx context.Context, p *pass.Pass, backend string, next v1alpha1.DataLocation) (v1alpha1.DataLocation, error) {
-	var live appsv1.Deployment
-	if err := p.Scope.GetShared(ctx, render.Replica{Cinder: p.Cinder.Name, Backend: backend}.Name(), &live); err != nil {
-		return v1alpha1.DataLocation{}, err
-	}
-	name := cmp.Or(workload.MountedBackend(live.Spec.Template), workload.MountedBackup(live.Spec.Template))
-	if name == "" || p.IsLeftover(&live) {
-		return next, nil
-	}
-	var secret corev1.Secret
-	if err := p.Scope.GetShared(ctx, name, &secret); err != nil {
-		return v1alpha1.DataLocation{}, err
-	}
-	return conf.Location(secret.Data), nil
 }

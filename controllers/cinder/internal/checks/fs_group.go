@@ -33,8 +33,10 @@ func (s *setup) fsGroupMounts(objects ...string) (mounts []workload.FSGroupMount
 			mounts = append(mounts, workload.FSGroupMounts(&assembly.Volume(s.cinder, f, b).Render().Spec.Template.Spec)...)
 		}
 	}
-	if f.Backup != nil && slices.Contains(objects, change.BackupObject) {
-		mounts = append(mounts, workload.FSGroupMounts(&assembly.Backup(s.cinder, f).Render().Spec.Template.Spec)...)
+	for _, target := range f.Backups {
+		if slices.Contains(objects, change.BackupObject(target.Zone)) {
+			mounts = append(mounts, workload.FSGroupMounts(&assembly.Backup(s.cinder, f, target).Render().Spec.Template.Spec)...)
+		}
 	}
 	return mounts
 }
@@ -85,7 +87,7 @@ func (r *Run) fsGroup(ctx context.Context, object string, added []workload.FSGro
 		field = "spec.userAndGroupIDs"
 	}
 	check := change.Check{Object: object, ID: object + " fsGroup", Condition: v1alpha1.ConditionBackendsReady, Reason: v1alpha1.ReasonWaitingForBackends}
-	if object == change.BackupObject {
+	if _, isBackup := change.BackupZoneOf(object); isBackup {
 		check.Condition, check.Reason = v1alpha1.ConditionBackupBackendReady, v1alpha1.ReasonWaitingForBackupBackend
 	}
 	check.Message = fmt.Sprintf("an fsGroup could change the group of all files on %s: the CSIDriver %s on %s %s, or remove %s",

@@ -43,7 +43,8 @@ func (r *Run) inputs(ctx context.Context, object string, current, next change.Sp
 		return r.credentials(ctx, check, "CinderBackends: "+backend, storage.ForBackend(&v1alpha1.CinderBackend{Spec: is}))
 	}
 	var checks []change.Check
-	for _, name := range slices.Sorted(maps.Keys(next.BackupBackends)) {
+	zone, _ := change.BackupZoneOf(object)
+	for _, name := range slices.Sorted(maps.Keys(next.BackupsOf(zone))) {
 		was, is := current.BackupBackends[name], next.BackupBackends[name]
 		if len(references.New(references.OfBackupBackend(&was), references.OfBackupBackend(&is))) > 0 {
 			check := change.Check{Object: object, Condition: v1alpha1.ConditionBackupBackendReady, Reason: v1alpha1.ReasonWaitingForBackupBackend}
@@ -135,10 +136,12 @@ func (r *Run) upgrade(ctx context.Context, s step, needsDBBackup bool) (checks [
 			})
 		}
 	}
-	// If the applied backup target has not passed its data check, the backup service may be frozen, and the upgrade could not end.
-	for _, held := range r.storage(ctx, change.BackupObject, unchanged(s.running), true) {
-		held.Object, held.Message = change.CinderObject, "the upgrade waits, because "+held.Message
-		checks = append(checks, held)
+	// If an applied backup target has not passed its data check, its service may be frozen, and the upgrade could not end.
+	for _, zone := range s.running.BackupZones() {
+		for _, held := range r.storage(ctx, change.BackupObject(zone), unchanged(s.running), true) {
+			held.Object, held.Message = change.CinderObject, "the upgrade waits, because "+held.Message
+			checks = append(checks, held)
+		}
 	}
 	return checks
 }

@@ -4,6 +4,7 @@
 package checks
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -20,6 +21,8 @@ type move struct {
 	// subject is what moves, and objects is what the Job looks for.
 	subject, objects string
 	from, to         string
+	// refused says what does not happen, if that is no change from one place to another. lacks says how many objects are in the way.
+	refused, lacks string
 	// repair says how the data gets there.
 	repair string
 	// writers begins the message about writes to the former place.
@@ -32,6 +35,11 @@ const (
 	repairByCopy      = "stop the Cinder, copy the data there and start it again"
 	repairByMigration = "migrate the volumes to another backend (Cinder stores the export of each volume, so a copy of the files does not help)"
 )
+
+// held begins the message of a move that waits.
+func (m move) held() string {
+	return cmp.Or(m.refused, fmt.Sprintf("%s does not change from %s to %s", m.subject, m.from, m.to))
+}
 
 // on returns the move with its ID. cr has the spec after the move.
 func (m move) on(cr *v1alpha1.Cinder) move {

@@ -10,6 +10,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/inputs"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/pass"
@@ -27,7 +28,7 @@ type setup struct {
 	// backends also has those that wait for their detach.
 	backends []v1alpha1.CinderBackend
 	facts    render.Facts
-	// storage has the backends and the backup target that can be rendered, by their objects.
+	// storage has the backends and the backup targets that can be rendered, by their objects.
 	storage map[string]*rendered
 }
 
@@ -53,14 +54,18 @@ func (r *Run) render(ctx context.Context, specs change.Specs) *setup {
 			s.facts.Backends, s.storage[change.BackendObject(b.Name)] = append(s.facts.Backends, found.Backend), found
 		}
 	}
-	var usable []*rendered
-	for i := range objects.BackupBackends {
-		if found := r.files(ctx, assembly.BackupStorage(s.cinder, &objects.BackupBackends[i])); found != nil {
-			usable = append(usable, found)
+	byZone := admission.BackupsByZone(objects.BackupBackends)
+	for _, zone := range specs.BackupZones() {
+		var usable []*rendered
+		for _, b := range byZone[zone] {
+			if found := r.files(ctx, assembly.BackupStorage(s.cinder, &b)); found != nil {
+				found.Backend = assembly.WithBackupOverrides(found.Backend, &b)
+				usable = append(usable, found)
+			}
 		}
-	}
-	if len(usable) == 1 { // the steps use none of several
-		s.facts.Backup, s.storage[change.BackupObject] = &usable[0].Backend, usable[0]
+		if len(usable) == 1 { // the steps use none of several
+			s.facts.Backups, s.storage[change.BackupObject(zone)] = append(s.facts.Backups, usable[0].Backend), usable[0]
+		}
 	}
 	s.facts.LockScheme = r.lockScheme(ctx, &specs.Cinder)
 	return s
@@ -92,9 +97,11 @@ func (r *Run) lockScheme(ctx context.Context, spec *v1alpha1.CinderSpec) string 
 	return ""
 }
 
-// objects returns those of the backup target and the backends.
-func (s *setup) objects() []string {
-	objects := []string{change.BackupObject}
+// objects returns those of the backup targets and the backends.
+func (s *setup) objects() (objects []string) {
+	for _, zone := range s.BackupZones() {
+		objects = append(objects, change.BackupObject(zone))
+	}
 	for i := range s.backends {
 		objects = append(objects, change.BackendObject(s.backends[i].Name))
 	}

@@ -18,7 +18,7 @@ func subjectOf(u change.Use) string {
 	case !u.Backup:
 		return fmt.Sprintf("the image %s for CinderBackend %s", image, u.Backend)
 	case u.Backend == "":
-		return fmt.Sprintf("spec.image %s for the CinderBackupBackend", image)
+		return fmt.Sprintf("spec.image %s for the %s", image, u.Object())
 	default:
 		return fmt.Sprintf("spec.image %s for backups of CinderBackend %s", image, u.Backend)
 	}

@@ -4,6 +4,7 @@
 package checks
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -69,7 +70,7 @@ func isOutdated(phase jobs.Phase, f finding, age time.Duration, early bool) bool
 // verdict returns nil if the Job of a move has passed, and its result counts.
 func (r *Run) verdict(ctx context.Context, m move, t *task) []change.Check {
 	p := r.p
-	held := fmt.Sprintf("%s does not change from %s to %s", m.subject, m.from, m.to)
+	held := m.held()
 	check := change.Check{Object: t.object, ID: m.id, Condition: m.condition, Reason: v1alpha1.ReasonDataCheckInProgress, Outdated: t.outdated}
 	switch {
 	case t.Phase == jobs.Succeeded && !t.outdated:
@@ -112,7 +113,7 @@ func (m move) failure(ctx context.Context, p *pass.Pass, t *task) string {
 	case t.Phase == jobs.Failed:
 		return "the check has failed (" + jobs.Failure(ctx, p, t.Job).Message + ")"
 	case found.missing > 0 && objectID.MatchString(found.example):
-		return fmt.Sprintf("Cinder would not find %d of its %s there, such as %s", found.missing, m.objects, found.example)
+		return fmt.Sprintf(cmp.Or(m.lacks, "Cinder would not find %d of its %s there")+", such as %s", found.missing, m.objects, found.example)
 	case found.writers > 0:
 		return m.writers + ", and the new one does not get these writes"
 	case found.unchecked > 0:

@@ -75,16 +75,27 @@ func ownHosts(ctx context.Context, p *pass.Pass) ([]string, error) {
 		return nil, err
 	}
 	own := []string{render.SchedulerHost(p.Cinder.Name)}
-	add := func(backend, host string) {
-		for _, r := range render.AllReplicas(p.Cinder.Name, backend) {
+	add := func(first render.Replica, host string) {
+		for _, r := range first.All() {
 			if r.Index == 0 || slices.ContainsFunc(live, func(d appsv1.Deployment) bool { return d.Name == r.Name() }) {
 				own = append(own, r.Host(host))
 			}
 		}
 	}
-	add("", render.BackupHost(p.Cinder.Name))
+	// A removed target may still run, and a new one may not run yet.
+	zones := []string{""}
+	for i := range p.BackupBackends {
+		zones = append(zones, render.ZoneLabel(p.BackupBackends[i].Zone()))
+	}
+	for i := range live {
+		zone, _ := render.BackupZoneOf(live[i].Labels[render.LabelComponent])
+		zones = append(zones, zone)
+	}
+	for _, zone := range slices.Compact(slices.Sorted(slices.Values(zones))) {
+		add(render.BackupReplica(p.Cinder.Name, zone), render.BackupHost(p.Cinder.Name, zone))
+	}
 	for _, b := range p.Facts.VolumeBackends {
-		add(b.Name, b.ServiceHost())
+		add(render.Replica{Cinder: p.Cinder.Name, Backend: b.Name}, b.ServiceHost())
 	}
 	return own, nil
 }

@@ -186,7 +186,7 @@ func deleteAccountWithUnwantedTLS(ctx context.Context, p *pass.Pass) (waiting []
 }
 
 // countVolumeServices counts the volume pods that can hold database connections: those that
-// will run, and those that still run.
+// will run, and those that still run. The pods of each backup target after the first count too.
 func countVolumeServices(ctx context.Context, p *pass.Pass) (int, error) {
 	live, err := deployments.ListVolumeServices(ctx, p)
 	if err != nil {
@@ -201,5 +201,5 @@ func countVolumeServices(ctx context.Context, p *pass.Pass) (int, error) {
 	for i := range live {
 		names[live[i].Name] = true
 	}
-	return len(names), nil
+	return len(names) + max(len(p.BackupBackends)-1, 0)*p.Cinder.Spec.BackupReplicas(), nil
 }

@@ -49,7 +49,7 @@ func memoryLimit(cinder, component string, backends []v1alpha1.CinderBackend) (_
 	isReplicaOf := func(backend string) bool {
 		return slices.ContainsFunc(render.AllReplicas(cinder, backend), func(r render.Replica) bool { return r.Component() == component })
 	}
-	switch {
+	switch zone, isBackup := render.BackupZoneOf(component); {
 	case component == render.ComponentAPI:
 		return MemoryLimit{component, "the API", "spec.api.deployment" + memory}, true
 	case component == render.ComponentScheduler:
@@ -58,7 +58,10 @@ func memoryLimit(cinder, component string, backends []v1alpha1.CinderBackend) (_
 		return MemoryLimit{component, "the reporter", "spec.reporter" + memory}, true
 	case component == render.ComponentJob:
 		return MemoryLimit{component, "a Job", "spec.jobs" + memory}, true
-	case isReplicaOf(""):
+	case isBackup && zone != "":
+		field := "spec.backup.deployment" + memory + ", or in spec.deployment of its CinderBackupBackend if that has resources"
+		return MemoryLimit{render.BackupReplica(cinder, zone).Component(), "the backup service of zone " + zone, field}, true
+	case isBackup:
 		return MemoryLimit{render.ComponentBackup, "the backup service", "spec.backup.deployment" + memory}, true
 	}
 	for i := range backends {

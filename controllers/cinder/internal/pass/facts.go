@@ -137,3 +137,8 @@ func (f *Facts) Hold(object string) (hold *change.Check) {
 	}
 	return hold
 }
+
+// HasBackupTarget reports whether a CinderBackupBackend is attached for a zone, or for the label of a zone.
+func (p *Pass) HasBackupTarget(zone string) bool {
+	return slices.ContainsFunc(p.BackupBackends, func(t v1alpha1.CinderBackupBackend) bool { return render.ZoneLabel(t.Zone()) == render.ZoneLabel(zone) })
+}

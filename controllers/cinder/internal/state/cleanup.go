@@ -11,8 +11,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/controllers/cinder/internal/jobs"
@@ -30,24 +30,31 @@ const cleanupRetry = 10 * time.Minute
 // removeBackupRow runs a Job while the report shows the row of a backup service that does not exist. It
 // waits until the row is down, because a running service would write it again.
 func (r *Steps) removeBackupRow(ctx context.Context, p *pass.Pass) error {
-	name, host := render.BackupCleanupName(p.Cinder.Name), render.BackupHost(p.Cinder.Name)
-	wanted := p.Facts.Backup == nil && p.Cinder.Spec.ReporterEnabled()
-	if wanted {
+	if p.Cinder.Spec.ReporterEnabled() {
 		last := r.Reports.Last(p.Cinder)
 		if last == nil || !last.Services.Fresh(p.Now()) {
 			return nil
 		}
-		row := last.Services.Row(report.BinaryBackup, host)
-		err := p.Scope.Get(ctx, render.BackupName(p.Cinder.Name), &appsv1.Deployment{})
-		if client.IgnoreNotFound(err) != nil {
-			return err
+		for _, row := range last.Services.Items {
+			zone, isOwn := render.BackupZoneOfHost(p.Cinder.Name, row.Host)
+			if !isOwn || row.Binary != report.BinaryBackup || last.Services.Row(row.Binary, row.Host).Up || needsBackupRow(p, zone) {
+				continue
+			}
+			switch err := p.Scope.Get(ctx, render.BackupReplica(p.Cinder.Name, zone).Name(), &appsv1.Deployment{}); {
+			case apierrors.IsNotFound(err):
+				return runCleanup(ctx, p, workload.BackupCleanup(p.Cinder, p.Facts.Facts, row.Host), v1alpha1.EventBackupCleanupFailed, "the backup service "+row.Host)
+			case err != nil:
+				return err
+			}
 		}
-		wanted = apierrors.IsNotFound(err) && row.Host != "" && !row.Up
 	}
-	if !wanted {
-		return endCleanup(ctx, p, name, v1alpha1.EventBackupCleanupFailed)
-	}
-	return runCleanup(ctx, p, workload.BackupCleanup(p.Cinder, p.Facts.Facts), v1alpha1.EventBackupCleanupFailed, "the backup service "+host)
+	return endCleanup(ctx, p, render.BackupCleanupName(p.Cinder.Name), v1alpha1.EventBackupCleanupFailed)
+}
+
+// needsBackupRow is also true for one of several targets that cannot run. Without its row, Cinder would give its work to another one.
+func needsBackupRow(p *pass.Pass, zone string) bool {
+	mayRun := len(p.Facts.Backups) > 0 || len(admission.BackupsByZone(p.BackupBackends)) > 1
+	return mayRun && p.HasBackupTarget(zone)
 }
 
 // removeReplicaRows runs a Job while the report shows rows of former replicas. The Job also ends their work, so a
@@ -88,7 +95,9 @@ func isWantedReplica(p *pass.Pass, host string) bool {
 			return true
 		}
 	}
-	return p.Facts.Backup != nil && among(render.BackupHost(p.Cinder.Name), p.Cinder.Spec.BackupReplicas())
+	return slices.ContainsFunc(p.Facts.Backups, func(t render.Backend) bool {
+		return among(render.BackupHost(p.Cinder.Name, t.Zone), p.Cinder.Spec.BackupReplicas())
+	})
 }
 
 func replicaMayRun(ctx context.Context, p *pass.Pass, host string) (bool, error) {

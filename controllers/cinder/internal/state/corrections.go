@@ -51,7 +51,9 @@ func (v view) corrections(was []v1alpha1.CorrectionsStatus, pending bool) []v1al
 	}
 	for _, s := range v.services {
 		name := string(components[s.typ])
-		if s.backend != "" {
+		if s.zone != "" {
+			name = s.firstReplica(v.cinder).Component()
+		} else if s.backend != "" {
 			name += "-" + s.backend
 		}
 		if s.ready {

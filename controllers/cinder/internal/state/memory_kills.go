@@ -68,7 +68,9 @@ func reportedKills(cr *v1alpha1.Cinder, r *report.Report) (kills []pass.MemoryKi
 	}
 	add(render.ComponentAPI, report.BinaryAPI, service{host: cr.Name})
 	add(render.ComponentScheduler, report.BinaryScheduler, service{host: render.SchedulerHost(cr.Name)})
-	add(render.ComponentBackup, report.BinaryBackup, service{host: render.BackupHost(cr.Name)})
+	for _, b := range cr.Status.EffectiveBackupServices() {
+		add(render.BackupReplica(cr.Name, b.AvailabilityZone).Component(), report.BinaryBackup, service{host: render.BackupHost(cr.Name, b.AvailabilityZone)})
+	}
 	for _, b := range cr.Status.VolumeServices {
 		add(render.VolumeComponent(b.Backend), report.BinaryVolume, service{host: b.Host})
 	}

@@ -77,7 +77,7 @@ func Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	}
 	v := view{cinder: c.Name, now: now, report: last}
 	for _, s := range c.Status.Services {
-		v.services = append(v.services, newService(c.Name, s.Type, s.Backend, c.Status.VolumeServices))
+		v.services = append(v.services, newService(c, s.Type, s.Backend, c.Status.VolumeServices))
 		send(serviceMetric, 1, strings.ToLower(string(s.Type)), s.Backend, string(s.State))
 	}
 	for _, entry := range c.Status.Corrections {

@@ -151,11 +151,12 @@ func overSubscribed(p report.Pool) bool {
 }
 
 // staleRows returns the rows that are down and belong to no service of this Cinder. The operator removes
-// the rows of its own backup service and of former replicas.
+// the rows of its own backup services and of former replicas.
 func (v view) staleRows() []report.Service {
 	return slices.DeleteFunc(slices.Clone(v.report.Services.Items), func(row report.Service) bool {
 		isFurtherReplica := render.FirstHost(row.Host) != row.Host
-		isOwnBackup := row.Binary == report.BinaryBackup && row.Host == render.BackupHost(v.cinder)
+		_, hasOwnHost := render.BackupZoneOfHost(v.cinder, row.Host)
+		isOwnBackup := row.Binary == report.BinaryBackup && hasOwnHost
 		if row.Up || isFurtherReplica || isOwnBackup {
 			return true
 		}

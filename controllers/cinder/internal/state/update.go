@@ -168,25 +168,26 @@ func (r *Steps) addReport(ctx context.Context, p *pass.Pass, v *view, reporter *
 
 // servicesOf returns the services that the Cinder should run.
 func servicesOf(cr *v1alpha1.Cinder, backends []v1alpha1.VolumeServiceStatus, byName map[string]*appsv1.Deployment) []service {
-	var services []service
-	add := func(typ v1alpha1.ServiceType, backend string, ready, detaching bool) {
-		s := newService(cr.Name, typ, backend, backends)
-		s.ready, s.detaching = ready, detaching
+	scheduler := newService(cr, v1alpha1.ServiceScheduler, "", nil)
+	scheduler.ready = hasReadyPod(byName[render.SchedulerName(cr.Name)])
+	services := []service{scheduler}
+	add := func(typ v1alpha1.ServiceType, backend string, detaching bool) {
+		s := newService(cr, typ, backend, backends)
+		s.ready = slices.ContainsFunc(s.firstReplica(cr.Name).All(), func(r render.Replica) bool { return hasReadyPod(byName[r.Name()]) })
+		s.detaching = detaching
 		services = append(services, s)
 	}
-	anyReady := func(backend string) bool {
-		return slices.ContainsFunc(render.AllReplicas(cr.Name, backend), func(r render.Replica) bool { return hasReadyPod(byName[r.Name()]) })
-	}
-	add(v1alpha1.ServiceScheduler, "", hasReadyPod(byName[render.SchedulerName(cr.Name)]), false)
 	for _, b := range backends {
-		add(v1alpha1.ServiceVolume, b.Backend, anyReady(b.Backend), b.Detaching != "")
+		add(v1alpha1.ServiceVolume, b.Backend, b.Detaching != "")
 	}
-	hasBackup := byName[render.BackupName(cr.Name)] != nil
+	hasBackup := len(cr.Status.BackupServices) > 0 || byName[render.BackupName(cr.Name)] != nil
 	if c := meta.FindStatusCondition(cr.Status.Conditions, v1alpha1.ConditionBackupServiceReady); isKnown(c) {
 		hasBackup = c.Reason != v1alpha1.ReasonBackupNotConfigured
 	}
 	if hasBackup {
-		add(v1alpha1.ServiceBackup, "", anyReady(""), false)
+		for _, b := range cr.Status.EffectiveBackupServices() {
+			add(v1alpha1.ServiceBackup, b.ServiceBackend(), false)
+		}
 	}
 	return services
 }

@@ -40,13 +40,15 @@ type view struct {
 type service struct {
 	typ           v1alpha1.ServiceType
 	backend, host string
+	// zone is that of a backup service.
+	zone string
 	// ready says that it has a ready pod. detaching says that its backend is being deleted.
 	ready, detaching bool
 }
 
 // newService returns a service. backends has the hosts of the volume services.
-func newService(cinder string, typ v1alpha1.ServiceType, backend string, backends []v1alpha1.VolumeServiceStatus) service {
-	s := service{typ: typ, backend: backend, host: render.SchedulerHost(cinder)}
+func newService(cr *v1alpha1.Cinder, typ v1alpha1.ServiceType, backend string, backends []v1alpha1.VolumeServiceStatus) service {
+	s := service{typ: typ, backend: backend, host: render.SchedulerHost(cr.Name)}
 	switch typ {
 	case v1alpha1.ServiceVolume:
 		s.host = ""
@@ -54,9 +56,18 @@ func newService(cinder string, typ v1alpha1.ServiceType, backend string, backend
 			s.host = backends[i].Host
 		}
 	case v1alpha1.ServiceBackup:
-		s.host = render.BackupHost(cinder)
+		s.zone = cr.Status.BackupZoneOf(backend)
+		s.host = render.BackupHost(cr.Name, s.zone)
 	}
 	return s
+}
+
+// firstReplica returns the first replica of a volume service or of a backup service.
+func (s service) firstReplica(cinder string) render.Replica {
+	if s.typ == v1alpha1.ServiceBackup {
+		return render.BackupReplica(cinder, s.zone)
+	}
+	return render.Replica{Cinder: cinder, Backend: s.backend}
 }
 
 // types has the binary of each type of service, and the condition of its Deployment.
@@ -74,6 +85,9 @@ func (s service) String() string {
 	case v1alpha1.ServiceVolume:
 		return "CinderBackend " + s.backend
 	case v1alpha1.ServiceBackup:
+		if s.zone != "" {
+			return "the backup service of zone " + s.zone
+		}
 		return "the backup service"
 	default:
 		return "the scheduler"

@@ -123,7 +123,9 @@ func observeVPAs(ctx context.Context, children *readiness.Children) error {
 		}
 	}
 	if c := meta.FindStatusCondition(*p.Conditions(), v1alpha1.ConditionBackupServiceReady); c != nil && c.Reason == v1alpha1.ReasonBackupServiceReady {
-		facts.Backup = &render.Backend{}
+		for _, b := range p.Cinder.Status.EffectiveBackupServices() {
+			facts.Backups = append(facts.Backups, render.Backend{Zone: b.AvailabilityZone})
+		}
 	}
 	for _, intent := range workload.VPAs(p.Cinder, facts) {
 		vpa := &unstructured.Unstructured{}

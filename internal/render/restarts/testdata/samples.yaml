@@ -57,6 +57,7 @@ CinderBackupBackend:
     nfs: {server: nfs.example.org, path: /backups}
   - type: RBD
     rbd: {pool: backups, user: backup, monitors: [mon.example.org], keySecretRef: {name: ceph}, clientOptions: {rbd_cache: "true"}}
+  - {type: NFS, nfs: {server: nfs.example.org, path: /backups}, availabilityZone: az2}
   - type: S3
     s3: {endpoint: "https://s3.example.org", bucket: backups, credentialsSecretRef: {name: s3}, caBundleSecretRef: {name: ca}}
   - type: Swift

@@ -72,6 +72,8 @@ func servicesOf(cinder string, deployments []appsv1.Deployment, now time.Time) [
 		s := service{name: component, Up: isUp(&deployments[i], now)}
 		if backend, ok := strings.CutPrefix(component, "volume-"); ok {
 			s.name, s.Binary, s.Host = backend, binaryVolume, cinder+"@"+backend
+		} else if zone, ok := strings.CutPrefix(component, "backup-"); ok {
+			s.Binary, s.Host = binaryBackup, cinder+"-backup_zone_"+zone
 		} else if s.Binary, s.Host = "cinder-"+component, cinder+"-"+component; s.Binary != binaryScheduler && s.Binary != binaryBackup {
 			continue
 		}

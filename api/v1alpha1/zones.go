@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"cmp"
+	"slices"
+)
+
+// BackupServiceStatus names the service of a backup target.
+type BackupServiceStatus struct {
+	// backend is the name of the CinderBackupBackend.
+	// +optional
+	Backend string `json:"backend,omitempty"`
+
+	// availabilityZone is its zone. It is empty for the target of all other zones.
+	// +optional
+	AvailabilityZone string `json:"availabilityZone,omitempty"`
+}
+
+// ServiceBackend returns the value of ServiceStatus.Backend.
+func (b BackupServiceStatus) ServiceBackend() string {
+	if b.AvailabilityZone == "" {
+		return ""
+	}
+	return b.Backend
+}
+
+// EffectiveBackupServices returns the backup services of a Cinder that has any.
+func (s *CinderStatus) EffectiveBackupServices() []BackupServiceStatus {
+	if len(s.BackupServices) == 0 {
+		return []BackupServiceStatus{{}}
+	}
+	return s.BackupServices
+}
+
+// BackupZoneOf returns the zone of a backup service, by its value of ServiceStatus.Backend.
+func (s *CinderStatus) BackupZoneOf(backend string) string {
+	if i := slices.IndexFunc(s.BackupServices, func(b BackupServiceStatus) bool { return b.Backend == backend }); i >= 0 {
+		return s.BackupServices[i].AvailabilityZone
+	}
+	return ""
+}
+
+// EffectiveZone returns the availability zone of the backend.
+func (b *CinderBackend) EffectiveZone(cinder *CinderSpec) string {
+	const option = "backend_availability_zone"
+	return cmp.Or(string(b.Spec.AvailabilityZone), Unquote(b.Spec.ExtraOptions[option]), Unquote(cinder.ExtraConfig["backend_defaults"][option]),
+		string(cinder.AvailabilityZone), Unquote(cinder.ExtraConfig["DEFAULT"][OptionStorageZone]), "nova")
+}
+
+// Zone returns spec.availabilityZone.
+func (b *CinderBackupBackend) Zone() string { return string(b.Spec.AvailabilityZone) }

@@ -1,0 +1,18 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# rule: one-per-cinder
+# only: create
+# expect: spec.availabilityZone: Cinder "cinder" already has CinderBackupBackend "first" in this zone: choose another zone, or replace that target
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackupBackend
+metadata:
+  name: second
+spec:
+  cinderRef:
+    name: cinder
+  type: NFS
+  nfs:
+    server: nfs.example.org
+    path: /volumes
+  availabilityZone: az1

@@ -1,0 +1,18 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.availabilityZone: must be one zone
+# only: create
+# valid: {spec: {availabilityZone: az1}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackupBackend
+metadata:
+  name: storage
+spec:
+  cinderRef:
+    name: cinder
+  type: NFS
+  nfs:
+    server: nfs.example.org
+    path: /volumes
+  availabilityZone: az1,az2

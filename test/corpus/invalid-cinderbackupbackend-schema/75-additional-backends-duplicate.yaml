@@ -1,0 +1,19 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# expect: spec.additionalBackends[1]: Duplicate value
+# only: create
+# valid: {spec: {additionalBackends: [a]}}
+apiVersion: cinder.openstack.c5c3.io/v1alpha1
+kind: CinderBackupBackend
+metadata:
+  name: storage
+spec:
+  cinderRef:
+    name: cinder
+  type: NFS
+  nfs:
+    server: nfs.example.org
+    path: /volumes
+  availabilityZone: az1
+  additionalBackends: [a, a]
