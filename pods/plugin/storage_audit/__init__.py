@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The program of `kubectl cinder audit`, and of the operator's data check. It only reads.
 
-One process checks one part of a Cinder: a volume backend, the backup target, or the database alone.
+One process checks one part of a Cinder: a volume backend, a backup target, or the database alone.
 It reports facts. The plugin words them, and adds the commands.
 
     main         configuration and wiring

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Compares backups with their images on Ceph, or with their files on NFS."""
+"""Compares backups with their images on Ceph, or with their files on NFS.
+
+Targets can share a storage, so the data of a backup of another target is no stray.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from . import rows
 from .ceph import Pool
 from .findings import UNREADABLE, Finding, Only, Outcome, wanted
 from .nfs import Export
-from .rows import Backup, Query
+from .rows import Backup, Query, Target
 from .storage import UUID, Data, Unreadable, fits, read_all
 from .table import BY_ID, Table, batches
 
@@ -89,7 +92,7 @@ def other_pool(name: str | None) -> str:
     return f"they are in Ceph pool {name}"
 
 
-def check_ceph(query: Query, pool: Pool, only: Only) -> Outcome:
+def check_ceph(query: Query, pool: Pool, target: Target, only: Only) -> Outcome:
     outcome, backups = Outcome(), Table(BY_ID, rows.backups(query))
     listed = Table(str, pool.names())
 
@@ -98,7 +101,7 @@ def check_ceph(query: Query, pool: Pool, only: Only) -> Outcome:
         return next(filter(listed.has, names), names[0])
 
     by_image = Table(image)
-    for backup in comparable(backups, CEPH, only, outcome):
+    for backup in comparable(filter(target.has, backups), CEPH, only, outcome):
         if backup.container in (None, pool.name):
             by_image.append(backup)
         else:
@@ -222,7 +225,7 @@ class Tree:
             self.files.replace(Files(prefix, known.chunks + number, has_metadata))
 
 
-def check_nfs(query: Query, export: Export, only: Only) -> Outcome:
+def check_nfs(query: Query, export: Export, target: Target, only: Only) -> Outcome:
     outcome, backups = Outcome(), Table(BY_ID, rows.backups(query))
     # Without the export itself, nothing counts as missing.
     next(export.names(), None)
@@ -233,7 +236,9 @@ def check_nfs(query: Query, export: Export, only: Only) -> Outcome:
     def folder_of(b: Backup) -> str:
         return os.path.dirname(prefix_of(b))
 
-    by_folder = Table(folder_of, comparable(backups, NFS, only, outcome))
+    by_folder = Table(
+        folder_of, comparable(filter(target.has, backups), NFS, only, outcome)
+    )
     tree = Tree(chain([os.path.normpath(export.folder)], map(folder_of, by_folder)))
 
     for backup in by_folder:

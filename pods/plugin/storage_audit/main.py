@@ -12,7 +12,7 @@ import sqlite3
 import time
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
@@ -68,6 +68,8 @@ class Request:
     moves: str = ""
     # The seconds between the heartbeats of the running services. The configuration is that of the next ones.
     report_interval: int = 0
+    # The fields of the rows.Target whose backups are checked.
+    target: Mapping[str, Any] = field(default_factory=dict)
 
 
 def option(conf: Any, name: str, group: str | None = None, default: str = "") -> str:
@@ -147,7 +149,7 @@ def check_volumes(conf: Any, query: Query, request: Request) -> dict[str, Any]:
 
 
 def compare_backups(
-    conf: Any, query: Query, pool_name: str | None = None
+    conf: Any, query: Query, target: rows.Target, pool_name: str | None = None
 ) -> tuple[Outcome, list[str]]:
     """Return the outcome, and the login of a Ceph pool."""
     own = partial(option, conf)
@@ -155,15 +157,15 @@ def compare_backups(
     if driver == backups.CEPH:
         name = pool_name or own("backup_ceph_pool")
         pool = Pool(own("backup_ceph_conf"), own("backup_ceph_user"), name)
-        return confirm(partial(backups.check_ceph, query, pool)), pool.login
+        return confirm(partial(backups.check_ceph, query, pool, target)), pool.login
     if driver == backups.NFS:
         export = Export(own("backup_mount_point_base"), own("backup_share"))
-        return confirm(partial(backups.check_nfs, query, export)), []
+        return confirm(partial(backups.check_nfs, query, export, target)), []
     raise UnknownDriver(driver)
 
 
 def check_backups(conf: Any, query: Query, request: Request) -> dict[str, Any]:
-    return summary(*compare_backups(conf, query))
+    return summary(*compare_backups(conf, query, rows.Target(**request.target)))
 
 
 def check_takeover(conf: Any, query: Query, request: Request) -> dict[str, Any]:
@@ -206,10 +208,12 @@ def check_move(conf: Any, query: Query, request: Request) -> dict[str, Any]:
     elif request.part == "volumes":
         verdict = moves.of_volumes(query, backend_of(conf, request), storage)
     else:
+        target = rows.Target(**request.target)
         verdict = moves.of_backups(
             query,
+            target,
             option(conf, "backup_driver"),
-            lambda pool: compare_backups(conf, query, pool)[0],
+            lambda pool: compare_backups(conf, query, target, pool)[0],
         )
     return {"refusal": verdict.message()} if any(verdict) else {}
 

@@ -87,10 +87,16 @@ def stored_ids(backend: volumes.Backend, store: Store) -> Iterator[str]:
 
 
 def of_backups(
-    query: Query, driver: str, check: Callable[[str | None], Outcome]
+    query: Query,
+    target: rows.Target,
+    driver: str,
+    check: Callable[[str | None], Outcome],
 ) -> Verdict:
     """check gets a Ceph pool, because each backup stays in the pool that its row names."""
-    kept = Table(BY_ID, (b for b in rows.backups(query) if b.status not in DISPENSABLE))
+    own = filter(target.has, rows.backups(query))
+    kept = Table(BY_ID, (b for b in own if b.status not in DISPENSABLE))
+    if target.removed:
+        return verdict(b.id for b in kept)
     others = verdict(b.id for b in kept if not driver.startswith(b.driver or ""))
     if others.missing:
         return others

@@ -25,6 +25,8 @@ SETTLED = (
 )
 # render.Replica.Host makes these names.
 REPLICA = re.compile(r"_replica[2-9](?=@)")
+# render.BackupHost makes these names. corrections/_targets.py has the same rules.
+ZONED = re.compile(r"-backup_zone_([a-z0-9-]+)(?:_replica[2-9])?$")
 
 
 class Volume(NamedTuple):
@@ -77,6 +79,25 @@ class Backup(NamedTuple):
     metadata: str | None
     objects: int | None
     updated_at: object
+    host: str | None
+    zone: str | None
+
+
+class Target(NamedTuple):
+    """A backup target. The default is the one without a zone."""
+
+    zone: str = ""
+    # The zone as the host of the service spells it.
+    label: str = ""
+    # The Cinder has no target without a zone, so this one also has the older backups of its zone.
+    inherits: bool = False
+    # The target goes, so the data check only looks for its rows.
+    removed: bool = False
+
+    def has(self, backup: Backup) -> bool:
+        if match := ZONED.search(backup.host or ""):
+            return match[1] == self.label
+        return backup.zone == self.zone if self.inherits else not self.label
 
 
 class Attachment(NamedTuple):
@@ -117,7 +138,7 @@ def snapshots(query: Query) -> Iterator[Snapshot]:
 
 def backups(query: Query) -> Iterator[Backup]:
     columns = """volume_id, status, size, service, container, service_metadata,
-    object_count, updated_at"""
+    object_count, updated_at, host, availability_zone"""
     return (Backup(*row) for row in read(query, "backups", columns))
 
 

@@ -9,7 +9,7 @@ import uuid
 
 from cinder.backup.drivers import ceph, posix
 
-from storage_audit import backups, nfs
+from storage_audit import backups, nfs, rows
 from tests.audit.support import MockPool, found, run
 from tests.real_cinder import CONTEXT, MIB, SHARE, TOP, backup_row, change, row
 
@@ -39,7 +39,7 @@ class TestNFS(unittest.TestCase):
         backup_row(row())
         other = "cinder.backup.drivers.s3.S3BackupDriver"
         backup_row(row(), status="available", service=other)
-        outcome = run(backups.check_nfs, self.export)
+        outcome = run(backups.check_nfs, self.export, rows.Target())
         assert not outcome.findings
         assert (outcome.compared["Backup"], outcome.skipped["Backup"]) == (4, 1)
         assert outcome.unchecked == {("Backup", f"the driver {other} has made them"): 1}
@@ -54,7 +54,7 @@ class TestNFS(unittest.TestCase):
         new = str(uuid.uuid4())
         name = f"volume_{uuid.uuid4()}_20260102030405_backup_{new}-00001"
         open(self.export.path(name), "w").close()
-        assert found(run(backups.check_nfs, self.export)) == sorted(
+        assert found(run(backups.check_nfs, self.export, rows.Target())) == sorted(
             [
                 ("Missing", "Backup", gone.id),
                 ("Incomplete", "Backup", short.id),
@@ -89,7 +89,7 @@ class TestCeph(unittest.TestCase):
         self.pool.add(self.backup(status="creating")[1])
         self.pool.add(self.volume.name)
         self.backup(container="former")
-        outcome = run(backups.check_ceph, self.pool)
+        outcome = run(backups.check_ceph, self.pool, rows.Target())
         assert (found(outcome), outcome.compared["Backup"]) == ([], 4)
         assert outcome.unchecked == {("Backup", "they are in Ceph pool former"): 1}
 
@@ -108,7 +108,7 @@ class TestCeph(unittest.TestCase):
         change(not_imported, service=None).destroy()
         self.pool.add(f"volume-{(other := row()).id}.backup.base")
         backup_row(other, service=backups.CEPH).destroy()
-        assert found(run(backups.check_ceph, self.pool)) == sorted(
+        assert found(run(backups.check_ceph, self.pool, rows.Target())) == sorted(
             [
                 ("Unknown", "Backup", not_imported.id),
                 ("Unknown", "Backup", other.id),

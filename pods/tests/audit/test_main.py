@@ -14,7 +14,7 @@ from functools import partial
 import pytest
 from cinder import objects
 
-from storage_audit import backups, findings, main, moves, nfs, table, volumes
+from storage_audit import backups, findings, main, moves, nfs, rows, table, volumes
 from storage_audit.moves import of_backups
 from tests.audit.support import BACKENDS, MockPool, query
 from tests.pod_files import until
@@ -42,7 +42,7 @@ class Pod:
         return json.loads(self.start(part, port, **more)[1])
 
     def start(self, part, port=0, **more):
-        request = more | {
+        request = {
             "part": part,
             "backend": "a",
             "backends": BACKENDS,
@@ -51,7 +51,7 @@ class Pod:
             "port": port,
             "token_sha256": hashlib.sha256(b"token").hexdigest(),
         }
-        os.environ["AUDIT_REQUEST"] = json.dumps(request)
+        os.environ["AUDIT_REQUEST"] = json.dumps(request | more)
         code = main.main(["--config-file", str(self.folder / "cinder.conf")])
         return code, (self.folder / "message").read_text()
 
@@ -140,6 +140,35 @@ def test_a_new_backup_target_needs_all_backups(pod, database):
     assert check() == GOES_ON
 
 
+def test_each_backup_target_is_compared_with_its_own_backups(pod, database):
+    os.environ["OS_DEFAULT__BACKUP_DRIVER"] = backups.NFS
+    os.environ["OS_DEFAULT__BACKUP_SHARE"] = SHARE
+    os.environ["OS_DEFAULT__BACKUP_MOUNT_POINT_BASE"] = str(pod.folder)
+    usual = {"status": "available", "service": backups.NFS, "availability_zone": "A"}
+    own, old, other = (
+        backup_row(row(), host=host, **usual)
+        for host in ("c-backup_zone_a_replica2", "controller", "c-backup_zone_b")
+    )
+    # Two targets can share an export.
+    name = f"volume_{other.volume_id}_1_backup_{other.id}_metadata"
+    open(pod.export.path(name), "w").close()
+
+    def findings_of(**target):
+        return {f["id"] for f in pod.run("backups", target=target)["findings"]}
+
+    a = {"zone": "A", "label": "a"}
+    assert findings_of() == {old.id}
+    assert findings_of(**a) == {own.id}
+    assert findings_of(**a, inherits=True) == {own.id, old.id}
+    check = partial(pod.start, "backups", moves="storage")
+    assert check(target=a) == lacks(own)
+    # A removed target needs no storage.
+    del os.environ["OS_DEFAULT__BACKUP_DRIVER"]
+    assert check(target=a | {"removed": True}) == lacks(own)
+    change(own, status="error")
+    assert check(target=a | {"removed": True}) == GOES_ON
+
+
 def test_a_new_backup_pool_is_read_although_the_backups_stay(database):
     backup_row(row(), status="available", service=backups.CEPH, container="former")
     read = set()
@@ -148,7 +177,7 @@ def test_a_new_backup_pool_is_read_although_the_backups_stay(database):
         read.add(pool)
         return findings.Outcome()
 
-    assert not any(of_backups(query, backups.CEPH, check))
+    assert not any(of_backups(query, rows.Target(), backups.CEPH, check))
     assert read == {"former", None}
 
 
