@@ -95,12 +95,16 @@ func Corrections() []Correction {
 			Risk: "The backup service runs out of memory if many backups or restores begin at once.",
 		},
 		{
+			Name: "backup-storage", Components: []Component{ComponentBackup},
+			Risk: "Backups fail for Ceph clusters that share the name of a user, and fail without a reason for storage that their target does not reach.",
+		},
+		{
 			Name: "backup-wait", Components: []Component{ComponentBackup},
 			Risk: "A backup or a restore fails if a volume service restarts meanwhile, and replica-calls is off too.",
 		},
 		{
 			Name: "backup-zones", Components: []Component{ComponentAPI, ComponentScheduler, ComponentVolume},
-			Risk: "Volumes in another zone than the backup service cannot be backed up.",
+			Risk: "Volumes in another zone than the backup service cannot be backed up. With several targets, a deletion can miss its data, and a backup can lose its target.",
 		},
 		{
 			Name: "ceph-monitors", Components: []Component{ComponentVolume},

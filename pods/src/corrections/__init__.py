@@ -17,6 +17,7 @@ that it runs: api/v1alpha1/corrections.go has the list.
     _backups     the running backups of a volume; _restorable checks a backup before its restore
     _database    the context, the transactions and the time of Cinder's database
     _replicas    the heartbeats that decide which replica gets work
+    _targets     which backup target has a backup, or gets a new one
     _lost_work   what a scheduler does for lost-requests, with _lost_quota
     _budget      makes requests wait for memory; _scratch does so for the space of images
     _request_queue  which requests of the API run, wait or are refused

@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import functools
 import random
-import re
 import time
 from datetime import datetime, timedelta, timezone
 from typing import Any, NamedTuple
@@ -19,7 +18,9 @@ from ._correction import BACKUP, SCHEDULER, VOLUME
 from ._database import admin, sql, utc_now
 from ._lost_quota import RESERVATIONS, forget_tests, recount
 from ._patch import load
+from ._replicas import first_replica, last_seen
 from ._states import LOG
+from ._targets import Targets, label_of, without_zone
 
 # Work is lost if it is unchanged, and no service has it, in ROUNDS rounds that are INTERVAL seconds
 # apart. That time is for the API, which nobody can ask, and for messages on their way.
@@ -95,6 +96,9 @@ SELECT 'backups', b.id, b.status, COALESCE(b.updated_at, b.created_at), v.host, 
 FROM backups b LEFT JOIN volumes v ON v.id = b.volume_id AND b.status = 'creating'
 WHERE b.deleted + 0 = 0 AND b.status IN ('creating', 'deleting', 'restoring')"""
 
+BUSY_BACKUPS = """SELECT id, CASE WHEN status = 'creating' THEN COALESCE(snapshot_id, volume_id) END, host,
+availability_zone FROM backups WHERE deleted + 0 = 0 AND status IN ('creating', 'deleting', 'restoring')"""
+
 CHANGE = """UPDATE {} SET status = :new, updated_at = :now{}
 WHERE id = :id AND status = :status AND COALESCE(updated_at, created_at) = :changed"""
 
@@ -103,14 +107,6 @@ REPORT = """REPLACE INTO driver_initiator_data (initiator, namespace, `key`, cre
 VALUES (:id, 'cinder-operator.lost-work', :table, :now, :now)"""
 FORGET = "DELETE FROM driver_initiator_data WHERE namespace = 'cinder-operator.lost-work' AND updated_at < :old"
 IMPORT = "SELECT 1 FROM driver_initiator_data WHERE initiator = :id AND namespace = 'cinder-operator.imports'"
-
-
-def first_replica(host: str) -> str:
-    return re.sub(r"_replica[2-9](?=@|$)", "", host.partition("#")[0])
-
-
-def last_seen(service: Any) -> Any:
-    return service.updated_at or service.created_at
 
 
 def ask(binary: str, host: str | None) -> set[str] | None:
@@ -148,6 +144,15 @@ class Services:
     def __init__(self) -> None:
         self.rows = load("cinder.objects").ServiceList.get_all(admin())
         self.ask = functools.cache(ask)
+        # The labels of the targets that can have a backup, or its source. Before the scheduler, any can.
+        self.labels: dict[str, set[str]] = {}
+        targets = Targets()
+        for backup, source, host, zone in sql(BUSY_BACKUPS):
+            labels = (
+                {targets.of_backup(host, zone)} if host else {"", *targets.services}
+            )
+            for key in backup, source:
+                self.labels.setdefault(key, set()).update(labels)
 
     def backups(self, row: Row) -> list[Any]:
         """Return the backup services, without those of a former Cinder that stopped long before the work."""
@@ -157,11 +162,14 @@ class Services:
             service
             for service in self.rows
             if service.binary == BACKUP
-            if first_replica(service.host) == own or last_seen(service) + LATE > changed
+            if without_zone(service.host) == own or last_seen(service) + LATE > changed
         ]
 
     def backup_hosts(self, row: Row) -> list[str]:
         """Return the backup services that could have the work."""
+        of_a_backup = row.table == "backups" or row.status == "backing-up"
+        if of_a_backup and (labels := self.labels.get(row.id)):
+            return [s.host for s in self.backups(row) if label_of(s.host) in labels]
         theirs = row.status in ("backing-up", "restoring-backup")
         if theirs or row.table == "backups" or row.role == "temporary":
             return [service.host for service in self.backups(row)]

@@ -23,6 +23,7 @@ from ._refusals import (
     refusal,
 )
 from ._states import LOG
+from ._targets import Targets
 
 # Seconds. A service that restarts must not hold the workers of the API for long.
 TIMEOUT = 10
@@ -41,10 +42,15 @@ def why_refused(
 
 
 def ask(
-    topic: str, version: str, context: Any, operation: Operation, **facts: Any
+    topic: str,
+    version: str,
+    context: Any,
+    operation: Operation,
+    server: str | None = None,
+    **facts: Any,
 ) -> None:
     """Raise the refusal of a service. The facts are the arguments of why_refused."""
-    target = load("oslo_messaging").Target(topic=topic, version=version)
+    target = load("oslo_messaging").Target(topic=topic, server=server, version=version)
     try:
         client = load("cinder.rpc").get_client(target).prepare(timeout=TIMEOUT, retry=0)
         text = client.call(context, "why_refused", operation=operation.value, **facts)
@@ -55,7 +61,7 @@ def ask(
         raise refusal(text)
 
 
-def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: int) -> None:
+def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: Any) -> None:
     """Other storage than NFS is asked only before its data is overwritten."""
     overwrites = operation in (Operation.REIMAGE, Operation.RESTORE)
     if volume.host and (on_nfs(volume) or overwrites):
@@ -65,14 +71,22 @@ def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: int) ->
 
 def ask_backup_service(context: Any, backup: Any, **target: Any) -> None:
     facts = {"backup_id": backup.id, "size": backup.size or 0} | target
-    ask("cinder-backup", "2.0", context, Operation.RESTORE, **facts)
+    targets = Targets()
+    label = targets.of_backup(backup.host, backup.availability_zone)
+    if not targets.matter_for(label):
+        ask(BACKUP, "2.0", context, Operation.RESTORE, **facts)
+    elif host := targets.host(label):
+        ask(BACKUP, "2.0", context, Operation.RESTORE, host, **facts)
 
 
-def ask_for_new_volume(context: Any, backup: Any, volume_type: Any, gib: int) -> None:
+def ask_for_new_volume(
+    context: Any, backup: Any, volume_type: Any, gib: int, zone: str | None = None
+) -> None:
     types = load("cinder.volume.volume_types")
     type_id = (volume_type or types.get_default_volume_type(context))["id"]
     new = {
         "size": gib,
+        "availability_zone": zone,
         "volume_type_id": type_id,
         "encryption_key_id": types.is_encrypted(context, type_id),
     }
@@ -128,6 +142,7 @@ def create_volume(
     source_volume: Any,
     backup: Any,
     volume_type: Any,
+    availability_zone: Any,
 ) -> Any:
     # Cinder reports an invalid size itself.
     gib = int(size) if str(size).isdecimal() else 0
@@ -137,7 +152,7 @@ def create_volume(
     elif source_volume:
         ask_driver(context, Operation.CLONE, source_volume, size=gib)
     elif backup:
-        ask_for_new_volume(context, backup, volume_type, gib)
+        ask_for_new_volume(context, backup, volume_type, gib, availability_zone)
     return proceed()
 
 
@@ -165,10 +180,23 @@ def correct_volume_api(patch: Patch) -> None:
 
 
 def create_backup(
-    proceed: Proceed, self: Any, *, context: Any, volume_id: str, snapshot_id: Any
+    proceed: Proceed,
+    self: Any,
+    *,
+    context: Any,
+    volume_id: str,
+    snapshot_id: Any,
+    availability_zone: Any,
 ) -> Any:
     operation = Operation.FROM_SNAPSHOT if snapshot_id else Operation.BACKUP
-    ask_driver(context, operation, self.volume_api.get(context, volume_id))
+    volume = self.volume_api.get(context, volume_id)
+    ask_driver(context, operation, volume)
+    # A target reaches the storage of its own zone.
+    if availability_zone and availability_zone != volume.availability_zone:
+        targets = Targets()
+        label = targets.for_zone(availability_zone)
+        if label and (host := targets.host(label)):
+            ask(BACKUP, "2.0", context, Operation.BACKUP, host, volume_id=volume.id)
     return proceed()
 
 

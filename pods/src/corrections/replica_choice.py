@@ -10,28 +10,21 @@ also keeps the first host and cluster that it has seen for a backend.
 
 from __future__ import annotations
 
-import random
 from typing import Any
 
 from ._correction import API, BACKUP, SCHEDULER, VOLUME, Correction
 from ._database import admin
 from ._patch import Patch, Proceed, load
-from ._replicas import heartbeat_limit
+from ._replicas import choose
 
 
 def _get_any_available_backup_service(
     proceed: Proceed, self: Any, availability_zone: str | None
 ) -> Any:
-    services = load("cinder.objects").ServiceList.get_all_by_topic(admin(), BACKUP)
-    rows = [row for row in services if row.is_up and not row.disabled]
+    rows = load("cinder.objects").ServiceList.get_all_by_topic(admin(), BACKUP)
     if availability_zone:
         rows = [row for row in rows if row.availability_zone == availability_zone]
-    heartbeats = {row.host: row.updated_at or row.created_at for row in rows}
-    if recent := [
-        host for host, time in heartbeats.items() if time > heartbeat_limit()
-    ]:
-        return random.choice(recent)
-    return max(heartbeats, key=heartbeats.__getitem__, default=None)
+    return choose(rows)
 
 
 def _update_backend_state_map(proceed: Proceed, self: Any) -> None:

@@ -29,6 +29,7 @@ from ._patch import Patch, Proceed, extension, load, setting
 from ._request_body import Body
 from ._request_queue import TRIAL_PAUSE, Queue, Refused, Request
 from ._states import LOG
+from ._targets import label_of
 
 # The value of spec.api.uwsgi.threads.
 THREADS = "CINDER_API_THREADS"
@@ -181,7 +182,9 @@ def sleep(seconds: float) -> None:
 
 
 def _send(proceed: Proceed, self: Any, target: Any, *, wait_for_reply: Any) -> Any:
-    with waiting(target.topic if wait_for_reply else BUS):
+    # All backup targets share one topic.
+    peer = f"{target.topic} {label_of(target.server)}".rstrip()
+    with waiting(peer if wait_for_reply else BUS):
         note_write()
         return proceed()
 

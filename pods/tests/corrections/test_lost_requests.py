@@ -162,6 +162,16 @@ class LostRequests(unittest.TestCase):
         self.sweep()
         self.assertEqual(statuses(*work), ["creating", "creating"])
 
+    def test_a_backup_target_that_is_down_holds_only_its_own_work(self):
+        zoned = BACKUPS + "_zone_a"
+        service_row(zoned, BACKUP)
+        sql("UPDATE services SET updated_at = '2020-01-01 00:00:00.000000'")
+        near, far = volume("backing-up"), volume("backing-up")
+        backups = backup_row(near, host=BACKUPS), backup_row(far, host=zoned)
+        self.sweep()
+        self.assertEqual(statuses(near, far), ["available", "backing-up"])
+        self.assertEqual(statuses(*backups), ["error", "creating"])
+
     def test_only_a_backup_service_of_this_cinder_holds_work_while_it_is_down(self):
         for host, want in ("foreign", "error"), (BACKUPS + "_replica2", "creating"):
             service_row(host, BACKUP)
