@@ -83,6 +83,11 @@ e2e-backup-chains: lab-assets e2e-operator ## Random backups on Ceph, NFS and S3
 	@images="$$(test/e2e/real/images.sh node servers radosgw $(RELEASE))"; \
 	  CINDER_E2E_IMAGES="$${images}" CINDER_MODEL_RELEASE=$(RELEASE) $(FLEET_TEST) -run TestBackupChains $(TESTFLAGS)
 
+.PHONY: e2e-backup-zones
+e2e-backup-zones: lab-assets e2e-operator ## Two zones with a Ceph each: from one backup target to two, and back.
+	@images="$$(test/e2e/real/images.sh node servers 2026.1)"; \
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestBackupZones $(TESTFLAGS)
+
 .PHONY: e2e-ipv6
 e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
 	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \

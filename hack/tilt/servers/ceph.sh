@@ -8,6 +8,7 @@
 #   ADDRESS       address at which clients reach the monitor
 #   POD_ADDRESS   address of the pod; defaults to ADDRESS
 #   CINDER_KEY    if set, the key of the user "cinder"
+#   FSID          ID of the cluster; only a second cluster needs it
 
 set -euo pipefail
 
@@ -20,7 +21,7 @@ if [[ ${ADDRESS} == *:* ]]; then
 fi
 cat >/etc/ceph/ceph.conf <<END
 [global]
-fsid = 0c1de200-0000-4000-8000-000000000001
+fsid = ${FSID:-0c1de200-0000-4000-8000-000000000001}
 mon_host = ${ADDRESS}
 public_addr = ${POD_ADDRESS}
 ms_bind_ipv4 = ${ipv4}

@@ -134,7 +134,7 @@ func (f *fixture) export(backend string) string {
 func (f *fixture) fill(t *testing.T, v volume) {
 	t.Helper()
 	if v.onCeph() {
-		f.exec(t, "ceph-0", "python3", "-c", `
+		f.exec(t, v.ceph(), "python3", "-c", `
 import os, rados, rbd, sys
 with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx(sys.argv[2]), sys.argv[1]) as image:
     for offset in 64, 512:
@@ -150,7 +150,7 @@ with rados.Rados(conffile="") as ceph, rbd.Image(ceph.open_ioctx(sys.argv[2]), s
 func (f *fixture) checksum(t *testing.T, v volume) string {
 	t.Helper()
 	if v.onCeph() {
-		return f.exec(t, "ceph-0", "sh", "-c", `rbd export --no-progress "$2/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, f.storageName(v), sparseChecksum, v.pool())
+		return f.exec(t, v.ceph(), "sh", "-c", `rbd export --no-progress "$2/$0" "/run/$0" && python3 -c "$1" "/run/$0" && rm "/run/$0"`, f.storageName(v), sparseChecksum, v.pool())
 	}
 	return command(t, "python3", "-c", sparseChecksum, filepath.Join(f.export(v.backend), f.storageName(v)))
 }

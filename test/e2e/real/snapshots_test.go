@@ -25,7 +25,7 @@ import (
 const snapshotBackend = "nfs-snapshots"
 
 // zones has the backends that are not in the zone of their Cinder.
-var zones = map[string]string{snapshotBackend: "second"}
+var zones = map[string]string{snapshotBackend: "second", backend1: zone1, backend2: zone2}
 
 func (f *fixture) addSnapshotBackend(t *testing.T) {
 	t.Helper()

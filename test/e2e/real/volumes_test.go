@@ -29,6 +29,14 @@ type volume struct {
 
 func (v volume) onCeph() bool { return strings.HasPrefix(v.backend, "rbd-") }
 
+// ceph returns the pod of the Ceph cluster that has the volume.
+func (v volume) ceph() string {
+	if v.backend == backend2 {
+		return ceph2
+	}
+	return ceph1
+}
+
 func (v volume) pool() string {
 	if v.backend == "rbd-b" {
 		return "archive"
