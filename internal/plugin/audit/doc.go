@@ -4,7 +4,7 @@
 // Package audit implements "kubectl cinder audit".
 //
 // It runs the program of pods/plugin in temporary Jobs beside the Cinder: one for each backend on Ceph or NFS, one
-// for the backups, and one for the checks that need only the database. The steps for a Cinder are:
+// for each backup target, and one for the checks that need only the database. The steps for a Cinder are:
 //
 //  1. parts.go chooses the Jobs, and notes what none of them can check.
 //  2. workload.AuditPod makes the pod of each from the Deployment of its service, which exists also while the Cinder is stopped.

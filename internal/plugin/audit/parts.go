@@ -46,10 +46,16 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 		}
 		return nil
 	}
-	backups := deployment(render.BackupName(c.Name))
+	services := slices.DeleteFunc(slices.Clone(c.Status.EffectiveBackupServices()), func(b v1alpha1.BackupServiceStatus) bool {
+		return deployment(render.BackupReplica(c.Name, b.AvailabilityZone).Name()) == nil
+	})
+	inherits := !slices.ContainsFunc(services, func(b v1alpha1.BackupServiceStatus) bool { return b.AvailabilityZone == "" })
 	shared := workload.AuditRequest{
-		Backends: workload.BackendsByService(s.Backends), HasBackupService: backups != nil,
-		Stopped: c.Status.Stop != nil && c.Status.Stop.StoppedAt != nil,
+		Backends: workload.BackendsByService(s.Backends),
+		Stopped:  c.Status.Stop != nil && c.Status.Stop.StoppedAt != nil,
+	}
+	for _, b := range services {
+		shared.Targets = append(shared.Targets, workload.AuditTargetOf(b.AvailabilityZone, inherits))
 	}
 	add := func(name, title, service string, backend *v1alpha1.CinderBackend) {
 		p := &part{AuditRequest: shared, title: title, service: deployment(service), backend: backend}
@@ -75,13 +81,19 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 			unchecked = append(unchecked, fmt.Sprintf("%s: the audit reads only the types RBD and NFS, and not %s", title, b.Spec.Type))
 		}
 	}
-	if backups != nil {
-		// With several targets, only the configuration of the pod tells which one is in use.
-		if all := s.BackupBackends; len(all) == 1 && all[0].Spec.Type != v1alpha1.CinderBackupBackendTypeRBD && all[0].Spec.Type != v1alpha1.CinderBackupBackendTypeNFS {
-			unchecked = append(unchecked, fmt.Sprintf("backups: the audit reads only the types RBD and NFS, and not %s", all[0].Spec.Type))
-		} else {
-			add(workload.AuditBackups, "backups", backups.Name, nil)
+	for _, target := range shared.Targets {
+		title := "backups"
+		if target.Zone != "" {
+			title += " of zone " + target.Zone
 		}
+		// With several objects for one zone, only the configuration of the pod tells which one is in use.
+		all := slices.DeleteFunc(slices.Clone(s.BackupBackends), func(b v1alpha1.CinderBackupBackend) bool { return b.Zone() != target.Zone })
+		if len(all) == 1 && all[0].Spec.Type != v1alpha1.CinderBackupBackendTypeRBD && all[0].Spec.Type != v1alpha1.CinderBackupBackendTypeNFS {
+			unchecked = append(unchecked, fmt.Sprintf("%s: the audit reads only the types RBD and NFS, and not %s", title, all[0].Spec.Type))
+			continue
+		}
+		shared.Target = target
+		add(workload.AuditBackups, title, render.BackupReplica(c.Name, target.Zone).Name(), nil)
 	}
 	if len(s.Backends) == 0 && len(s.Unseen) > 0 {
 		unchecked = append(unchecked, "backends: "+strings.Join(s.Unseen, "; "))

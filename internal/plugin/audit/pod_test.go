@@ -51,6 +51,29 @@ func sample() *inspect.Subject {
 	return s
 }
 
+func TestPlan_HasAPartForEachBackupTarget(t *testing.T) {
+	const zone = "Zone B"
+	s := sample()
+	s.Cinder.Status.BackupServices = []v1alpha1.BackupServiceStatus{{Backend: "backups"}, {Backend: "b", AvailabilityZone: zone}}
+	s.Deployments = append(s.Deployments, appsv1.Deployment{Name: render.BackupReplica(s.Cinder.Name, zone).Name()})
+	for _, want := range [][]workload.AuditTarget{
+		{{}, {Zone: zone, Label: render.ZoneLabel(zone)}},
+		{{Zone: zone, Label: render.ZoneLabel(zone), Inherits: true}},
+	} {
+		parts, _ := plan(s)
+		var got []workload.AuditTarget
+		for _, p := range parts {
+			if p.Part == workload.AuditBackups && p.service.Name == render.BackupReplica(s.Cinder.Name, p.Target.Zone).Name() {
+				got = append(got, p.Target)
+			}
+		}
+		if !slices.Equal(got, want) || !slices.Equal(parts[0].Targets, want) {
+			t.Errorf("the parts have the targets %+v, and that of the database %+v, want %+v", got, parts[0].Targets, want)
+		}
+		s.Deployments = slices.DeleteFunc(s.Deployments, func(d appsv1.Deployment) bool { return d.Name == render.BackupName(s.Cinder.Name) })
+	}
+}
+
 func TestPlan(t *testing.T) {
 	const array = "backend array: the audit reads only the types RBD and NFS, and not Driver"
 	for name, test := range map[string]struct {

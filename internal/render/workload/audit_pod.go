@@ -42,18 +42,19 @@ const AuditMemory = "512Mi"
 
 // AuditRequest is the task of a pod of the audit. Request in main.py explains the fields.
 type AuditRequest struct {
-	Part             string            `json:"part"`
-	Backend          string            `json:"backend"`
-	Backends         map[string]string `json:"backends"`
-	HasBackupService bool              `json:"has_backup_service"`
-	MessageFile      string            `json:"message_file"`
-	Port             int32             `json:"port"`
-	TokenSHA256      string            `json:"token_sha256"`
-	Stopped          bool              `json:"stopped"`
-	Moves            Move              `json:"moves"`
-	ReportInterval   int64             `json:"report_interval,omitempty"`
+	Part           string            `json:"part"`
+	Backend        string            `json:"backend"`
+	Backends       map[string]string `json:"backends"`
+	MessageFile    string            `json:"message_file"`
+	Port           int32             `json:"port"`
+	TokenSHA256    string            `json:"token_sha256"`
+	Stopped        bool              `json:"stopped"`
+	Moves          Move              `json:"moves"`
+	ReportInterval int64             `json:"report_interval,omitempty"`
 	// Target says which backups the part AuditBackups looks at.
 	Target AuditTarget `json:"target,omitzero"`
+	// Targets are all that have a service. The part AuditDatabase counts the other backups.
+	Targets []AuditTarget `json:"targets,omitempty"`
 	// Early marks a data check that begins before the Cinder's turn. The pod does not need to know that.
 	Early bool `json:"-"`
 	// Former is a pod with the TLS files of the database that the Cinder leaves.

@@ -58,7 +58,6 @@ class Request:
     backend: str
     # The names of all backends, by the host or the cluster of their services.
     backends: Mapping[str, str]
-    has_backup_service: bool
     message_file: str
     port: int
     token_sha256: str
@@ -70,6 +69,8 @@ class Request:
     report_interval: int = 0
     # The fields of the rows.Target whose backups are checked.
     target: Mapping[str, Any] = field(default_factory=dict)
+    # Those of each target that has a service.
+    targets: Sequence[Mapping[str, Any]] = ()
 
 
 def option(conf: Any, name: str, group: str | None = None, default: str = "") -> str:
@@ -254,9 +255,13 @@ def without_service(query: Query, request: Request) -> Counter[tuple[str, str]]:
         for volume in rows.volumes(query)
         if volume.settled and not volume.backend(request.backends)
     )
-    if not request.has_backup_service:
-        [[number]] = query("SELECT COUNT(*) FROM backups WHERE deleted = 0", {})
-        counts["Backup", "the Cinder has no backup service"] = number
+    targets = [rows.Target(**fields) for fields in request.targets]
+    for backup in rows.backups(query):
+        kept = backup.status not in moves.DISPENSABLE
+        if not targets:
+            counts["Backup", "the Cinder has no backup service"] += 1
+        elif kept and not any(target.has(backup) for target in targets):
+            counts["Backup", f"no backup target serves their host {backup.host}"] += 1
     return counts
 
 

@@ -46,7 +46,6 @@ class Pod:
             "part": part,
             "backend": "a",
             "backends": BACKENDS,
-            "has_backup_service": False,
             "message_file": str(self.folder / "message"),
             "port": port,
             "token_sha256": hashlib.sha256(b"token").hexdigest(),
@@ -160,6 +159,9 @@ def test_each_backup_target_is_compared_with_its_own_backups(pod, database):
     assert findings_of() == {old.id}
     assert findings_of(**a) == {own.id}
     assert findings_of(**a, inherits=True) == {own.id, old.id}
+    why = "no backup target serves their host c-backup_zone_b"
+    unchecked = pod.run("database", targets=[{}, a])["unchecked"]
+    assert unchecked == [{"kind": "Backup", "count": 1, "reason": why}]
     check = partial(pod.start, "backups", moves="storage")
     assert check(target=a) == lacks(own)
     # A removed target needs no storage.

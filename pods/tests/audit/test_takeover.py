@@ -84,7 +84,7 @@ class Site:
                 file.writelines(f"{k} = {v}\n" for k, v in values.items())
         backends = {f"{own['backend_host']}@{section}": "a"} | dict(others)
         message = self.folder / "message"
-        request = main.Request(part, "a", backends, False, str(message), 0, "")
+        request = main.Request(part, "a", backends, str(message), 0, "")
         os.environ["AUDIT_REQUEST"] = json.dumps(vars(request) | {"moves": "takeover"})
         code = main.main(["--config-file", str(conf)])
         return code, *map(str.strip, message.read_text().splitlines())
