@@ -169,7 +169,7 @@ func TestMove_KeepsThePodsAndTheDatabaseInEachOrder(t *testing.T) {
 			}
 			m.apply(m.next, backends...)
 			m.expectOwner(m.next)
-			m.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionUnknown, v1alpha1.ReasonMoving, m.next.ns+"/cinder has taken over")
+			m.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionUnknown, v1alpha1.ReasonMoving, m.next.ns+"/cinder has the children", "delete this Cinder")
 			m.prune(append(backends, cinder)...)
 		},
 		"the Cinder is pruned first": func(m *move, cinder client.Object, backends []client.Object) {
@@ -255,6 +255,19 @@ func TestMove_GoesBackBetweenTwoCindersThatNameEachOther(t *testing.T) {
 	m.expectOwner(m.next)
 	m.prune(m.next.get())
 	m.expectOwner(m.fixture)
+}
+
+func TestMove_SaysHowToEndACycleOfSuccessors(t *testing.T) {
+	t.Parallel()
+	m := prepareMove(t, withManagedDatabase)
+	cinder := m.get()
+	cinder.Spec.Successor.Namespace = m.ns
+	m.apply(m.next, append([]client.Object{cinder}, m.manifests[1:]...)...)
+	m.next.awaitSays(v1alpha1.ConditionSecretsReady, metav1.ConditionUnknown, v1alpha1.ReasonMoving,
+		m.ns+"/cinder has the children", "To move them here, remove spec.successor from this Cinder")
+	m.expectOwner(m.fixture)
+	m.next.update(func(cr *v1alpha1.Cinder) { cr.Spec.Successor = nil })
+	m.expectOwner(m.next)
 }
 
 func TestMove_WaitsForHostAccess(t *testing.T) {

@@ -50,7 +50,10 @@ func (r Reconciler) Run(ctx context.Context, p *pass.Pass) (moving bool, err err
 	case h.Successor == here:
 		return true, takeOver(ctx, p, h)
 	case named && h.Owner == successor:
-		show(p, describe(p, successor)+" has taken over; delete this Cinder and its backends")
+		// In a cycle of successors, the owner has not taken over from this Cinder, or is about to move here. It can be on
+		// another hub, so only the user knows.
+		show(p, describe(p, successor)+" has the children. To leave them there, delete this Cinder and its backends. "+
+			"To move them here, remove spec.successor from this Cinder, and make it the successor of the other one")
 		return true, freeBackends(ctx, p)
 	case h.Owner != here:
 		return false, nil // the steps create the children, or name their owner
