@@ -4,13 +4,11 @@
 package build
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -96,7 +94,7 @@ func (p Piece) ensure(ctx context.Context, sources, cache string, out io.Writer)
 	}
 	fmt.Fprintf(out, "building %s %s (minutes with an empty build cache)\n", p.Name, p.Version)
 	start := time.Now()
-	if err := p.build(ctx, filepath.Join(sources, p.Name), dir); err != nil {
+	if err := p.build(ctx, filepath.Join(sources, p.Name), dir, out); err != nil {
 		return "", fmt.Errorf("build %s %s: %w", p.Name, p.Version, err)
 	}
 	fmt.Fprintf(out, "built %s %s in %s\n", p.Name, p.Version, time.Since(start).Round(time.Second))
@@ -109,7 +107,7 @@ func complete(dir string) bool {
 }
 
 // build compiles into a temporary folder beside the final one and renames it.
-func (p Piece) build(ctx context.Context, module, dir string) error {
+func (p Piece) build(ctx context.Context, module, dir string, out io.Writer) error {
 	leftovers, err := filepath.Glob(dir + ".tmp-*")
 	if err != nil {
 		return err
@@ -128,22 +126,8 @@ func (p Piece) build(ctx context.Context, module, dir string) error {
 	if err := os.Chmod(tmp, 0o755); err != nil {
 		return err
 	}
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-mod=readonly", "-gcflags=all=-dwarf=false"}
-	if p.Tags != "" {
-		args = append(args, "-tags", p.Tags)
-	}
-	args = append(args, "-ldflags", p.LDFlags, "-o", filepath.Join(tmp, p.Name), p.Package)
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = module
-	// With GOGC, the compiler needs more memory and less time.
-	cmd.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "CGO_ENABLED=0", "GOGC=400")
-	// The compilers that the Go tool starts belong to its process group: an interrupted build ends them too.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	var output bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &output, &output
-	if err := cmd.Run(); err != nil {
-		return errors.Join(fmt.Errorf("go %s in %s: %w\n%s", strings.Join(args, " "), module, err, tail(output.String(), 20)), ctx.Err())
+	if err := p.compile(ctx, module, filepath.Join(tmp, p.Name), out); err != nil {
+		return errors.Join(err, ctx.Err())
 	}
 	for _, name := range p.Names {
 		if err := os.Symlink(p.Name, filepath.Join(tmp, name)); err != nil {
@@ -151,11 +135,6 @@ func (p Piece) build(ctx context.Context, module, dir string) error {
 		}
 	}
 	return os.Rename(tmp, dir)
-}
-
-func tail(text string, lines int) string {
-	all := strings.Split(strings.TrimSpace(text), "\n")
-	return strings.Join(all[max(0, len(all)-lines):], "\n")
 }
 
 // lock takes an exclusive lock that the kernel drops when this process ends, however it ends. The lock file stays:

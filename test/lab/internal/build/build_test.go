@@ -5,10 +5,12 @@ package build
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -82,6 +84,30 @@ func TestBuild_BuildsEachComponentOnce(t *testing.T) {
 	}
 	if leftovers, _ := filepath.Glob(filepath.Join(cache, "*.tmp-*")); len(leftovers) != 0 {
 		t.Errorf("left behind: %v", leftovers)
+	}
+}
+
+func TestBuild_ShowsItsProgress(t *testing.T) {
+	sources := t.TempDir()
+	// The comment keeps these packages out of Go's build cache. The runtime is there after the first build, and does not count.
+	unique := "\n// " + rand.Text() + "\n"
+	write(t, filepath.Join(sources, "tiny", "go.mod"), "module tiny\n\ngo 1.27\n")
+	write(t, filepath.Join(sources, "tiny", "go.sum"), "")
+	write(t, filepath.Join(sources, "tiny", "main.go"), "package main\n\nfunc main() {}\n")
+	p := Piece{Name: "tiny", Version: "v1", Package: "."}
+	if _, err := p.ensure(t.Context(), sources, t.TempDir(), io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	write(t, filepath.Join(sources, "tiny", "main.go"), "package main\n\nimport _ \"tiny/a\"\n\nfunc main() {}"+unique)
+	write(t, filepath.Join(sources, "tiny", "a", "a.go"), "package a\n\nimport _ \"tiny/b\""+unique)
+	write(t, filepath.Join(sources, "tiny", "b", "b.go"), "package b"+unique)
+	var out strings.Builder
+	if _, err := p.ensure(t.Context(), sources, t.TempDir(), &out); err != nil {
+		t.Fatal(err)
+	}
+	want := regexp.MustCompile(`^building tiny v1 .*\n  tiny: package 1 of 3 after \w+\n  tiny: package 2 of 3 after \w+\n  tiny: linking after \w+\nbuilt tiny v1 in \w+\n$`)
+	if !want.MatchString(out.String()) {
+		t.Errorf("the build printed:\n%s", &out)
 	}
 }
 
