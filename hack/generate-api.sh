@@ -75,8 +75,18 @@ with_rules_for_empty_keys() {
     { print }'
 }
 
+# Server-side apply makes a null of a map whose last entry is removed, and the schema would refuse it. A map of options
+# may be empty, so it is nullable. Beside noEmptyKey() no other field can be, so there a default replaces the null.
+with_empty_options() {
+  awk '
+    { print; indent = substr($0, 1, match($0, /[^ ]/) + 1); gsub(/./, " ", indent) }
+    sections || /^ *(clientOptions|extraOptions|options|perLoggerLevels):$/ { print indent "nullable: true" }
+    { sections = /^ *(extraConfig|secretConfig):$/ }
+    sections { print indent "default: {}" }'
+}
+
 # controller-gen heads Go files with a licence, and manifests with none.
 for manifest in "$out"/config/crd/*.yaml; do
-  { sed 's|^//|#|' hack/boilerplate.go.txt; without_inner_descriptions "$manifest" | only_decodable_values | with_rules_for_empty_keys; } > "$manifest.tmp"
+  { sed 's|^//|#|' hack/boilerplate.go.txt; without_inner_descriptions "$manifest" | only_decodable_values | with_rules_for_empty_keys | with_empty_options; } > "$manifest.tmp"
   mv "$manifest.tmp" "$manifest"
 done

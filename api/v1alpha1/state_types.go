@@ -88,6 +88,11 @@ type ServiceStatus struct {
 	// capacity is the capacity of the backend, if it is known.
 	// +optional
 	Capacity *CapacityStatus `json:"capacity,omitempty"`
+
+	// volumes is the number of volumes on the backend, if it is known. It changes
+	// only when the exact number differs by more than a tenth.
+	// +optional
+	Volumes *int32 `json:"volumes,omitempty"`
 }
 
 // CapacityStatus is the capacity of a backend in rounded figures. The metrics

@@ -777,6 +777,7 @@ spec:
                               and hyphens, without white space
                             rule: self.matches(r'^[A-Za-z0-9._-]+$')
                         options:
+                          nullable: true
                           additionalProperties:
                             type: string
                           description: |-
@@ -1083,6 +1084,7 @@ spec:
                 - class
                 type: object
               extraOptions:
+                nullable: true
                 additionalProperties:
                   type: string
                 description: |-
@@ -1339,6 +1341,7 @@ spec:
                   if type is RBD.
                 properties:
                   clientOptions:
+                    nullable: true
                     additionalProperties:
                       description: CephOptionValue is the value of an option in ceph.conf,
                         at most 255 characters.

@@ -680,6 +680,7 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               extraOptions:
+                nullable: true
                 additionalProperties:
                   type: string
                 description: |-
@@ -747,6 +748,7 @@ spec:
                   if type is RBD.
                 properties:
                   clientOptions:
+                    nullable: true
                     additionalProperties:
                       description: CephOptionValue is the value of an option in ceph.conf,
                         at most 255 characters.

@@ -80,6 +80,7 @@ func (r *Report) Summary(now time.Time) string {
 		if !r.Services.Live(host.Host) {
 			note(host)
 		}
+		note(host.Host, math.Round(20*math.Log(float64(host.Volumes)))) // in steps of 5 percent
 	}
 	for _, state := range r.Work.States {
 		if state.Stuck > 0 {

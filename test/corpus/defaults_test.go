@@ -61,11 +61,13 @@ func TestDefaultsOfTheSchemaAreStored(t *testing.T) {
 	}{
 		{"a Cinder's database and cache", v1alpha1.KindCinder, minimalCinder(), map[string]any{
 			"database.replicas": int64(3), "database.storageSize": "100Gi", "cache.replicas": int64(3), "cache.backend": v1alpha1.DefaultCacheBackend,
+			"extraConfig": map[string]any{}, "secretConfig": map[string]any{},
 		}},
 		{"an empty uwsgi block and a store without a kind", v1alpha1.KindCinder, withBlocks, map[string]any{
 			"api.uwsgi.processes": int64(v1alpha1.DefaultUWSGIProcesses), "api.uwsgi.threads": int64(v1alpha1.DefaultUWSGIThreads),
 			"api.uwsgi.httpKeepAlive": true, "secretStoreRef.kind": string(v1alpha1.SecretStoreKindCluster),
 			"database.replicas": int64(3), "database.storageSize": "100Gi", "cache.replicas": int64(3), "cache.backend": v1alpha1.DefaultCacheBackend,
+			"extraConfig": map[string]any{}, "secretConfig": map[string]any{},
 		}},
 		{"an NFS backend", v1alpha1.KindCinderBackend, nfs, map[string]any{"nfs.mountOptions": v1alpha1.DefaultNFSMountOptions}},
 		{"an RBD backend", v1alpha1.KindCinderBackend, rbd, map[string]any{"rbd.clusterName": v1alpha1.DefaultCephClusterName}},

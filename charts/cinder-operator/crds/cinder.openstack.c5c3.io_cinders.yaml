@@ -2442,7 +2442,9 @@ spec:
                   whether the hub enforces it. Defaults to false.
                 type: boolean
               extraConfig:
+                default: {}
                 additionalProperties:
+                  nullable: true
                   additionalProperties:
                     type: string
                   type: object
@@ -3266,6 +3268,7 @@ spec:
                     - CRITICAL
                     type: string
                   perLoggerLevels:
+                    nullable: true
                     additionalProperties:
                       description: LogLevel is the lowest severity that is logged.
                       enum:
@@ -4712,7 +4715,9 @@ spec:
                     ? self.deployment.preStopSleepSeconds : 5) < (has(self.deployment.terminationGracePeriodSeconds)
                     ? self.deployment.terminationGracePeriodSeconds : 30)'
               secretConfig:
+                default: {}
                 additionalProperties:
+                  nullable: true
                   additionalProperties:
                     description: |-
                       KeyRefSpec names one key of a Secret or a ConfigMap in the namespace of the
@@ -6739,6 +6744,14 @@ spec:
                     type:
                       description: type is Scheduler, Volume or Backup.
                       type: string
+                    volumes:
+                      description: |-
+                        volumes is the number of volumes on the backend, if it is known. It changes
+                        only when the exact number differs by more than a tenth.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
+                      type: integer
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic

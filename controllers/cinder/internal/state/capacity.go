@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/report"
 )
 
 const (
@@ -40,6 +41,19 @@ func (v view) capacity(s service, was *v1alpha1.CapacityStatus) *v1alpha1.Capaci
 		}
 	}
 	return is
+}
+
+// volumes returns the number of volumes of a backend, or nil. was stays while it is near, so that a busy Cinder
+// causes few writes.
+func (v view) volumes(s service, was *int32) *int32 {
+	if s.typ != v1alpha1.ServiceVolume || !v.report.Work.Fresh(v.now) {
+		return nil
+	}
+	is := sum(v.report.Work.Hosts, func(h report.Host) (uint32, bool) { return h.Volumes, s.has(h.Host) })
+	if was != nil && math.Abs(is-float64(*was)) <= is/10 {
+		return was
+	}
+	return new(int32(min(is, math.MaxInt32)))
 }
 
 // roundSize rounds to a whole number of the largest unit of which there are ten.

@@ -103,7 +103,7 @@ func (r *Steps) update(ctx context.Context, p *pass.Pass) error {
 	statuses := make([]v1alpha1.ServiceStatus, len(v.services))
 	for i, s := range v.services {
 		was := cr.Status.ServiceOf(s.typ, s.backend)
-		statuses[i] = v1alpha1.ServiceStatus{Type: s.typ, Backend: s.backend, State: v.state(s), Capacity: v.capacity(s, was.Capacity)}
+		statuses[i] = v1alpha1.ServiceStatus{Type: s.typ, Backend: s.backend, State: v.state(s), Capacity: v.capacity(s, was.Capacity), Volumes: v.volumes(s, was.Volumes)}
 		if pending && s.ready && !slices.Contains([]v1alpha1.ServiceState{"", v1alpha1.ServiceNotReady, v1alpha1.ServiceStopped, v1alpha1.ServiceUnknown}, was.State) {
 			statuses[i] = was
 		}

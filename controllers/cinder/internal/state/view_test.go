@@ -136,6 +136,24 @@ func TestView_Capacity_StaysWhileTheFiguresWobble(t *testing.T) {
 	}
 }
 
+func TestVolumes_ChangeOnlyByMoreThanATenth(t *testing.T) {
+	v := healthy()
+	var was *int32
+	for _, c := range []struct {
+		exact uint32
+		want  int32
+	}{{0, 0}, {1, 1}, {1000, 1000}, {1100, 1000}, {920, 1000}, {1200, 1200}, {0, 0}} {
+		v.report.Work.Hosts = []report.Host{{Host: "c@a", Volumes: c.exact}, {Host: "c@other", Volumes: 5}}
+		if was = v.volumes(v.services[0], was); *was != c.want {
+			t.Errorf("%d volumes are shown as %d, want %d", c.exact, *was, c.want)
+		}
+	}
+	v.report.Work = report.Work{}
+	if got := v.volumes(v.services[0], was); got != nil {
+		t.Errorf("an unknown number is shown as %d", *got)
+	}
+}
+
 func TestCollect_HasFewSeriesAndNoneForTheUnknown(t *testing.T) {
 	v := healthy()
 	c := &v1alpha1.Cinder{Name: "c", Status: v1alpha1.CinderStatus{
