@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/admission/webhooks"
@@ -29,14 +30,24 @@ var kinds = []string{v1alpha1.KindCinderRollout, v1alpha1.KindCinder, v1alpha1.K
 
 // answer is the response to a manifest, or to a deletion.
 type answer struct {
-	owner    key
-	deletes  bool
-	refusals []Finding
-	warnings []string
+	owner     key
+	deletes   bool
+	refusals  []Finding
+	warnings  []string
+	variables variables
+	// skipped is the text of Input.Skipped.
+	skipped string
 }
 
-func (a *answer) refuse(field, format string, args ...any) {
-	a.refusals = append(a.refusals, Finding{Field: field, Message: fmt.Sprintf(format, args...)})
+func (a *answer) refuse(path, format string, args ...any) {
+	a.refusals = append(a.refusals, Finding{Field: path, Message: fmt.Sprintf(format, args...)})
+}
+
+// reject adds an error of the schema or of a webhook.
+func (a *answer) reject(path string, typ field.ErrorType, message string) {
+	if path = strings.TrimPrefix(path, "<nil>"); !a.variables.explain(path, typ) {
+		a.refuse(path, "%s", message)
+	}
 }
 
 // apply sends all manifests, and then the deletions, as kubectl and Flux do.
@@ -54,7 +65,7 @@ func (n *namespace) apply(ctx context.Context) error {
 	n.stored = maps.Clone(n.before)
 	proposed := objects{}
 	for _, u := range n.manifests {
-		k, a := keyOf(u), &answer{owner: ownerOf(u)}
+		k, a := keyOf(u), &answer{owner: ownerOf(u), skipped: n.in.Skipped[u]}
 		if old := n.before[k]; old != nil {
 			a.owner = ownerOf(old.Unstructured)
 		}
@@ -100,6 +111,7 @@ func (n *namespace) asStored(ctx context.Context, u *unstructured.Unstructured) 
 	if n.in.Hub != nil {
 		return newObject(u)
 	}
+	n.oldVariables[keyOf(u)] = n.takeVariables(s, u, nil)
 	if err := mutate(ctx, s, u, nil); err != nil {
 		return nil, err
 	}
@@ -151,6 +163,12 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 		return nil, err
 	}
 	delete(u.Object, "status")
+	var old *unstructured.Unstructured
+	if stored := n.before[keyOf(u)]; stored != nil {
+		old = stored.Unstructured
+	}
+	a.variables = n.takeVariables(s, u, old)
+	nulls := emptyKeys(s, u)
 	unknown, err := s.Decode(u)
 	if err != nil {
 		a.refuse("metadata", "%v", err)
@@ -161,9 +179,7 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 	if len(a.refusals) > 0 {
 		return nil, nil
 	}
-	var old *unstructured.Unstructured
-	if stored := n.before[keyOf(u)]; stored != nil {
-		old = stored.Unstructured
+	if old != nil {
 		keepStoredFields(u, old)
 	}
 	if err := mutate(ctx, s, u, old); err != nil {
@@ -172,8 +188,11 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 	if old != nil && !reflect.DeepEqual(u.Object["spec"], old.Object["spec"]) {
 		u.SetGeneration(old.GetGeneration() + 1)
 	}
+	a.refuseEmptyKeys(s, u, old, nulls)
 	for _, e := range s.Validate(ctx, u, old) {
-		a.refuse(strings.TrimPrefix(e.Field, "<nil>"), "%s", e.ErrorBody())
+		if !nulls[e.Field] {
+			a.reject(e.Field, e.Type, e.ErrorBody())
+		}
 	}
 	if len(a.refusals) > 0 {
 		// The libraries walk through maps.
@@ -186,10 +205,12 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 // askWebhook stores a proposed object if the validating webhook accepts it. The webhook sees the other kinds as the
 // commit has them, because a tool may apply them in any order.
 func (n *namespace) askWebhook(ctx context.Context, k key, proposed objects) error {
-	visible := maps.Clone(n.stored)
-	for other, obj := range proposed {
-		if other.kind != k.kind && len(n.answers[other].refusals) == 0 {
+	visible := objects{}
+	for _, other := range n.families[ownerOf(proposed[k].Unstructured)] {
+		if obj := proposed[other]; obj != nil && other.kind != k.kind && len(n.answers[other].refusals) == 0 {
 			visible[other] = obj
+		} else if stored := n.stored[other]; stored != nil {
+			visible[other] = stored
 		}
 	}
 	var old client.Object
@@ -201,17 +222,16 @@ func (n *namespace) askWebhook(ctx context.Context, k key, proposed objects) err
 	}
 	a := n.answers[k]
 	warnings, err := opts.Validate(ctx, proposed[k].typed, old)
-	a.warnings = slices.Compact(warnings) // the API server sends equal warnings once
-	if err == nil {
-		n.stored[k] = proposed[k]
-		return nil
-	}
-	status, ok := errors.AsType[*apierrors.StatusError](err)
-	if !apierrors.IsInvalid(err) || !ok {
+	a.warnings = a.variables.withoutTheirWarnings(slices.Compact(warnings)) // the API server sends equal warnings once
+	if status, ok := errors.AsType[*apierrors.StatusError](err); ok && apierrors.IsInvalid(err) {
+		for _, cause := range status.ErrStatus.Details.Causes {
+			a.reject(cause.Field, field.ErrorType(cause.Type), cause.Message)
+		}
+	} else if err != nil {
 		return err
 	}
-	for _, cause := range status.ErrStatus.Details.Causes {
-		a.refuse(cause.Field, "%s", cause.Message)
+	if len(a.refusals) == 0 {
+		n.stored[k] = proposed[k]
 	}
 	return nil
 }
@@ -230,9 +250,15 @@ func (n *namespace) prune() {
 		}
 		a := &answer{owner: ownerOf(obj.Unstructured), deletes: true}
 		n.answers[k] = a
-		switch c := n.stored.cinder(a.owner.name); {
-		case a.owner.kind == v1alpha1.KindCinder && c != nil && c.Spec.DeletionProtected():
-			a.refuse("", "the deletion is refused; if you want it, set spec.deletionProtection of the Cinder to false in an earlier commit")
+		protectedIn := func(o objects) bool {
+			c := o.cinder(a.owner.name)
+			return a.owner.kind == v1alpha1.KindCinder && c != nil && c.Spec.DeletionProtected()
+		}
+		switch {
+		case protectedIn(n.stored):
+			a.refuse("", "the deletion is refused; if you want it, first set spec.deletionProtection of the Cinder to false, and wait until the hub has that")
+		case protectedIn(n.before):
+			a.refuse("", "Argo CD prunes before it applies, so the deletion is refused; first set only spec.deletionProtection of the Cinder to false, and wait until the hub has that")
 		default:
 			delete(n.stored, k)
 		}

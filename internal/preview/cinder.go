@@ -4,6 +4,7 @@
 package preview
 
 import (
+	"context"
 	"slices"
 
 	"k8s.io/utils/ptr"
@@ -16,30 +17,47 @@ import (
 )
 
 // describeCinder adds what the operator does with the objects that the hub has accepted.
-func (n *namespace) describeCinder(e *Entry, f *fleet) {
-	before, after := n.before.specs(e.Name), n.stored.specs(e.Name)
+func (n *namespace) describeCinder(ctx context.Context, e *Entry, f *fleet) (err error) {
+	before, after := n.specs(n.before, e.Name), n.specs(n.stored, e.Name)
 	if touched := len(e.Values)+len(e.Losses) > 0; touched && after.Cinder != nil && after.Cinder.Paused() {
 		e.warn(Paused, "", "the Cinder is paused, so the operator applies nothing until you resume it")
 	}
 	if a := n.answers[key{v1alpha1.KindCinder, e.Name}]; a != nil && a.deletes {
 		if spec := &before.Cinder.Spec; upgrade.DropsDatabase(before.Cinder) && spec.Successor == nil {
-			e.lose(DatabaseDropped, "", "the managed database %s is dropped; to keep it, set spec.database.deletionPolicy to Retain in an earlier commit", spec.Database.Database)
+			e.lose(DatabaseDropped, "", "the managed database %s is dropped; to keep it, first set spec.database.deletionPolicy to Retain, and wait until the hub has that", spec.Database.Database)
 		}
-		return
+		return nil
 	}
-	if after.Cinder != nil {
-		f.warnOfSharedDatabase(e, before.Cinder, after.Cinder)
+	if after.Cinder == nil {
+		return nil
 	}
-	if before.Cinder == nil {
-		return
+	f.warnOfSharedDatabase(e, before.Cinder, after.Cinder)
+	f.describeRegistration(e, after.Cinder)
+	if n.skipped != "" {
+		e.lose(ManifestSkipped, "", "the manifest of the Namespace %s; with pruning, that deletes the Cinder", n.skipped)
 	}
+	if before.Cinder != nil {
+		f.describeMove(e, before.Cinder, after.Cinder)
+	} else if old := f.predecessors[after.Cinder]; old != nil {
+		if before, err = n.describeSuccessor(ctx, e, f, old); err != nil {
+			return err
+		}
+	}
+	e.warnOfMistakes(before, after)
+	if before.Cinder != nil {
+		n.describeEdit(e, f, before, after)
+	}
+	return nil
+}
+
+// describeEdit adds what the operator does with new specs for services that exist.
+func (n *namespace) describeEdit(e *Entry, f *fleet, before, after admission.Specs) {
 	if before.Cinder.Spec.KeystoneEnabled() && !after.Cinder.Spec.KeystoneEnabled() {
 		e.lose(KeystoneRemoved, "", "Keystone is removed, so no user can log in")
 	}
 	if !before.Cinder.Spec.OpensAPI() && after.Cinder.Spec.OpensAPI() {
 		e.warn(APIOpened, "", "spec.api.allowUnauthenticated: everybody who can connect to the API becomes an administrator")
 	}
-	f.describeMove(e, before.Cinder, after.Cinder)
 	switch was, is := before.Cinder.Stopped(), after.Cinder.Stopped(); {
 	case is && !was:
 		e.step(Stop, "", "all services stop, without a wave or a window")
@@ -52,7 +70,7 @@ func (n *namespace) describeCinder(e *Entry, f *fleet) {
 	if len(from.Changed(to)) == 0 || before.Cinder.Status.InstalledRelease == "" {
 		return
 	}
-	p, err := change.Predict(before, after)
+	p, err := n.predict(before, after)
 	if err != nil {
 		e.warn(RestartsUnknown, "", "cannot say which services this change restarts: "+err.Error())
 	}

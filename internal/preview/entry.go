@@ -4,6 +4,7 @@
 package preview
 
 import (
+	"context"
 	"fmt"
 	"reflect"
 
@@ -12,7 +13,7 @@ import (
 )
 
 // describe writes the entries of the namespace.
-func (n *namespace) describe(f *fleet) {
+func (n *namespace) describe(ctx context.Context, f *fleet) error {
 	members := map[key][]key{}
 	for _, k := range sortedKeys(n.answers) {
 		members[n.answers[k].owner] = append(members[n.answers[k].owner], k)
@@ -28,7 +29,9 @@ func (n *namespace) describe(f *fleet) {
 			n.describeObject(e, k, f)
 		}
 		if owner.kind == v1alpha1.KindCinder {
-			n.describeCinder(e, f)
+			if err := n.describeCinder(ctx, e, f); err != nil {
+				return fmt.Errorf("describe Cinder %s/%s: %w", n.name, e.Name, err)
+			}
 		}
 		switch {
 		case len(e.Refusals) > 0:
@@ -45,6 +48,7 @@ func (n *namespace) describe(f *fleet) {
 		}
 		n.entries = append(n.entries, *e)
 	}
+	return nil
 }
 
 func (e *Entry) step(reason, object, format string, args ...any) {
@@ -69,6 +73,10 @@ func (n *namespace) describeObject(e *Entry, k key, f *fleet) {
 		refusal.Object = k.object()
 		e.Refusals = append(e.Refusals, refusal)
 	}
+	deletedByTool := a.skipped != "" && before != nil && n.in.Hub == nil
+	if deletedByTool {
+		e.lose(ManifestSkipped, k.object(), "the manifest %s; with pruning, that deletes the object", a.skipped)
+	}
 	var values []Value
 	switch {
 	case a.deletes:
@@ -89,6 +97,10 @@ func (n *namespace) describeObject(e *Entry, k key, f *fleet) {
 		}
 	}
 	e.addValues(k, values)
+	e.warnOfVariables(k, a, n.oldVariables[k])
+	if a.skipped != "" && !deletedByTool {
+		e.warn(ManifestSkipped, k.object(), "the manifest "+a.skipped)
+	}
 	for _, warning := range a.warnings {
 		e.warn("", k.object(), warning)
 	}

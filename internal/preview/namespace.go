@@ -27,11 +27,16 @@ type namespace struct {
 	old, manifests []*unstructured.Unstructured
 	// deleted says that the commit removes the manifest of the Namespace, which deletes all objects in it.
 	deleted bool
+	// skipped is the text of Input.Skipped for the manifest of the Namespace.
+	skipped string
+	// families has the objects of each owner on either side, so that no step reads the whole namespace for one Cinder.
+	families map[key][]key
 
 	// before has the objects at the start. stored changes with each request that is accepted.
 	before, stored objects
 	// answers has an entry for each manifest and each deletion.
-	answers map[key]*answer
+	answers      map[key]*answer
+	oldVariables map[key]variables
 
 	entries     []Entry
 	unchanged   int
@@ -95,13 +100,18 @@ func (o objects) cinder(name string) *v1alpha1.Cinder {
 	return nil
 }
 
-func (o objects) specs(cinder string) admission.Specs {
-	own := maps.Clone(o)
-	maps.DeleteFunc(own, func(_ key, obj *object) bool { return ownerOf(obj.Unstructured) != key{v1alpha1.KindCinder, cinder} })
+// specs returns a Cinder with its backends, from n.before or n.stored.
+func (n *namespace) specs(o objects, cinder string) admission.Specs {
+	own, owner := objects{}, key{v1alpha1.KindCinder, cinder}
+	for _, k := range n.families[owner] {
+		if obj := o[k]; obj != nil && ownerOf(obj.Unstructured) == owner {
+			own[k] = obj
+		}
+	}
 	return admission.Specs{Cinder: o.cinder(cinder), Backends: allOf[v1alpha1.CinderBackend](own), BackupBackends: allOf[v1alpha1.CinderBackupBackend](own)}
 }
 
-// reader answers the reads of the webhooks. They change nothing that they read.
+// reader answers the reads of the webhooks. They change nothing that they read, and need only the objects of one Cinder.
 type reader struct {
 	objects objects
 	hub     *Hub

@@ -25,6 +25,11 @@ type Input struct {
 	// ClustersNamespace has the registrations and the rollouts.
 	ClustersNamespace string
 	Now               time.Time
+	// Variables says that a tool may substitute a text such as ${HOST}, so that it is no reason for a refusal.
+	Variables bool
+	// Skipped has the manifests of After that some tool does not read, although it has read the old ones. Each text
+	// continues the words "the manifest".
+	Skipped map[*unstructured.Unstructured]string
 }
 
 // Hub is what only a hub knows.
@@ -38,7 +43,7 @@ type Hub struct {
 
 // Reads reports whether Of looks at an object.
 func Reads(u *unstructured.Unstructured) bool {
-	return u.GroupVersionKind().Group == v1alpha1.GroupName || isRegistration(u) || IsNamespace(u)
+	return u.GroupVersionKind().Group == v1alpha1.GroupName || IsResource(u) || isRegistration(u) || IsNamespace(u)
 }
 
 // IsNamespace reports whether a manifest is a Namespace. The plan reads only its name.
@@ -53,7 +58,9 @@ func Of(ctx context.Context, in Input) (*Plan, error) {
 		return nil, err
 	}
 	f := newFleet(&in, all)
-	_ = inParallel(all, func(n *namespace) error { n.describe(f); return nil })
+	if err := inParallel(all, func(n *namespace) error { return n.describe(ctx, f) }); err != nil {
+		return nil, err
+	}
 	plan := &Plan{Result: NoChange, Entries: []Entry{}}
 	for _, n := range all {
 		plan.Entries, plan.Credentials = append(plan.Entries, n.entries...), append(plan.Credentials, n.credentials...)
@@ -78,26 +85,36 @@ func namespacesOf(in *Input) (all []*namespace) {
 	of := func(u *unstructured.Unstructured) *namespace {
 		name := u.GetNamespace()
 		if byName[name] == nil {
-			byName[name] = &namespace{in: in, name: name, before: objects{}, stored: objects{}, answers: map[key]*answer{}}
+			byName[name] = &namespace{
+				in: in, name: name, before: objects{}, stored: objects{}, answers: map[key]*answer{}, families: map[key][]key{}, oldVariables: map[key]variables{},
+			}
 		}
-		return byName[name]
+		n, owner := byName[name], ownerOf(u)
+		if !slices.Contains(n.families[owner], keyOf(u)) {
+			n.families[owner] = append(n.families[owner], keyOf(u))
+		}
+		return n
 	}
 	for _, u := range in.Before {
 		if IsResource(u) {
 			of(u).old = append(of(u).old, u)
 		}
 	}
+	kept := map[string]*unstructured.Unstructured{}
 	for _, u := range in.After {
 		if IsResource(u) {
 			of(u).manifests = append(of(u).manifests, u)
+		} else if IsNamespace(u) {
+			kept[u.GetName()] = u
 		}
 	}
 	for _, u := range in.Before {
-		stays := func(other *unstructured.Unstructured) bool {
-			return IsNamespace(other) && other.GetName() == u.GetName()
-		}
-		if n := byName[u.GetName()]; n != nil && IsNamespace(u) && !slices.ContainsFunc(in.After, stays) {
+		switch n := byName[u.GetName()]; {
+		case n == nil, !IsNamespace(u):
+		case kept[n.name] == nil:
 			n.deleted, n.manifests = true, nil
+		default:
+			n.skipped = in.Skipped[kept[n.name]]
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
@@ -106,9 +123,19 @@ func namespacesOf(in *Input) (all []*namespace) {
 	return all
 }
 
-// IsResource reports whether the plan has an answer for a manifest. That includes a misspelled kind or version, which the hub refuses.
+// IsResource reports whether the plan has an answer for a manifest. That includes a misspelled kind, version or group,
+// which the hub refuses.
 func IsResource(u *unstructured.Unstructured) bool {
-	return u.GroupVersionKind().Group == v1alpha1.GroupName && u.GetKind() != v1alpha1.KindTargetCluster
+	group, kind := u.GroupVersionKind().Group, u.GetKind()
+	switch {
+	case group == v1alpha1.GroupName:
+		return kind != v1alpha1.KindTargetCluster
+	case kind == v1alpha1.KindCinder:
+		// Other operators have a kind of this name, but not this field.
+		_, ours, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "openStackRelease")
+		return ours
+	}
+	return slices.Contains(kinds, kind)
 }
 
 func inParallel(all []*namespace, do func(*namespace) error) error {
@@ -131,16 +158,14 @@ func unknown(in *Input, f *fleet, plan *Plan) []string {
 	some := func(is func(Entry) bool) bool { return slices.ContainsFunc(plan.Entries, is) }
 	offline, changes := in.Hub == nil, len(plan.Entries) > 0
 	waits := some(func(e Entry) bool { return e.Schedule != nil })
-	add(offline, "The state of the hub. The plan assumes that the old manifests run, and that nothing is paused, stopped or waiting.")
-	add(!offline && !in.Hub.Prune, "Deletions. Add --prune if your tool deletes the Cinders and backends that the manifests lack.")
-	add(offline && waits && len(f.before.byName)+len(f.after.byName) == 0, "The rollouts, because the manifests have none. If the hub has one, add its manifest to both sides.")
-	add(!offline && in.Hub.RolloutsUnknown, "The rollouts, because you may not list the CinderRollouts in namespace "+in.ClustersNamespace+".")
-	add(some(func(e Entry) bool { return e.Schedule != nil && len(e.Schedule.Waves) > 1 }),
-		"The labels of some clusters, which choose their waves. Add their registrations or TargetClusters to the manifests.")
-	add(some(func(e Entry) bool { return e.Schedule != nil && e.Schedule.Rollout != "" }),
-		"Whether the earlier waves succeed. If they do not, the rollout stops, or asks for an approval.")
-	add(some(func(e Entry) bool { return len(e.Checks) > 0 }), "Whether the checks pass.")
-	add(offline, "The effect of other manifests, such as Secrets or objects for the target clusters.")
-	add(changes, "Whether the hub's own policies and the operator's flags allow the change.")
+	add(offline, "the state of the hub")
+	add(!offline && !in.Hub.Prune, "deletions (add --prune)")
+	add(offline && waits && len(f.before.byName)+len(f.after.byName) == 0, "the rollouts (add their manifests to both sides)")
+	add(!offline && in.Hub.RolloutsUnknown, "the rollouts (you may not list them in namespace "+in.ClustersNamespace+")")
+	add(some(func(e Entry) bool { return e.Schedule != nil && len(e.Schedule.Waves) > 1 }), "the labels of some clusters (add their registrations)")
+	add(some(func(e Entry) bool { return e.Schedule != nil && e.Schedule.Rollout != "" }), "the results of earlier waves")
+	add(some(func(e Entry) bool { return len(e.Checks) > 0 }), "the results of the checks")
+	add(offline, "the effect of other kinds")
+	add(changes, "the hub's own policies")
 	return limits
 }

@@ -16,6 +16,7 @@ import (
 
 // fleet is what the entries of all namespaces share.
 type fleet struct {
+	in            *Input
 	namespaces    map[string]*namespace
 	before, after rollouts
 	// rolloutsUnknown says that the user may not read the rollouts of the hub.
@@ -23,6 +24,14 @@ type fleet struct {
 	// cinders are those that exist afterwards. trials counts them in each wave that they can be in.
 	cinders []v1alpha1.Cinder
 	trials  map[waveKey]placement.Trial
+
+	oldRegistrations, registrations map[string]*unstructured.Unstructured
+	// databases has the Cinders that use each database afterwards.
+	databases map[database][]*v1alpha1.Cinder
+	// predecessors has the Cinder from which each successor takes over.
+	predecessors map[*v1alpha1.Cinder]*v1alpha1.Cinder
+	// arrivals has the namespace of the new Cinder in each place.
+	arrivals map[place]string
 }
 
 type waveKey struct {
@@ -39,7 +48,7 @@ type rollouts struct {
 }
 
 func newFleet(in *Input, all []*namespace) *fleet {
-	f := &fleet{namespaces: map[string]*namespace{}, trials: map[waveKey]placement.Trial{}, rolloutsUnknown: in.Hub != nil && in.Hub.RolloutsUnknown}
+	f := &fleet{in: in, namespaces: map[string]*namespace{}, trials: map[waveKey]placement.Trial{}, rolloutsUnknown: in.Hub != nil && in.Hub.RolloutsUnknown}
 	for _, n := range all {
 		f.namespaces[n.name] = n
 		if n.name == in.ClustersNamespace {
@@ -47,6 +56,9 @@ func newFleet(in *Input, all []*namespace) *fleet {
 		}
 		f.cinders = append(f.cinders, allOf[v1alpha1.Cinder](n.stored)...)
 	}
+	f.oldRegistrations, f.registrations = registrationsOf(in.ClustersNamespace, in.Before), registrationsOf(in.ClustersNamespace, in.After)
+	f.findDatabases()
+	f.findMoves(all)
 	// Labels that only one side has are taken for both.
 	f.before.clusters = clusterLabels(in.ClustersNamespace, in.After, in.Before)
 	f.after.clusters = clusterLabels(in.ClustersNamespace, in.Before, in.After)
@@ -93,16 +105,6 @@ func rolloutsOf(o objects) rollouts {
 	r.claims = placement.ClaimsOf(sorted)
 	r.overlaps = r.claims.Overlaps(sorted)
 	return r
-}
-
-func isRegistration(u *unstructured.Unstructured) bool {
-	switch kind := u.GroupVersionKind().GroupKind().String(); kind {
-	case "Secret":
-		return u.GetLabels()[v1alpha1.LabelKubeconfig] == "true"
-	case "Cluster.cluster.x-k8s.io":
-		return u.GetLabels()[v1alpha1.LabelTarget] == "true"
-	}
-	return false
 }
 
 // clusterLabels returns the labels of each cluster that has a TargetCluster or a registration. Those of the second set win.

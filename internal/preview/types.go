@@ -35,6 +35,8 @@ type Plan struct {
 	Unchanged int `json:"unchanged"`
 	// Unknown lists what the plan cannot know.
 	Unknown []string `json:"unknown"`
+	// Ignored has the new files that the plan has left out because of a .sourceignore. The caller sets it.
+	Ignored []string `json:"ignored,omitempty"`
 	// Credentials are those that the manifests have. A message may quote them, so the caller must hide them.
 	Credentials []string `json:"-"`
 }
@@ -65,7 +67,7 @@ type Effect struct {
 
 // Finding is a loss, a refusal, a warning or a step.
 type Finding struct {
-	// Reason is empty for the refusals and the warnings of the hub.
+	// Reason is empty for the refusals and the warnings that have the words of the hub.
 	Reason string `json:"reason,omitempty"`
 	// Object is a backend, such as CinderBackend/rbd-a. It is empty for the object of the entry.
 	Object string `json:"object,omitempty"`
@@ -83,19 +85,30 @@ const (
 	KeystoneRemoved     = "KeystoneRemoved"
 	RolloutLeft         = "RolloutLeft"
 	SuccessorMissing    = "SuccessorMissing"
+	FixedFieldChanged   = "FixedFieldChanged"
+	RegistrationRemoved = "RegistrationRemoved"
+	// ManifestSkipped is also a warning, for an object that the tool does not create.
+	ManifestSkipped = "ManifestSkipped"
 )
+
+// EmptyKey is the reason of a refusal that only server-side apply gets.
+const EmptyKey = "EmptyKey"
 
 // The reasons of the warnings that no webhook gives.
 const (
-	EmptyWave        = "EmptyWave"
-	SharedDatabase   = "SharedDatabase"
-	APIOpened        = "APIOpened"
-	SuccessorDiffers = "SuccessorDiffers"
-	CheckSkipped     = "CheckSkipped"
-	Paused           = "Paused"
-	CinderMissing    = "CinderMissing"
-	InvalidRollout   = "InvalidRollout"
-	RestartsUnknown  = "RestartsUnknown"
+	EmptyWave            = "EmptyWave"
+	SharedDatabase       = "SharedDatabase"
+	APIOpened            = "APIOpened"
+	SuccessorDiffers     = "SuccessorDiffers"
+	CheckSkipped         = "CheckSkipped"
+	Paused               = "Paused"
+	CinderMissing        = "CinderMissing"
+	InvalidRollout       = "InvalidRollout"
+	RestartsUnknown      = "RestartsUnknown"
+	SuccessorUnconfirmed = "SuccessorUnconfirmed"
+	BackendMissing       = "BackendMissing"
+	EmptyZone            = "EmptyZone"
+	Variable             = "Variable"
 )
 
 // The reasons of steps.

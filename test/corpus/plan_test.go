@@ -35,7 +35,11 @@ func (w *warningList) HandleWarningHeaderWithContext(_ context.Context, _ int, _
 }
 
 // verdict is what the hub and the plan must agree on.
-type verdict struct{ Refusals, Warnings []string }
+type verdict struct {
+	Refusals, Warnings []string
+	// EmptyKey says that the plan has a refusal that only server-side apply gets.
+	EmptyKey bool
+}
 
 // comparable leaves out the warnings that a header cannot carry: those with a line break, and those after the first 4096
 // characters. Without sameWords, it keeps only the refused fields.
@@ -55,7 +59,7 @@ func (v verdict) comparable(sameWords bool) verdict {
 }
 
 // Each manifest goes to the API server with the webhooks, and into a plan. Both must have the same words, if the server has
-// the version of the libraries.
+// the version of the libraries. The plan must also refuse what server-side apply refuses.
 func TestPlan_EqualsTheAnswerOfTheHub(t *testing.T) {
 	requests := slices.Concat(Rejections(t, schemaCorpora), Rejections(t, webhookCorpora), Corrections(t, schemaCorpora))
 	for _, m := range Load(t, "compatible/*.yaml") {
@@ -95,8 +99,9 @@ func TestPlan_EqualsTheAnswerOfTheHub(t *testing.T) {
 		stored := &unstructured.Unstructured{}
 		in.Before = nil
 		if before := group[0].Before; before != nil {
-			stored = before.in(namespace)
-			hub.Create(t, stored)
+			if stored, err = apply(t, hub.Client, before.in(namespace)); err != nil {
+				t.Fatal(err)
+			}
 			in.Before = append(in.Before, stored)
 		}
 		for _, r := range group {
@@ -105,8 +110,14 @@ func TestPlan_EqualsTheAnswerOfTheHub(t *testing.T) {
 				err := r.send(t, client.NewDryRunClient(client.WithFieldValidation(c, metav1.FieldValidationStrict)), namespace, stored.GetResourceVersion())
 				want := answerOf(t, err, warnings.texts, r.in(namespace))
 				in.After = []*unstructured.Unstructured{asRead(t, r.in(namespace))}
-				if diff := cmp.Diff(want.comparable(sameWords), planned(t, in).comparable(sameWords)); diff != "" {
+				got := planned(t, in)
+				if diff := cmp.Diff(want.comparable(sameWords), got.comparable(sameWords)); diff != "" && !got.EmptyKey {
 					t.Errorf("-hub +plan:\n%s", diff)
+				}
+				// The plan has the worse of the two answers. Server-side apply has its own words for a wrong type.
+				_, errApply := apply(t, client.NewDryRunClient(c), r.in(namespace))
+				if anyRefuses := err != nil || errApply != nil; anyRefuses != (len(got.Refusals) > 0) {
+					t.Errorf("server-side apply returns %v, and the plan %q", errApply, got.Refusals)
 				}
 				refused, warned = refused+min(len(want.Refusals), 1), warned+min(len(want.Warnings), 1)
 			})
@@ -163,6 +174,7 @@ func planned(t *testing.T, in preview.Input) (v verdict) {
 	for _, e := range plan.Entries {
 		for _, f := range e.Refusals {
 			v.Refusals = append(v.Refusals, f.Field+": "+f.Message)
+			v.EmptyKey = v.EmptyKey || f.Reason == preview.EmptyKey
 		}
 		for _, f := range e.Warnings {
 			if f.Reason == "" {

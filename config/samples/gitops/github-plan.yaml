@@ -1,40 +1,60 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Comments on each pull request with its plan. It needs no access to a cluster.
-# Copy this file to .github/workflows in your repository. Set the repository variable PLUGIN_URL to the address of
-# kubectl-cinder-VERSION-linux-amd64.tar.gz, in the version of your operator.
+# Shows the plan of each pull request in the summary of the job. It needs no access to a cluster.
+# Copy this file to .github/workflows in your repository, and set PLUGIN_URL.
 name: plan
 on: pull_request
 permissions:
   contents: read
+  statuses: read
   pull-requests: write
+env:
+  # The plugin in the version of your operator.
+  PLUGIN_URL: https://downloads.example.org/kubectl-cinder-VERSION-linux-amd64.tar.gz
+  # The start of the commit status with which your tool marks an applied commit. github-status.yaml makes Flux write it.
+  APPLIED: kustomization/cinder-sites/
 jobs:
   plan:
     runs-on: ubuntu-latest
     steps:
     - uses: actions/checkout@v7
-      with: {fetch-depth: 2, persist-credentials: false}
+      with: {fetch-depth: 31, persist-credentials: false}
     - name: Install the plugin
-      env: {PLUGIN_URL: "${{ vars.PLUGIN_URL }}"}
       run: curl -fsSL "$PLUGIN_URL" | tar -xz -C "$RUNNER_TEMP" kubectl-cinder
-    # HEAD is the merge of the pull request, so its first parent is the target branch.
+    # HEAD is the merge of the pull request, so its first parent is the target branch. Flux and Argo CD apply only the
+    # newest commit, so the plan begins at the last one that the hub has got.
     # A change or a loss passes. An error or a refusal fails.
     - name: Plan
+      env: {GH_TOKEN: "${{ github.token }}"}
       run: |
-        old="$RUNNER_TEMP/old" code=0
-        git worktree add "$old" HEAD^
+        old="$RUNNER_TEMP/old" applied='' code=0
+        trap 'test -s plan.md || echo "The plan has failed. The log of the job says why." >plan.md; cat plan.md >>"$GITHUB_STEP_SUMMARY"' EXIT
+        note() { printf '%s\n\n' "$1" >>plan.md; }
+        : >plan.md
+        for commit in $(git rev-list --first-parent -n 30 HEAD^); do
+          statuses=$(gh api "repos/$GITHUB_REPOSITORY/commits/$commit/status?per_page=100")
+          if jq -e 'any(.statuses[]; .state == "success" and (.context | startswith(env.APPLIED)))' <<<"$statuses" >/dev/null; then
+            applied=$commit
+            break
+          fi
+        done
+        if [ -z "$applied" ]; then
+          note "**No recent commit is marked as applied.** This plan is right only if the hub has the newest commit of the target branch."
+        elif [ "$applied" != "$(git rev-parse HEAD^)" ]; then
+          note "**The last commit that is marked as applied is $applied.** This plan includes the later ones."
+        fi
+        git worktree add "$old" "${applied:-HEAD^}"
         plan() { "$RUNNER_TEMP/kubectl-cinder" plan "$@" -f sites -f rollout -o markdown >>plan.md; }
         plan --from "$old/sites" --from "$old/rollout" || code=$?
         if [ "$code" = 1 ]; then # This pull request may be the first one, or the repair of the target branch.
-          echo "**The comparison has failed, so this plan cannot show losses.** The log of the job says why." >plan.md
+          note "**The comparison has failed, so this plan cannot show losses.** The log of the job says why."
           code=0
           plan --from /dev/null || code=$?
         fi
         case $code in 0 | 3 | 4) ;; *) exit "$code" ;; esac
+    # The token of a pull request from a fork may not write.
     - name: Comment
-      if: ${{ !cancelled() }}
+      if: ${{ !cancelled() && github.event.pull_request.head.repo.full_name == github.repository }}
       env: {GH_TOKEN: "${{ github.token }}", NUMBER: "${{ github.event.number }}"}
-      run: |
-        test -s plan.md || echo "The plan has failed. The log of the job says why." >plan.md
-        gh pr comment "$NUMBER" --body-file plan.md
+      run: gh pr comment "$NUMBER" --body-file plan.md

@@ -44,7 +44,8 @@ plugin's version, so use the version of your operator.
 
 A path is a file, a folder with its subfolders, or - for the standard input. plan builds
 each folder that has a kustomization. It reads Cinders, their backends, CinderRollouts,
-Namespaces and the labels of registrations, and ignores other kinds.
+Namespaces and registrations, and ignores other kinds. Where kubectl, Flux and Argo CD
+differ, it shows the worst result. It honours .sourceignore, as Flux does.
 
 Exit codes: 0 no change, 1 or 2 an error, 3 a change, 4 a loss, 5 a refusal by the hub.`,
 		Example: `  # A checkout of the main branch, and the working tree
@@ -64,7 +65,7 @@ Exit codes: 0 no change, 1 or 2 an error, 3 a change, 4 a loss, 5 a refusal by t
 }
 
 func (o options) run(ctx context.Context, env *cli.Env) error {
-	in, err := o.read(ctx, env)
+	in, ignored, err := o.read(ctx, env)
 	if err != nil {
 		return err
 	}
@@ -72,6 +73,7 @@ func (o options) run(ctx context.Context, env *cli.Env) error {
 	if err != nil {
 		return err
 	}
+	plan.Ignored = ignored
 	env.Filter.Hide(plan.Credentials, nil)
 	switch o.format {
 	case output.JSON:
@@ -87,35 +89,36 @@ func (o options) run(ctx context.Context, env *cli.Env) error {
 	return &cli.ExitError{Code: exitCodes[plan.Result]}
 }
 
-func (o options) read(ctx context.Context, env *cli.Env) (in preview.Input, err error) {
-	in = preview.Input{ClustersNamespace: env.ClustersNamespace, Now: o.now()}
+// read also returns the new files that a .sourceignore excludes.
+func (o options) read(ctx context.Context, env *cli.Env) (in preview.Input, ignored []string, err error) {
+	in = preview.Input{ClustersNamespace: env.ClustersNamespace, Now: o.now(), Variables: true}
 	paths := slices.Concat(o.from, o.to)
 	switch first := slices.Index(paths, stdin); {
 	case len(o.to) == 0:
-		return in, errors.New("name the new manifests with -f")
+		return in, nil, errors.New("name the new manifests with -f")
 	case first >= 0 && slices.Contains(paths[first+1:], stdin):
-		return in, errors.New("only one path can be the standard input; save the other manifests in a file")
+		return in, nil, errors.New("only one path can be the standard input; save the other manifests in a file")
 	}
 	namespace := cmp.Or(env.OnlyNamespace(), metav1.NamespaceDefault)
 	if len(o.from) == 0 {
 		if namespace, err = env.Namespace(); err != nil {
-			return in, withoutHub(err)
+			return in, nil, withoutHub(err)
 		}
 	}
-	if in.After, err = readManifests(env, o.to, namespace); err != nil {
-		return in, err
+	after, err := readManifests(env, o.to, namespace, true)
+	if err != nil {
+		return in, nil, err
 	}
-	if len(o.from) > 0 {
-		in.Before, err = readManifests(env, o.from, namespace)
+	before, err := readManifests(env, o.from, namespace, false)
+	if err != nil {
+		return in, nil, err
 	}
+	in.Before, in.After, in.Skipped = before.objects, after.objects, skipped(before, after)
 	switch {
-	case err != nil:
-		return in, err
 	case !slices.ContainsFunc(slices.Concat(in.Before, in.After), preview.IsResource) && !o.prune:
-		return in, errors.New("the manifests have no Cinder, backend or CinderRollout; check the paths")
-	case len(o.from) > 0:
-		return in, nil
+		err = errors.New("the manifests have no Cinder, backend or CinderRollout; check the paths, and any .sourceignore")
+	case len(o.from) == 0:
+		err = readHub(ctx, env, &in, o.prune)
 	}
-	err = readHub(ctx, env, &in, o.prune)
-	return in, err
+	return in, after.ignored, err
 }

@@ -28,6 +28,13 @@ var (
 	rollout string
 )
 
+var sample = filepath.Join("..", "..", "..", "config", "samples", "gitops")
+
+// moved returns the successor of the region.
+func moved(t testing.TB) string {
+	return edit(t, region, "namespace: region-1", "namespace: other", "# more", "targetNamespace: region-1")
+}
+
 func join(documents ...string) string { return strings.Join(documents, "\n---\n") }
 
 // part returns one object of the region: the Cinder, the backend or the backup target.

@@ -10,25 +10,11 @@ import (
 	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/yaml"
-	"sigs.k8s.io/kustomize/kyaml/filesys"
 )
 
-// recorder keeps the files that Kustomize reads, because its errors quote the values of a secretGenerator.
-type recorder struct {
-	filesys.FileSystem
-	files [][]byte
-}
-
-// ReadFile implements filesys.FileSystem.
-func (r *recorder) ReadFile(path string) ([]byte, error) {
-	content, err := r.FileSystem.ReadFile(path)
-	r.files = append(r.files, content)
-	return content, err
-}
-
 // credentials returns the texts with which an error may reveal a value of a generator.
-func (r *recorder) credentials() (found []string) {
-	for _, content := range r.files {
+func (d *disk) credentials() (found []string) {
+	for _, content := range d.files {
 		for documents := yaml.NewYAMLToJSONDecoder(bytes.NewReader(content)); ; {
 			var document any
 			if documents.Decode(&document) != nil {

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -22,7 +21,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/kustomize/api/konfig"
-	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -38,98 +36,127 @@ type manifests struct {
 	namespace string
 	objects   []*unstructured.Unstructured
 	byName    map[string]manifest
-	disk      *recorder
+	disk      *disk
+	// isNew is false for the old side, which may have a mistake that the commit repairs.
+	isNew bool
+	// ignored are the files in the folders that a .sourceignore excludes.
+	ignored []string
 }
 
 type manifest struct {
 	object *unstructured.Unstructured
 	source string
+	origin origin
 }
 
 func nameOf(u *unstructured.Unstructured) string {
 	return fmt.Sprintf("%s %s/%s", u.GetKind(), u.GetNamespace(), u.GetName())
 }
 
-func readManifests(env *cli.Env, paths []string, namespace string) ([]*unstructured.Unstructured, error) {
-	m := &manifests{namespace: namespace, byName: map[string]manifest{}, disk: &recorder{FileSystem: filesys.MakeFsOnDisk()}}
+func readManifests(env *cli.Env, paths []string, namespace string, isNew bool) (*manifests, error) {
+	m := &manifests{namespace: namespace, isNew: isNew, byName: map[string]manifest{}, disk: &disk{FileSystem: filesys.MakeFsOnDisk(), rules: ignoreRules{}}}
 	for _, path := range paths {
-		var err error
-		if path == stdin {
-			err = m.decode(env.In, "the standard input")
-		} else {
-			err = m.read(path)
-		}
-		if err != nil {
+		if err := m.read(env.In, path); err != nil {
 			env.Filter.ExpectLogs() // a parser may quote the manifest
 			env.Filter.Hide(m.disk.credentials(), nil)
 			return nil, err
 		}
 	}
-	return m.objects, nil
+	return m, nil
 }
 
 func isKustomization(name string) bool {
 	return slices.Contains(konfig.RecognizedKustomizationFileNames(), name)
 }
 
-// read reads a file or a folder. As in Flux, a kustomization stands for its folder with all subfolders.
-func (m *manifests) read(path string) error {
-	info, err := os.Stat(path)
-	switch {
+func (m *manifests) read(input io.Reader, path string) error {
+	if path == stdin {
+		return m.readFile(input, "the standard input", origin{})
+	}
+	switch info, err := os.Stat(path); {
 	case err != nil:
 		return fmt.Errorf("read the manifests: %w", err)
 	case info.IsDir():
+		return m.readFolder(path, 0)
 	case isKustomization(info.Name()):
-		return m.build(filepath.Dir(path))
-	default:
-		file, err := os.Open(filepath.Clean(path))
-		if err != nil {
-			return fmt.Errorf("read the manifests: %w", err)
-		}
-		defer file.Close()
-		return m.decode(file, path)
+		return m.build(filepath.Dir(path), origin{})
 	}
-	entries, err := os.ReadDir(path)
+	return m.open(path, origin{})
+}
+
+// readFolder reads a folder with its subfolders. As in Flux, a kustomization stands for all of them.
+func (m *manifests) readFolder(folder string, depth int) error {
+	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return fmt.Errorf("read the manifests: %w", err)
 	}
-	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return isKustomization(e.Name()) }) {
-		return m.build(path)
-	}
+	var files, subfolders []string
 	for _, e := range entries {
-		isManifest := slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(e.Name())))
-		if wanted := e.IsDir() || isManifest; !wanted || strings.HasPrefix(e.Name(), ".") {
-			continue
+		path := filepath.Join(folder, e.Name())
+		ignored, err := m.disk.rules.ignores(path)
+		isManifest := isKustomization(e.Name()) || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(path))
+		switch {
+		case err != nil:
+			return err
+		case strings.HasPrefix(e.Name(), "."):
+		case e.IsDir():
+			subfolders = append(subfolders, path)
+		case !isManifest:
+		case ignored:
+			m.ignored = append(m.ignored, path)
+		case isKustomization(e.Name()):
+			return m.build(folder, origin{inFolder: true, depth: depth})
+		default:
+			files = append(files, path)
 		}
-		if err := m.read(filepath.Join(path, e.Name())); err != nil {
+	}
+	for _, path := range files {
+		if err := m.open(path, origin{inFolder: true, depth: depth, json: filepath.Ext(path) == ".json"}); err != nil {
+			return err
+		}
+	}
+	for _, path := range subfolders {
+		if err := m.readFolder(path, depth+1); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// build has the settings of kubectl kustomize, so it runs no plugin.
-func (m *manifests) build(folder string) (err error) {
-	m.disk.files = nil // an error quotes only the files of its own build
-	// Kustomize panics on some invalid files, such as one with an empty target of a replacement.
-	defer func() {
-		if cause := recover(); cause != nil {
-			err = fmt.Errorf("build the kustomization %s: Kustomize has crashed (%v); look for an empty item in its lists", folder, cause)
-		}
-	}()
-	resources, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(m.disk, folder)
+func (m *manifests) build(folder string, from origin) error {
+	objects, err := m.disk.objectsOf(folder)
 	if err != nil {
 		return fmt.Errorf("build the kustomization %s: %w", folder, err)
 	}
-	text, err := resources.AsYaml()
-	if err != nil {
-		return fmt.Errorf("build the kustomization %s: %w", folder, err)
-	}
-	return m.decode(bytes.NewReader(text), folder)
+	return m.decode(bytes.Join(objects, []byte("\n")), folder, from)
 }
 
-func (m *manifests) decode(r io.Reader, source string) error {
-	documents := yaml.NewYAMLOrJSONDecoder(transform.NewReader(r, unicode.BOMOverride(unicode.UTF8.NewDecoder())), 4096)
+func (m *manifests) open(path string, from origin) error {
+	file, err := os.Open(filepath.Clean(path))
+	if err != nil {
+		return fmt.Errorf("read the manifests: %w", err)
+	}
+	defer file.Close()
+	return m.readFile(file, path, from)
+}
+
+func (m *manifests) readFile(r io.Reader, source string, from origin) error {
+	content, err := io.ReadAll(transform.NewReader(r, unicode.BOMOverride(unicode.UTF8.NewDecoder())))
+	if err == nil {
+		err = checkAliases(content)
+	}
+	if err == nil && m.isNew {
+		err = checkKeys(content)
+	}
+	if err != nil {
+		return fmt.Errorf("read %s: %w", source, err)
+	}
+	from.marked = from.inFolder && bytes.Contains(content, []byte(argoMarker))
+	return m.decode(content, source, from)
+}
+
+func (m *manifests) decode(content []byte, source string, from origin) error {
+	documents := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(content), 4096)
 	for i := 1; ; i++ {
 		var raw runtime.RawExtension
 		var document any
@@ -141,7 +168,7 @@ func (m *manifests) decode(r io.Reader, source string) error {
 			err = json.Unmarshal(raw.Raw, &document)
 		}
 		if err == nil {
-			err = m.add(document, source)
+			err = m.add(document, source, from)
 		}
 		if err != nil {
 			return fmt.Errorf("read document %d of %s: %w", i, source, err)
@@ -150,7 +177,7 @@ func (m *manifests) decode(r io.Reader, source string) error {
 }
 
 // add takes an object or a list, and ignores all that the plan does not read, such as the values of a chart.
-func (m *manifests) add(document any, source string) error {
+func (m *manifests) add(document any, source string, from origin) error {
 	fields, _ := document.(map[string]any)
 	u := &unstructured.Unstructured{Object: fields}
 	items, isList := document.([]any)
@@ -159,7 +186,7 @@ func (m *manifests) add(document any, source string) error {
 		isList = true
 	}
 	for _, item := range items {
-		if err := m.add(item, source); err != nil {
+		if err := m.add(item, source, from); err != nil {
 			return err
 		}
 	}
@@ -180,7 +207,7 @@ func (m *manifests) add(document any, source string) error {
 	}
 	switch first, exists := m.byName[nameOf(u)]; {
 	case !exists:
-		m.objects, m.byName[nameOf(u)] = append(m.objects, u), manifest{u, source}
+		m.objects, m.byName[nameOf(u)] = append(m.objects, u), manifest{u, source, from}
 	case !reflect.DeepEqual(first.object, u) && !preview.IsNamespace(u):
 		return fmt.Errorf("%s is also in %s, with other values; name only the folders that your tool applies, or rename one of the two", nameOf(u), first.source)
 	}

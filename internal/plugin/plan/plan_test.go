@@ -52,7 +52,14 @@ func TestPlan(t *testing.T) {
 	protected, noKeystone := with("deletionProtection: true"), edit(t, region, "keystoneEndpoint:", "#", "serviceUser:", "#")
 	sharer := edit(t, part(0), "{name: cinder, namespace", "{name: other, namespace")
 	leaving, arrived := with("successor: {namespace: other}"), with("successor: {namespace: region-1}")
-	successor := edit(t, region, "namespace: region-1", "namespace: other", "# more", "targetNamespace: region-1")
+	successor := moved(t)
+	const handover = "Delete Delete Delete SuccessorUnconfirmed"
+	allowing := func(list string) string {
+		return edit(t, registration(""), "kind: Secret,", "kind: Secret, stringData: {allowedNamespaces: '"+list+"'},")
+	}
+	pinned := edit(t, region, `tag: "2026.1"`, `tag: "2026.1", digest: "sha256:`+strings.Repeat("a", 64)+`"`)
+	inZone := edit(t, region, "type: RBD", "type: RBD\n  availabilityZone: az1")
+	substituted := edit(t, region, "clusterRef: {name: mariadb}", `host: "${DB_HOST}", port: "${DB_PORT}"`, "https://keystone.example.org/v3", "${KEYSTONE}")
 	ownRollout := edit(t, rollout, `["*"]`, "[region-1]")
 	annotated := func(annotation string) string {
 		return edit(t, region, "{name: cinder, namespace", "{annotations: {cinder.openstack.c5c3.io/"+annotation+"}, name: cinder, namespace")
@@ -99,12 +106,20 @@ func TestPlan(t *testing.T) {
 		{"a database that the Cinder has never migrated", edit(t, region, "database: cinder,", "database: cinder, deletionPolicy: Delete,",
 			"kind: Cinder\n", "kind: Cinder\nstatus: {installedRelease: '2026.1', schema: {database: former}}\n"), "", 4, deleted},
 		{"a Namespace takes its objects along", join(region, "{apiVersion: v1, kind: Namespace, metadata: {name: region-1}}"), region, 4, deleted},
-		{"a successor loses nothing", leaving, successor, 3, "Create Create Create Delete Delete Delete"},
-		{"a successor with another pool", leaving, edit(t, successor, "pool: volumes", "pool: other"), 3, "Create Create Create SuccessorDiffers Delete Delete Delete"},
+		{"a successor loses nothing", leaving, successor, 3, "Create Create Create " + handover},
+		{"a successor with another pool", leaving, edit(t, successor, "pool: volumes", "pool: other"), 3,
+			"Create Create Create SuccessorDiffers volume-rbd-a check:Data waits " + handover},
+		{"a successor with an upgrade", leaving, edit(t, successor, "2026.1", "2026.2"), 3,
+			"Create Create Create Upgrade SuccessorDiffers " + all + " check:Image check:DBBackup waits " + handover},
+		{"a successor without Keystone", leaving, edit(t, successor, "keystoneEndpoint:", "#", "serviceUser:", "#"), 4,
+			"KeystoneRemoved Create Create Create SuccessorDiffers " + all + " waits " + handover},
+		{"a successor in another zone", leaving, edit(t, successor, "targetNamespace:", "availabilityZone: az1\n  targetNamespace:"), 4,
+			"FixedFieldChanged Create Create Create SuccessorDiffers " + all + " waits " + handover},
+		{"a successor lacks an object that stays", leaving, join(leaving, successor[:strings.LastIndex(successor, "---")]), 4, "SuccessorMissing Create Create backup waits"},
 		{"no successor exists", leaving, "", 4, "SuccessorMissing SuccessorMissing SuccessorMissing"},
 		{"a successor with another target namespace", leaving, edit(t, successor, "targetNamespace: region-1", ""), 4, "SuccessorMissing SuccessorMissing SuccessorMissing Create Create Create"},
-		{"a successor without the backup target", leaving, successor[:strings.LastIndex(successor, "---")], 4, "SuccessorMissing Delete Delete Create Create"},
-		{"a successor outside the rollout", join(ownRollout, leaving), join(ownRollout, successor), 4, "RolloutLeft Create Create Create Delete Delete Delete"},
+		{"a successor without the backup target", leaving, successor[:strings.LastIndex(successor, "---")], 4, "SuccessorMissing Delete Delete SuccessorUnconfirmed Create Create backup waits"},
+		{"a successor outside the rollout", join(ownRollout, leaving), join(ownRollout, successor), 4, "RolloutLeft Create Create Create " + handover},
 		{"a Cinder that names itself detaches", arrived, edit(t, arrived, part(1), ""), 4, "BackendDeleted backup waits"},
 		{"the successor is removed in the same commit", leaving, join(part(0), part(2)), 4, "BackendDeleted backup waits"},
 		{"a deleted backend", region, join(part(0), part(2)), 4, "BackendDeleted backup waits"},
@@ -114,7 +129,23 @@ func TestPlan(t *testing.T) {
 		{"a rollout keeps its pattern", edit(t, rollout, `["*"]`, `["region-*"]`), edit(t, rollout, `["*"]`, `["region-*"]`, "soak: 1h", "soak: 2h"), 3, ""},
 		{"another namespace in the rollout", one, edit(t, one, `["*"]`, `["other"]`), 4, "RolloutLeft"},
 		{"a deleted rollout", one, region, 4, "RolloutLeft Delete"},
-		{"the protection ends in the same commit", protected, join(part(0), part(1)), 4, "BackupTargetDeleted backup waits"},
+		{"the protection ends in the same commit", protected, join(part(0), part(1)), 5, "BackupTargetDeleted refused:CinderBackupBackend/s3"},
+		{"a removed registration", join(region, registration("")), region, 4, "RegistrationRemoved"},
+		{"a registration loses its label", join(region, registration("")), join(region, edit(t, registration(""), `"true"`, `"false"`)), 4, "RegistrationRemoved"},
+		{"a registration loses the namespace", join(region, allowing("a, region-1")), join(region, allowing("a")), 4, "RegistrationRemoved"},
+		{"a registration allows all", join(region, allowing("region-1")), join(region, allowing("*")), 0, ""},
+
+		{"an upgrade with the old digest", pinned, edit(t, pinned, "2026.1", "2026.2"), 3, "UpgradeHeld check:Image check:DBBackup"},
+		{"no backend in the default zone", "", inZone, 3, "Create Create Create EmptyZone"},
+		{"a backend in the default zone", "", edit(t, inZone, "# more", "extraConfig: {DEFAULT: {default_availability_zone: az1}}"), 3, "Create Create Create"},
+		{"a type of an unknown backend", region, edit(t, region, "{name: standard,", "{name: standard, backend: rbd-aa,"), 3, "BackendMissing waits"},
+		{"variables stay", substituted, edit(t, substituted, "2026.1", "2026.2"), 3, "Upgrade " + all + " check:Image check:DBBackup waits"},
+		{"a new region with variables", "", substituted, 3, "Create Create Create Variable"},
+		{"a mistake beside a variable", substituted, edit(t, substituted, "duration: 4h", "duration: long"), 5, "Variable refused:spec.maintenance.windows[0].duration"},
+		{"a key without a value", region, with("podLabels:"), 5, "refused:spec.podLabels"},
+		{"a block loses its last entry", with("podLabels: {a: b}"), with("podLabels: {}"), 5, "refused:spec.podLabels"},
+		{"options without a value", region, with("extraConfig:"), 0, ""},
+		{"a misspelled group", region, edit(t, region, "c5c3.io/v1alpha1\nkind: Cinder\n", "c5c3.com/v1alpha1\nkind: Cinder\n"), 5, "refused:"},
 
 		{"a protected backend", protected, edit(t, protected, part(1), ""), 5, "BackendDeleted refused:CinderBackend/rbd-a"},
 		{"an unknown field", region, with("loging: {}"), 5, "refused:spec.loging"},
@@ -158,8 +189,7 @@ func TestPlan_AllRegionsDiffer(t *testing.T) {
 }
 
 func TestPlan_AMoveWithoutASuccessorNamesThatField(t *testing.T) {
-	moved := edit(t, region, "namespace: region-1", "namespace: other", "# more", "targetNamespace: region-1")
-	if out, _ := between(t, region, moved, ""); !strings.Contains(out, "to move it to the namespace other, set spec.successor") {
+	if out, _ := between(t, region, moved(t), ""); !strings.Contains(out, "to move it to the namespace other, first set spec.successor") {
 		t.Error(out)
 	}
 }

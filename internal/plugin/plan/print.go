@@ -12,11 +12,23 @@ import (
 	"c5c3.io/cinder-operator/internal/preview"
 )
 
-const (
-	unknownTitle = "The plan cannot know"
-	// maxComment leaves room for the last lines in the 65,536 characters of a comment on GitHub.
-	maxComment = 60_000
-)
+// maxComment leaves room for the last lines in the 65,536 characters of a comment on GitHub.
+const maxComment = 60_000
+
+// footer returns the last lines of a plan.
+func footer(plan *preview.Plan) (lines []string) {
+	if files := plan.Ignored; len(files) > 0 {
+		text := strings.Join(files[:min(len(files), maxNames)], ", ")
+		if len(files) > maxNames {
+			text += fmt.Sprintf(" and %d more", len(files)-maxNames)
+		}
+		lines = append(lines, "Flux and the plan leave out what .sourceignore lists: "+oneLine(text))
+	}
+	if len(plan.Unknown) > 0 {
+		lines = append(lines, "The plan cannot know: "+strings.Join(plan.Unknown, ", ")+".")
+	}
+	return lines
+}
 
 func writeText(w io.Writer, plan *preview.Plan) error {
 	var b strings.Builder
@@ -41,9 +53,8 @@ func writeText(w io.Writer, plan *preview.Plan) error {
 			fmt.Fprintf(&b, "  %-10s   wave: %s; approval: %s\n  %-10[1]s   next window: %[4]s\n", "", oneLine(r.wave), oneLine(r.approval), oneLine(r.window))
 		}
 	}
-	fmt.Fprintf(&b, "\n%s:\n", unknownTitle)
-	for _, text := range plan.Unknown {
-		fmt.Fprintf(&b, "  - %s\n", text)
+	for _, text := range footer(plan) {
+		fmt.Fprintf(&b, "\n%s\n", text)
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -61,9 +72,8 @@ func writeMarkdown(w io.Writer, plan *preview.Plan) error {
 			break
 		}
 	}
-	d.Markup("\n**" + unknownTitle + ":**\n\n")
-	for _, text := range plan.Unknown {
-		d.Markup("- ").Text(text).Markup("\n")
+	for _, text := range footer(plan) {
+		d.Markup("\n").Text(text).Markup("\n")
 	}
 	return d.Flush()
 }

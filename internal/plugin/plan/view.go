@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -30,10 +29,13 @@ type group struct {
 
 // groupBy keeps the order of the first entries.
 func groupBy(entries []preview.Entry, key func(preview.Entry) any) (groups [][]preview.Entry) {
+	positions := map[string]int{}
 	for _, e := range entries {
-		i := slices.IndexFunc(groups, func(g []preview.Entry) bool { return reflect.DeepEqual(key(g[0]), key(e)) })
-		if i < 0 {
+		text, _ := json.Marshal(key(e)) //nolint:errchkjson // the plan has only values of JSON
+		i, known := positions[string(text)]
+		if !known {
 			i, groups = len(groups), append(groups, nil)
+			positions[string(text)] = i
 		}
 		groups[i] = append(groups[i], e)
 	}

@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: The cinder-operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Flux marks each commit that it has applied, so that github-plan.yaml can compare with it.
+# The key token of the Secret must be allowed to write the commit statuses of the repository.
+apiVersion: notification.toolkit.fluxcd.io/v1beta3
+kind: Provider
+metadata:
+  name: cinder-fleet
+  namespace: flux-system
+spec:
+  type: github
+  address: https://git.example.org/storage/cinder-fleet
+  secretRef: {name: github-token}
+---
+apiVersion: notification.toolkit.fluxcd.io/v1beta3
+kind: Alert
+metadata:
+  name: cinder-fleet
+  namespace: flux-system
+spec:
+  providerRef: {name: cinder-fleet}
+  eventSources:
+  - {kind: Kustomization, name: cinder-sites}
