@@ -24,3 +24,13 @@ var Audit embed.FS
 //
 //go:embed plugin/check_volumes.py
 var VolumeTest string
+
+// BackupTest is the program that backs up and restores a volume. It imports VolumeTest as the module check_volumes.
+//
+//go:embed plugin/check_backups.py
+var BackupTest string
+
+// BackupTestData is the module volume_data, which BackupTest imports too.
+//
+//go:embed plugin/volume_data.py
+var BackupTestData string

@@ -491,6 +491,13 @@ type CinderStatus struct {
 	// +optional
 	VolumeTest *VolumeTestStatus `json:"volumeTest,omitempty"`
 
+	// backupTests have an entry for each backup target while spec.volumeTest is set. They
+	// do not count for Ready.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	BackupTests []BackupTestStatus `json:"backupTests,omitempty"`
+
 	// corrections are the changes to Cinder's code that are active, missing or
 	// disabled. Services with the same state share an entry. A service is listed only
 	// while it has a ready pod and the reporter has recent data of it. A missing

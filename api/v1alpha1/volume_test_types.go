@@ -10,7 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// VolumeTestSpec is the schedule of the test that creates and deletes a volume on each backend.
+// VolumeTestSpec is the schedule of the test that creates and deletes a volume on each backend. The test
+// also backs up and restores a volume with each backup target, once a day.
 type VolumeTestSpec struct {
 	// interval is the time between two tests. A value below 5m counts as 5m. Defaults
 	// to 1h.
@@ -41,4 +42,45 @@ type VolumeTestStatus struct {
 	// +optional
 	// +listType=atomic
 	Requests []string `json:"requests,omitempty"`
+}
+
+// BackupTestResult is the result of the test of a backup target.
+// +kubebuilder:validation:Enum=Passed;NotCompared;Failed
+type BackupTestResult string
+
+const (
+	// BackupTestPassed means that the restored volume had the bytes of the test.
+	BackupTestPassed BackupTestResult = "Passed"
+	// BackupTestNotCompared means that Cinder has reported a restore, but the test cannot read or write such a volume.
+	BackupTestNotCompared BackupTestResult = "NotCompared"
+	// BackupTestFailed means that a step has failed, or that the restored bytes were wrong.
+	BackupTestFailed BackupTestResult = "Failed"
+)
+
+// BackupTestStatus is the last test of a backup target: a full backup, an incremental one, and a restore.
+type BackupTestStatus struct {
+	// name is the name of the CinderBackupBackend.
+	// +required
+	Name string `json:"name"`
+
+	// result is Passed if the restored volume had the right bytes, NotCompared if the test
+	// cannot write to the volumes, or Failed. It is empty until the first test has ended.
+	// +optional
+	Result BackupTestResult `json:"result,omitempty"`
+
+	// message explains the result.
+	// +optional
+	Message string `json:"message,omitempty"`
+
+	// progress says what a test that is due waits for or does.
+	// +optional
+	Progress string `json:"progress,omitempty"`
+
+	// lastTestTime is the end of the last test.
+	// +optional
+	LastTestTime *metav1.Time `json:"lastTestTime,omitempty"`
+
+	// lastRestoreTime is the end of the last test that has restored the right bytes.
+	// +optional
+	LastRestoreTime *metav1.Time `json:"lastRestoreTime,omitempty"`
 }

@@ -6090,6 +6090,51 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              backupTests:
+                description: |-
+                  backupTests have an entry for each backup target while spec.volumeTest is set. They
+                  do not count for Ready.
+                items:
+                  description: 'BackupTestStatus is the last test of a backup target:
+                    a full backup, an incremental one, and a restore.'
+                  properties:
+                    lastRestoreTime:
+                      description: lastRestoreTime is the end of the last test that
+                        has restored the right bytes.
+                      format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                      type: string
+                    lastTestTime:
+                      description: lastTestTime is the end of the last test.
+                      format: date-time
+                      pattern: ^.{10}T.{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
+                      type: string
+                    message:
+                      description: message explains the result.
+                      type: string
+                    name:
+                      description: name is the name of the CinderBackupBackend.
+                      type: string
+                    progress:
+                      description: progress says what a test that is due waits for
+                        or does.
+                      type: string
+                    result:
+                      description: |-
+                        result is Passed if the restored volume had the right bytes, NotCompared if the test
+                        cannot write to the volumes, or Failed. It is empty until the first test has ended.
+                      enum:
+                      - Passed
+                      - NotCompared
+                      - Failed
+                      type: string
+                  required:
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               causes:
                 description: |-
                   causes classify conditions that are not True, where a program needs more than

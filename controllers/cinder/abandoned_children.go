@@ -95,6 +95,9 @@ func expectedChildren(cr *v1alpha1.Cinder, backupTargets []string) []string {
 	add("Job", render.SetupName(cr.Name, render.SetupInternalTenant), spec.InternalProjectName() != "")
 	add("Job", render.SetupName(cr.Name, render.SetupVolumeTypes), len(spec.VolumeTypes) > 0)
 	add("Job", render.VolumeTestName(cr.Name), cr.Status.VolumeTest != nil)
+	for _, test := range cr.Status.BackupTests {
+		add("Job", render.BackupTestName(cr.Name, test.Name), true)
+	}
 	add("ConfigMap", render.APIAuthorityName(cr.Name), spec.APITLS() != nil && spec.Gateway != nil)
 	add("the revisions of Secret", render.APICertificateBase(cr.Name), spec.APITLS() != nil)
 	add("Job", render.DBSyncName(cr.Name), true)

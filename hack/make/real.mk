@@ -88,6 +88,11 @@ e2e-backup-zones: lab-assets e2e-operator ## Two zones with a Ceph each: from on
 	@images="$$(test/e2e/real/images.sh node servers 2026.1)"; \
 	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestBackupZones $(TESTFLAGS)
 
+.PHONY: e2e-restore-proof
+e2e-restore-proof: lab-assets e2e-operator ## The operator's test of a backup target passes on Ceph, S3 and NFS, and fails with a damaged backup.
+	@images="$$(test/e2e/real/images.sh node servers radosgw 2026.1)"; \
+	  CINDER_E2E_IMAGES="$${images}" $(FLEET_TEST) -run TestRestoreProof $(TESTFLAGS)
+
 .PHONY: e2e-ipv6
 e2e-ipv6: lab-assets e2e-operator ## Volumes and backups in an IPv6-only cluster, and its API with TLS.
 	@images="$$(test/e2e/real/images.sh node servers locks 2026.1)"; \

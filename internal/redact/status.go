@@ -12,7 +12,7 @@ import (
 
 // messageFields are the fields of a status that have sentences. The others have names and digests, by which the operator
 // decides: a hidden part would change their meaning.
-var messageFields = []string{"Message", "FirstFailure", "MigrationWarning", "Detaching"}
+var messageFields = []string{"Message", "FirstFailure", "MigrationWarning", "Detaching", "Progress"}
 
 // Status cleans a status before it is compared with the stored one. Both are pointers. It removes control characters
 // from every text. It passes each new message through redact, so a status that stays the same costs no redaction.

@@ -157,6 +157,11 @@ func UsageAuditName(cinder string) string { return FitName(MaxCronJobName, cinde
 // VolumeTestName returns the name of the Job that creates and deletes a volume on each backend.
 func VolumeTestName(cinder string) string { return FitName(MaxName, cinder, "selftest") }
 
+// BackupTestName returns the name of the Job that tests a backup target.
+func BackupTestName(cinder, target string) string {
+	return FitName(MaxName, cinder, "backup-test", target)
+}
+
 // The setup Jobs. Each value is the end of the Job's name.
 const (
 	SetupRegistration   = "registration"

@@ -26,3 +26,24 @@ func Parse(message string, backends int) (r Result, ok bool) {
 	}
 	return r, r.Error != "" || len(r.Backends) == backends
 }
+
+// BackupResult is the termination message of the test of a backup target.
+type BackupResult struct {
+	// Error is why the test has failed. It can also fail after it has compared the bytes.
+	Error string `json:"error"`
+	// Backend is the name of the CinderBackend that has had the volume.
+	Backend string `json:"backend"`
+	// Compared says that the restored volume had the right bytes.
+	Compared bool `json:"compared"`
+	// Incremental is false if Cinder has made the second backup a full one.
+	Incremental bool   `json:"incremental"`
+	Warning     string `json:"warning"`
+}
+
+// ParseBackup is Parse for the test of a backup target.
+func ParseBackup(message string) (r BackupResult, ok bool) {
+	if err := json.Unmarshal([]byte(message), &r); err != nil {
+		return BackupResult{}, false
+	}
+	return r, r.Error != "" || r.Backend != ""
+}

@@ -50,6 +50,8 @@ REQUEST_TIMEOUT, PAUSE, MARGIN = 30, 0.5, 300
 MAX_RESULT = 4096
 # Python 3.9 has no name for this flag of OpenSSL.
 PARTIAL_CHAIN = getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", 0x80000)
+# A volume leaves these states by itself, and cannot be deleted in them.
+PASSING = ("deleting", "backing-up", "restoring-backup")
 SERIES = os.environ.get("TEST_SERIES", "")
 
 
@@ -111,6 +113,7 @@ class API:
 
     url: str
     login: Login
+    version: str
 
     def connect(self) -> http.client.HTTPConnection:
         url = urlsplit(self.url)
@@ -132,8 +135,7 @@ class API:
             "X-Cinder-API-Key": os.environ.get("CINDER_API_KEY", ""),
             "Content-Type": "application/json",
             "Accept": "application/json",
-            # The first version that can delete a volume in the state error_deleting.
-            "OpenStack-API-Version": "volume 3.23",
+            "OpenStack-API-Version": "volume " + self.version,
         }
         connection = self.connect()
         try:
@@ -187,6 +189,10 @@ class Test:
     """One run of the test."""
 
     api: API
+    # The first version that can delete a volume in the state error_deleting.
+    version = "3.23"
+    # These two mark the objects of the test.
+    names, description = NAME, DESCRIPTION
 
     def __init__(self, seconds: float, backend_names: dict[str, str]) -> None:
         self.seconds = seconds
@@ -199,7 +205,7 @@ class Test:
         """Wait for the API. A proxy or a NetworkPolicy may be slower than this pod."""
 
         def ask() -> None:
-            self.api = API(url, log_in(options))
+            self.api = API(url, log_in(options), self.version)
             answer = self.api.call("GET", "/os-services?binary=cinder-volume")
             # The last replica counts, which is the best one.
             services = sorted(
@@ -251,24 +257,35 @@ class Test:
         if problems:
             raise Failure("; ".join(problems))
 
+    def create_type(self, name: str, host: str) -> str:
+        """Create a private type for the backend of a host, and return its ID."""
+        body = {
+            "name": name,
+            "description": self.description,
+            "os-volume-type-access:is_public": False,
+            "extra_specs": {"volume_backend_name": self.backend_names.get(host, name)},
+        }
+        answer = self.api.call("POST", "/types", {"volume_type": body})
+        return str(answer["volume_type"]["id"])
+
+    def request_volume(self, name: str, mark: str, **fields: Any) -> Object:
+        """Ask for the smallest volume. mark is the name of its type."""
+        body = {"name": name, "description": self.description, "size": 1}
+        body |= fields | {"metadata": {MARK: mark}}
+        return dict(self.api.call("POST", "/volumes", {"volume": body})["volume"])
+
     def create(self, name: str, host: str, zone: str | None, type_name: str) -> None:
         """Create a volume type and a volume, and wait until the volume is available.
 
         With type_name, the new type only tells a later run to remove the volume.
         """
-        common = {"name": name, "description": DESCRIPTION}
-        body: Object = common | {
-            "os-volume-type-access:is_public": False,
-            "extra_specs": {"volume_backend_name": self.backend_names.get(host, name)},
-        }
-        volume_type = self.api.call("POST", "/types", {"volume_type": body})
-        body = common | {
-            "size": 1,
-            "volume_type": type_name or volume_type["volume_type"]["id"],
-            "availability_zone": zone,
-            "metadata": {MARK: type_name or name},
-        }
-        volume = self.api.call("POST", "/volumes", {"volume": body})["volume"]
+        own = self.create_type(name, host)
+        volume = self.request_volume(
+            name,
+            type_name or name,
+            volume_type=type_name or own,
+            availability_zone=zone,
+        )
 
         def ask() -> str | None:
             volume.update(self.api.call("GET", f"/volumes/{volume['id']}")["volume"])
@@ -317,8 +334,8 @@ class Test:
         return [
             t
             for t in self.api.call("GET", "/types?is_public=false")["volume_types"]
-            if NAME.fullmatch(t["name"])
-            and t["description"] == DESCRIPTION
+            if self.names.fullmatch(t["name"])
+            and t["description"] == self.description
             and not t["is_public"]
         ]
 
@@ -328,7 +345,7 @@ class Test:
             v
             for v in self.api.call("GET", f"/volumes/detail?name={name}")["volumes"]
             if (v["name"], v["description"], v["user_id"], v["size"])
-            == (name, DESCRIPTION, self.api.login.user_id, 1)
+            == (name, self.description, self.api.login.user_id, 1)
             and v["volume_type"] == v.get("metadata", {}).get(MARK, name)
         ]
 
@@ -341,22 +358,23 @@ class Test:
                 raise
 
     def remove(self, volume_type: Object, seconds: float) -> None:
-        """Delete the volume of a run, and then its type.
+        """Delete the volume of a run, and then its type. Cinder keeps a type that any volume has."""
+        self.remove_volumes(volume_type["name"], seconds)
+        self.delete(f"/types/{volume_type['id']}")
 
-        Even with force, Cinder keeps a volume that is attached or has a snapshot.
-        It also keeps a type that any volume has.
-        """
+    def remove_volumes(self, name: str, seconds: float) -> None:
+        """Even with force, Cinder keeps a volume that is attached or has a snapshot."""
         asked: set[str] = set()
 
         def ask() -> str | None:
-            for volume in self.volumes(volume_type["name"]):
+            for volume in self.volumes(name):
                 status, path = volume["status"], f"/volumes/{volume['id']}"
                 if status == "error_deleting" and path in asked:
                     reason = self.reason(volume)
                     raise Failure(f"the volume is not deleted: {reason}", final=True)
                 # A volume service that still creates the volume could leave its data.
                 busy = status == "creating" and volume.get("os-vol-host-attr:host")
-                if status != "deleting" and not busy:
+                if status not in PASSING and not busy:
                     force = "?force=true" if status == "error_deleting" else ""
                     self.delete(path + force)
                     asked.add(path)
@@ -364,7 +382,6 @@ class Test:
             return None
 
         wait(seconds, ask)
-        self.delete(f"/types/{volume_type['id']}")
 
     def remove_leftovers(self, result: Object) -> None:
         """Remove what earlier runs have left. A failure is only a warning."""

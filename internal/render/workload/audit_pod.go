@@ -22,13 +22,8 @@ import (
 	"c5c3.io/cinder-operator/pods"
 )
 
-const (
-	// programDir has the Python packages in the pod.
-	programDir = "/etc/cinder-audit"
-	// annotationFile begins the annotation with a file of the program. Unlike a ConfigMap, annotations exist
-	// before the pod starts, and never outlive it.
-	annotationFile = "cinder.c5c3.io/audit."
-)
+// programDir begins the folder with the Python files of a program.
+const programDir = "/etc/cinder-"
 
 // The values of AuditRequest.Part.
 const (
@@ -103,7 +98,7 @@ func AuditPod(c *v1alpha1.Cinder, service *appsv1.Deployment, task AuditRequest,
 		Name: ContainerJob, Image: own.Image, ImagePullPolicy: own.ImagePullPolicy,
 		Command: append([]string{"python3", "-m", "storage_audit"}, configArguments(own.Command)...),
 		Env: withVariables(own.Env, JSONVariable("AUDIT_REQUEST", task),
-			corev1.EnvVar{Name: "PYTHONPATH", Value: programDir}, corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}),
+			corev1.EnvVar{Name: "PYTHONPATH", Value: programDir + "audit"}, corev1.EnvVar{Name: "MALLOC_ARENA_MAX", Value: "2"}),
 		EnvFrom:   own.EnvFrom,
 		Resources: withMemory(settings.Resources, memory),
 		// The pod is ready while it serves a long report.
@@ -135,7 +130,12 @@ func AuditPod(c *v1alpha1.Cinder, service *appsv1.Deployment, task AuditRequest,
 	// spec.jobs come last, because they keep out a sidecar with which the Job would never end.
 	jobs := (&v1alpha1.CinderSpec{Jobs: c.Spec.Jobs}).EffectivePodMetadata(v1alpha1.ComponentJob)
 	template.Labels, template.Annotations = labels.Merge(template.Labels, jobs.PodLabels), labels.Merge(template.Annotations, jobs.PodAnnotations)
-	return template, addProgram(template)
+	files, err := AuditProgram()
+	if err != nil {
+		return nil, fmt.Errorf("read the program of the audit: %w", err)
+	}
+	addProgram(template, "audit", files)
+	return template, nil
 }
 
 // WithConfigOf returns a copy of a service that mounts the cinder.conf and the secret.conf of another one.
@@ -206,27 +206,23 @@ func neededVolumes(all []corev1.Volume, mounts []corev1.VolumeMount, exports str
 	return volumes, kept
 }
 
-func addProgram(template *corev1.PodTemplateSpec) error {
-	files, err := AuditProgram()
-	if err != nil {
-		return fmt.Errorf("read the program of the audit: %w", err)
-	}
+// addProgram mounts files from annotations. Unlike a ConfigMap, they exist before the pod starts, and never outlive it.
+func addProgram(template *corev1.PodTemplateSpec, program string, files map[string]string) {
 	source := &corev1.DownwardAPIVolumeSource{}
 	for _, path := range slices.Sorted(maps.Keys(files)) {
-		key := annotationFile + strings.ReplaceAll(path, "/", ".")
+		key := "cinder.c5c3.io/" + program + "." + strings.ReplaceAll(path, "/", ".")
 		metav1.SetMetaDataAnnotation(&template.ObjectMeta, key, files[path])
 		source.Items = append(source.Items, corev1.DownwardAPIVolumeFile{
 			Path: path, FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.annotations['" + key + "']"},
 		})
 	}
-	const name = "audit-program"
+	name := program + "-program"
 	pod := &template.Spec
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, DownwardAPI: source})
-	pod.Containers[0].VolumeMounts = append(pod.Containers[0].VolumeMounts, corev1.VolumeMount{Name: name, MountPath: programDir, ReadOnly: true})
-	return nil
+	pod.Containers[0].VolumeMounts = append(pod.Containers[0].VolumeMounts, corev1.VolumeMount{Name: name, MountPath: programDir + program, ReadOnly: true})
 }
 
-// AuditProgram returns the files of the program by their path below programDir.
+// AuditProgram returns the files of the program by their path below its folder.
 func AuditProgram() (map[string]string, error) {
 	paths, err := fs.Glob(pods.Audit, "*/*/*.py")
 	if err != nil {

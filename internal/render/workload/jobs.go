@@ -260,6 +260,8 @@ type jobIntent struct {
 	unconfigured bool
 	// adminSecret is the name of a Secret to mount at render.KeystoneAdminDir, if it exists.
 	adminSecret string
+	// storage adds the mounts of a Job that opens volumes.
+	storage func(*mounts)
 }
 
 func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
@@ -277,6 +279,9 @@ func job(c *v1alpha1.Cinder, f render.Facts, intent jobIntent) *batchv1.Job {
 		source := secret(intent.adminSecret)
 		source.Secret.Optional = new(true)
 		m.add(volumeKeystoneAdmin, render.KeystoneAdminDir, true, source)
+	}
+	if intent.storage != nil {
+		intent.storage(m)
 	}
 	settings := c.Spec.EffectiveJob()
 	if intent.env == nil {

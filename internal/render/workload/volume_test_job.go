@@ -45,18 +45,26 @@ func (t VolumeTest) RunIn(c *v1alpha1.Cinder, container *corev1.Container) {
 	for i, backend := range t.Backends {
 		hosts[i] = backend.ServiceHost() + "#" + backend.EffectiveNames().VolumeBackendName
 	}
+	container.Env = append(container.Env, testAccess(c, t.Certificate)...)
+	container.Command = append([]string{
+		"python3", "-c", pods.VolumeTest, testURL(t.Host, t.Certificate),
+		strconv.FormatFloat(t.Step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),
+	}, sharedConfAlone()...)
+}
+
+func testURL(host, certificate string) string {
+	return render.Scheme(certificate != "") + "://" + net.JoinHostPort(host, strconv.Itoa(int(render.APIPort)))
+}
+
+// testAccess returns the variables that a test needs to call the API, besides the password for Keystone.
+func testAccess(c *v1alpha1.Cinder, certificate string) []corev1.EnvVar {
 	// The plugin can be newer than the operator that writes this Secret.
 	key := apiKey(c.Name)
 	key.ValueFrom.SecretKeyRef.Optional = new(true)
-	container.Env = append(container.Env, key)
-	if t.Certificate != "" {
-		container.Env = append(container.Env, fromSecret("TEST_API_CERTIFICATES", t.Certificate, render.KeyTrustedCertificates))
+	if certificate == "" {
+		return []corev1.EnvVar{key}
 	}
-	container.Command = append([]string{
-		"python3", "-c", pods.VolumeTest,
-		render.Scheme(t.Certificate != "") + "://" + net.JoinHostPort(t.Host, strconv.Itoa(int(render.APIPort))),
-		strconv.FormatFloat(t.Step.Seconds(), 'f', -1, 64), corev1.TerminationMessagePathDefault, strings.Join(hosts, ","),
-	}, sharedConfAlone()...)
+	return []corev1.EnvVar{key, fromSecret("TEST_API_CERTIFICATES", certificate, render.KeyTrustedCertificates)}
 }
 
 // Job renders the operator's Job for the test. It runs again when rerun changes.

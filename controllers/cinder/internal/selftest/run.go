@@ -65,15 +65,16 @@ func Prepare(ctx context.Context, p *pass.Pass, rollouts rollout.Gate) *Test {
 	return t
 }
 
-// Run starts, repeats or deletes the Job. It returns only errors that concern the whole pass.
+// Run starts, repeats or deletes the Jobs. It returns only errors that concern the whole pass.
 func (t *Test) Run(ctx context.Context) error {
-	err := t.run(ctx)
-	if err == nil || pass.EndsPass(err) {
+	switch err := t.run(ctx); {
+	case pass.EndsPass(err):
 		return err
+	case err != nil:
+		t.showUnknown(v1alpha1.ReasonReconcileError, err.Error())
+		t.p.PollAfter(t.p.Intervals.DeploymentPolling)
 	}
-	t.showUnknown(v1alpha1.ReasonReconcileError, err.Error())
-	t.p.PollAfter(t.p.Intervals.DeploymentPolling)
-	return nil
+	return testBackups(ctx, t.p)
 }
 
 func (t *Test) run(ctx context.Context) error {
@@ -130,22 +131,27 @@ func (t *Test) isDue(job *batchv1.Job) bool {
 
 // obstacle says what a new test waits for, or is empty.
 func (t *Test) obstacle() string {
-	status := &t.p.Cinder.Status
+	why := obstacle(t.p,
+		v1alpha1.ConditionSecretsReady, v1alpha1.ConditionBackendsReady, v1alpha1.ConditionDatabaseReady, v1alpha1.ConditionSchedulerReady,
+		v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionDeploymentReady, v1alpha1.ConditionNetworkPolicyReady)
+	if why == "" && len(t.backends()) == 0 {
+		return "for an enabled CinderBackend"
+	}
+	return why
+}
+
+// obstacle names a running change, or the first of the conditions that is not True.
+func obstacle(p *pass.Pass, conditions ...string) string {
+	status := &p.Cinder.Status
 	runs := func(c *v1alpha1.ChangeStatus) bool { return c != nil && c.State == v1alpha1.ChangeInProgress }
 	if status.UpgradePhase != "" || slices.ContainsFunc([]*v1alpha1.ChangeStatus{status.Change, status.PreviousChange, status.OperatorUpdate}, runs) {
 		return "for the end of the running change"
 	}
-	for _, typ := range []string{
-		v1alpha1.ConditionSecretsReady, v1alpha1.ConditionBackendsReady, v1alpha1.ConditionDatabaseReady, v1alpha1.ConditionSchedulerReady,
-		v1alpha1.ConditionVolumeServicesReady, v1alpha1.ConditionDeploymentReady, v1alpha1.ConditionNetworkPolicyReady,
-	} {
+	for _, typ := range conditions {
 		// The Job needs the facts of these steps, so they must have run in this pass.
-		if !t.p.Reported(typ) || !meta.IsStatusConditionTrue(status.Conditions, typ) {
+		if !p.Reported(typ) || !meta.IsStatusConditionTrue(status.Conditions, typ) {
 			return "for the condition " + typ
 		}
-	}
-	if len(t.backends()) == 0 {
-		return "for an enabled CinderBackend"
 	}
 	return ""
 }
@@ -190,8 +196,12 @@ func (t *Test) ensure(ctx context.Context, last *batchv1.Job) (*batchv1.Job, err
 	return jobs.Ensure(ctx, p, test.Job(p.Cinder, p.Facts.Facts, string(text)))
 }
 
-// Interrupt ends the test for a stop, and forgets its result. The pod deletes its volume while the API still answers.
+// Interrupt ends the tests for a stop. Their pods delete their volumes while the API still answers. It forgets the
+// result of the volume test, but not those of the backup targets.
 func Interrupt(ctx context.Context, p *pass.Pass) error {
+	if err := interruptBackupTests(ctx, p); err != nil {
+		return err
+	}
 	running, err := forget(ctx, p)
 	if running != nil {
 		_, err = p.Scope.Delete(ctx, running, metav1.DeletePropagationForeground)

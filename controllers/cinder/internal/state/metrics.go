@@ -28,6 +28,8 @@ var (
 	imageMetric       = describe("cinder_image_info", "The digest of the image that the API runs, as in status.apiImage; always 1.", "digest")
 	pausedMetric      = describe("cinder_paused", "Always 1, while a Cinder is paused.")
 	dbBackupMetric    = describe("db_backup_timestamp_seconds", "Unix time of the last backup of the database, as in status.lastDBBackupTime.")
+	testFailedMetric  = describe("backup_test_failed", "1 if the last test of a backup target has failed, and otherwise 0. Each target in status.backupTests has a series.", "backup_backend")
+	restoreMetric     = describe("backup_test_last_restore_timestamp_seconds", "Unix time at which the test of a backup target has last restored the right bytes.", "backup_backend")
 	causeMetric       = describe("cinder_condition_cause", "The cause of a condition that is not True, as in status.causes; always 1.", "type", "cause")
 	serviceMetric     = describe("service_state", "The state of a service, as in status.services; always 1. The service is scheduler, volume or backup.", "service", "backend", "state")
 	capacityMetric    = describe("backend_capacity_bytes", "Size of the storage of a backend. Backends on the same storage report the same space, so do not add them up.", "backend")
@@ -71,6 +73,16 @@ func Collect(to chan<- prometheus.Metric, c *v1alpha1.Cinder, last *report.Repor
 	}
 	if at := c.Status.LastDBBackupTime; at != nil {
 		send(dbBackupMetric, float64(at.Unix()))
+	}
+	for _, test := range c.Status.BackupTests {
+		failed := 0.0
+		if test.Result == v1alpha1.BackupTestFailed {
+			failed = 1
+		}
+		send(testFailedMetric, failed, test.Name)
+		if at := test.LastRestoreTime; at != nil {
+			send(restoreMetric, float64(at.Unix()), test.Name)
+		}
 	}
 	for _, cause := range c.Status.Causes {
 		send(causeMetric, 1, cause.Condition, string(cause.Cause))
