@@ -50,5 +50,16 @@ func (b *CinderBackend) EffectiveZone(cinder *CinderSpec) string {
 		string(cinder.AvailabilityZone), Unquote(cinder.ExtraConfig["DEFAULT"][OptionStorageZone]), "nova")
 }
 
+// WithBackupDeployment returns the spec as the backup service of a target sees it. own may be nil.
+func (s *CinderSpec) WithBackupDeployment(own *BackendDeploymentSpec) *CinderSpec {
+	if own == nil {
+		return s
+	}
+	spec, backup := *s, *cmp.Or(s.Backup, &BackupSpec{})
+	backup.Deployment = own.Over(backup.Deployment)
+	spec.Backup = &backup
+	return &spec
+}
+
 // Zone returns spec.availabilityZone.
 func (b *CinderBackupBackend) Zone() string { return string(b.Spec.AvailabilityZone) }

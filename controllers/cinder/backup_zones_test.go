@@ -131,24 +131,35 @@ func TestBackupZones_ADeletedTargetRunsWhileItHasBackups(t *testing.T) {
 	f.awaitReady()
 }
 
-// Without a target for all zones, the backups of an earlier Cinder belong to the target of their zone.
-func TestBackupZones_ANewTargetMustHaveTheBackupsThatItGets(t *testing.T) {
+func TestBackupZones_ANewTargetWaitsForItsWindowAndForTheRouting(t *testing.T) {
+	f := withClosedWindow(t)
+	f.pause()
+	f.createdByAnEarlierOperator("cinder-scheduler")
+	f.resume()
+	f.awaitWaitingUpdate("scheduler")
+
+	f.backupBackend("second", targetIn("az2"))
+	f.rollUntil(func(cr *v1alpha1.Cinder) error {
+		return contains(fmt.Sprint(cr.Status.Change.Waits(), conditionsText(cr.Status.Conditions)), "true", "Deployment cinder-scheduler runs the code of an earlier operator")
+	})
+	f.applyNow(f.get().Status.OperatorUpdate.ID)
+	f.rollUntil(func(cr *v1alpha1.Cinder) error {
+		if c := cr.Status.Change; cr.Status.OperatorUpdate.Waits() || c.State != v1alpha1.ChangeWaitingForWindow {
+			return fmt.Errorf("the change is %+v", c)
+		}
+		return nil
+	})
+	f.absent(&appsv1.Deployment{}, "cinder-backup-az2")
+	f.applyNow(f.get().Status.Change.ID)
+	f.awaitExports("cinder-backup-az2", "/second")
+}
+
+func TestBackupZones_TheConditionNamesBackendsWithoutATarget(t *testing.T) {
 	t.Parallel()
-	const job = "cinder-data-check-backup"
 	f := installedWithData(t)
 	f.backend("a", backendIn("az1"))
 	f.backend("b", backendIn("az2"))
 	f.backupBackend("first", targetIn("az1"))
-	f.awaitLocations("/first")
-	f.awaitReady()
+	f.awaitExports("cinder-backup-az1", "/a", "/first")
 	f.awaitSays(v1alpha1.ConditionBackupBackendReady, metav1.ConditionTrue, v1alpha1.ReasonBackupBackendProjected, "has no backup target: b")
-
-	others := f.backupBackend("others")
-	if r := f.auditRequest(job); r.Part != workload.AuditBackups || r.Target != (workload.AuditTarget{}) {
-		t.Errorf("the Job has the request %+v", r)
-	}
-	f.failDataCheck(job, v1alpha1.ConditionBackupBackendReady)
-	f.absent(&appsv1.Deployment{}, "cinder-backup")
-	f.deleteTarget(others)
-	f.awaitReady()
 }

@@ -46,17 +46,21 @@ func largeChunks(spec *v1alpha1.CinderBackupBackendSpec, parent *v1alpha1.Cinder
 	if spec.RBD != nil || size <= new(v1alpha1.CinderBackupBackendSpec).EffectiveFileSize() {
 		return nil
 	}
-	return restoreMemory("spec.fileSize", size, parent)
+	return restoreMemory("spec.fileSize", size, spec, parent)
 }
 
 // restoreMemory returns a note if the backup pod may be too small for a chunk of this size in bytes. Cinder
 // holds the whole compressed chunk, and Python holds the result twice at the end of the decompression.
-func restoreMemory(subject string, chunk int64, spec *v1alpha1.CinderSpec) []string {
+func restoreMemory(subject string, chunk int64, target *v1alpha1.CinderBackupBackendSpec, parent *v1alpha1.CinderSpec) []string {
 	needed := 3*float64(chunk) + float64(v1alpha1.DefaultMemory)
-	limits := spec.EffectiveResources(v1alpha1.ComponentBackup).Limits
+	limits := parent.WithBackupDeployment(target.Deployment).EffectiveResources(v1alpha1.ComponentBackup).Limits
+	field := "spec.backup.deployment.resources of the Cinder"
+	if d := target.Deployment; d != nil && d.Resources != nil {
+		field = "spec.deployment.resources"
+	}
 	if limit := limits.Memory(); limit.IsZero() || limit.AsApproximateFloat64() >= needed {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s: the restore of such chunks can need %.0fGi of memory; raise the limit in spec.backup.deployment.resources of the Cinder",
-		subject, math.Ceil(needed/(1<<30)))}
+	return []string{fmt.Sprintf("%s: the restore of such chunks can need %.0fGi of memory; raise the limit in %s",
+		subject, math.Ceil(needed/(1<<30)), field)}
 }

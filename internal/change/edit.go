@@ -52,7 +52,12 @@ func (e *edit) effect(from, to Specs) (f effect) {
 
 // unnoticed reports whether no user notices a step. A change of the volume types restarts nothing, but users see it.
 func unnoticed(restarts []string, from, to Specs) bool {
-	return len(restarts) == 0 && equality.Semantic.DeepEqual(from.Cinder.VolumeTypes, to.Cinder.VolumeTypes)
+	return len(restarts) == 0 && equality.Semantic.DeepEqual(from.Cinder.VolumeTypes, to.Cinder.VolumeTypes) && !takesBackups(from, to)
+}
+
+// takesBackups reports whether a new target gets the new backups of a zone from the target without a zone.
+func takesBackups(from, to Specs) bool {
+	return len(from.BackupsOf("")) > 0 && slices.ContainsFunc(to.BackupZones(), func(zone string) bool { return len(from.BackupsOf(zone)) == 0 })
 }
 
 // choose writes the changes into the next record, and returns the specs of the plan.

@@ -142,11 +142,6 @@ func predictChecks(before, after admission.Specs) (checks []PredictedCheck, err 
 			add(CheckData, "the deleted %s has no backups", BackupObject(zone))
 		}
 	}
-	for _, zone := range to.BackupZones() {
-		if isNew := len(from.BackupsOf(zone)) == 0; isNew && len(from.BackupBackends) > 0 && to.InheritsBackups(zone) {
-			add(CheckData, "the new %s has the existing backups that it gets", BackupObject(zone))
-		}
-	}
 	for _, ref := range newReferences(from, to) {
 		if ref.Checked() {
 			add(CheckInput, "the %s %s exists on the target cluster, and has its keys", ref.Kind, ref.Name)

@@ -67,6 +67,3 @@ func RemovesBackups(zone string, applied, wanted Specs) bool {
 	isOnlyOne := len(applied.backupsWithout("")) == 0 && len(wanted.BackupBackends) == 0
 	return len(applied.BackupsOf(zone)) > 0 && len(wanted.BackupsOf(zone)) == 0 && !isOnlyOne
 }
-
-// InheritsBackups reports whether the backup target of a zone gets backups that none of our targets with a zone has made.
-func (s Specs) InheritsBackups(zone string) bool { return zone == "" || len(s.BackupsOf("")) == 0 }

@@ -192,7 +192,7 @@ func differences[T any](prefix string, was, is map[string]T) []string {
 	return slices.Compact(names)
 }
 
-// WithHarmlessBackends returns s with those backends of wanted whose change alone restarts no service.
+// WithHarmlessBackends returns s with those backends of wanted whose change alone no user notices.
 func (s Specs) WithHarmlessBackends(c *v1alpha1.Cinder, wanted Specs) Specs {
 	for _, changed := range s.Changed(wanted) {
 		next := s
@@ -204,7 +204,7 @@ func (s Specs) WithHarmlessBackends(c *v1alpha1.Cinder, wanted Specs) Specs {
 		default:
 			continue
 		}
-		if names, err := restarts.Of(s.Objects(c), next.Objects(c)); err == nil && len(names) == 0 {
+		if names, err := restarts.Of(s.Objects(c), next.Objects(c)); err == nil && unnoticed(names, s, next) {
 			s = next
 		}
 	}

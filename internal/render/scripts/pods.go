@@ -138,7 +138,12 @@ func (p Pod) Paths() []string {
 
 // Runs reports whether the pod has the module of a correction.
 func (p Pod) Runs(correction string) bool {
-	return slices.Contains(p.Paths(), correctionsDir+strings.ReplaceAll(correction, "-", "_")+".py")
+	return slices.Contains(p.Paths(), PathOf(correction))
+}
+
+// PathOf returns the path of the module of a correction.
+func PathOf(correction string) string {
+	return correctionsDir + strings.ReplaceAll(correction, "-", "_") + ".py"
 }
 
 // Items returns what the pod mounts from the ConfigMap. keys has the key of each file, as Keys does.

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/utils/ptr"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
@@ -62,11 +61,7 @@ func (m *mounts) addDisplacedKeyrings(b render.Backend, host string) {
 
 // withBackupOverrides returns the Cinder as the backup service of a target sees it.
 func withBackupOverrides(shared *v1alpha1.Cinder, target render.Backend) *v1alpha1.Cinder {
-	if target.Deployment == nil {
-		return shared
-	}
-	c, backup := *shared, ptr.Deref(shared.Spec.Backup, v1alpha1.BackupSpec{})
-	backup.Deployment = target.Deployment.Over(backup.Deployment)
-	c.Spec.Backup = &backup
+	c := *shared
+	c.Spec = *c.Spec.WithBackupDeployment(target.Deployment)
 	return &c
 }

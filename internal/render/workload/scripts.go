@@ -47,6 +47,11 @@ func MountedScripts(template corev1.PodTemplateSpec) string {
 	return ""
 }
 
+// HasCorrection reports whether the pods of a template mount this operator's version of a correction.
+func HasCorrection(template corev1.PodTemplateSpec, name string) bool {
+	return slices.Contains(MountedKeys(template, MountedScripts(template)), scripts.Keys()[scripts.PathOf(name)])
+}
+
 // MountedKeys returns the keys of a ConfigMap that a template names. Its pods cannot start without them.
 func MountedKeys(template corev1.PodTemplateSpec, configMap string) []string {
 	var keys []string

@@ -8,7 +8,9 @@ import (
 	"slices"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/controllers/cinder/internal/deployments"
 	"c5c3.io/cinder-operator/internal/change"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/workload"
 )
 
@@ -26,7 +28,8 @@ func (r *Run) backups(ctx context.Context, zone string, s step) []change.Check {
 	losesTarget := func(other string) bool {
 		return other != zone && len(s.next.BackupsOf(other)) < len(s.current.BackupsOf(other))
 	}
-	switch next := s.next.storage[object]; {
+	isNew := len(s.running.BackupsOf(zone)) == 0
+	switch {
 	case slices.ContainsFunc(s.current.BackupZones(), losesTarget):
 		r.p.PollAfter(r.p.Intervals.DatabaseWait)
 		return []change.Check{{
@@ -37,30 +40,42 @@ func (r *Run) backups(ctx context.Context, zone string, s step) []change.Check {
 		return r.removedTarget(ctx, zone, s)
 	case len(s.next.BackupsOf(zone)) == 0:
 		return nil
-	case next != nil && r.getsOtherBackups(ctx, zone, s):
-		m.to, m.refused = next.Location.String(), m.subject+" does not start at "+next.Location.String()
-		m.repair = "give these backups the host of the target that has their data, with cinder-manage backup update_backup_host"
-		return r.lookInStorage(ctx, object, m, s, false)
+	case isNew && zone != "":
+		if why := r.cannotRoute(ctx, s.next); why != "" {
+			// No part of Ready shows this, because a rollout would not update a Cinder that is not Ready.
+			return []change.Check{{
+				Object: object, ID: object + " routing", Condition: v1alpha1.ConditionUpToDate, Reason: v1alpha1.ReasonWaitingForBackupBackend,
+				Message: m.subject + " does not start, because " + why,
+			}}
+		}
 	}
 	return r.storage(ctx, object, s, false)
 }
 
-// getsOtherBackups reports whether a new target may get backups that another target has served.
-func (r *Run) getsOtherBackups(ctx context.Context, zone string, s step) bool {
-	object := change.BackupObject(zone)
-	if len(s.running.BackupsOf(zone)) > 0 || !s.wanted.InheritsBackups(zone) {
-		return false
+// routing is the correction that sends each request to the target of its backup.
+const routing = "backup-zones"
+
+// cannotRoute says why a service would send a request to any backup target; empty if none would.
+func (r *Run) cannotRoute(ctx context.Context, s *setup) string {
+	if slices.Contains(s.Cinder.DisabledCorrections(), routing) {
+		return "it needs the correction " + routing + "; remove that from spec.corrections.disabled of the Cinder"
 	}
-	next := s.next.storage[object].Location
-	hadTarget := r.formerLocation(ctx, object, next).Storage != ""
-	return !hadTarget && slices.ContainsFunc(r.p.Cinder.Status.DataLocations, func(l v1alpha1.DataLocation) bool { return l.Backend == "" && next.Leaves(l) })
+	services, err := deployments.ListServices(ctx, r.p)
+	r.failed(err)
+	for i := range services {
+		_, isBackup := render.BackupZoneOf(services[i].Labels[render.LabelComponent])
+		if !isBackup && !workload.HasCorrection(services[i].Spec.Template, routing) {
+			return "Deployment " + services[i].Name + " runs the code of an earlier operator; status.operatorUpdate says what its update waits for"
+		}
+	}
+	return ""
 }
 
 // removedTarget keeps the service of a deleted target while it has backups.
 func (r *Run) removedTarget(ctx context.Context, zone string, s step) []change.Check {
 	object, m := change.BackupObject(zone), backupMove(zone)
 	m.refused, m.lacks = m.subject+" does not stop", "it still has %d %s"
-	m.repair = "delete its backups"
+	m.from, m.repair = r.formerLocation(ctx, object, v1alpha1.DataLocation{}).String(), "delete its backups"
 	if m = m.on(s.next.cinder); m.accepted(r.p.Cinder) {
 		return nil
 	}

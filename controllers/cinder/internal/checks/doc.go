@@ -5,7 +5,7 @@
 //
 //  1. Wanted checks the objects that an edit changes, for change.Decide. Each needs its Secrets (inputs.go), an image with
 //     the features that it uses (image.go), exports that keep their group (fs_group.go), and its data at the new place (data.go).
-//     A backup target that comes or goes must strand no backup (backups.go).
+//     A backup target that goes must strand no backup (backups.go).
 //  2. Begun does the same for the specs of the plan. These have usually passed already. The exceptions are a first
 //     installation, a move during a stop, a move to a managed database, and new content of a Secret.
 //     The steps then wait, or keep what the pods mount.

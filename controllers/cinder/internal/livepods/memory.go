@@ -6,6 +6,7 @@ package livepods
 import (
 	"context"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -33,9 +34,17 @@ type MemoryLimit struct {
 	Field string
 }
 
+const memory = ".resources.limits.memory"
+
 // MemoryLimitOf returns the limit for a value of render.LabelComponent. It is unknown for a backend that is gone or cannot be read.
 func MemoryLimitOf(ctx context.Context, p *pass.Pass, component string) (_ MemoryLimit, known bool) {
 	if limit, known := memoryLimit(p.Cinder.Name, component, nil); known {
+		for _, t := range p.BackupBackends {
+			ownsLimit := t.Spec.Deployment != nil && t.Spec.Deployment.Resources != nil
+			if ownsLimit && render.BackupReplica(p.Cinder.Name, t.Zone()).Component() == limit.Workload {
+				limit.Field = "spec.deployment" + memory + " of CinderBackupBackend " + t.Name
+			}
+		}
 		return limit, true
 	}
 	// Not every pass has read the backends, and p.Backends may have earlier specs than those that the user edits.
@@ -45,7 +54,6 @@ func MemoryLimitOf(ctx context.Context, p *pass.Pass, component string) (_ Memor
 }
 
 func memoryLimit(cinder, component string, backends []v1alpha1.CinderBackend) (_ MemoryLimit, known bool) {
-	const memory = ".resources.limits.memory"
 	isReplicaOf := func(backend string) bool {
 		return slices.ContainsFunc(render.AllReplicas(cinder, backend), func(r render.Replica) bool { return r.Component() == component })
 	}
@@ -58,11 +66,9 @@ func memoryLimit(cinder, component string, backends []v1alpha1.CinderBackend) (_
 		return MemoryLimit{component, "the reporter", "spec.reporter" + memory}, true
 	case component == render.ComponentJob:
 		return MemoryLimit{component, "a Job", "spec.jobs" + memory}, true
-	case isBackup && zone != "":
-		field := "spec.backup.deployment" + memory + ", or in spec.deployment of its CinderBackupBackend if that has resources"
-		return MemoryLimit{render.BackupReplica(cinder, zone).Component(), "the backup service of zone " + zone, field}, true
 	case isBackup:
-		return MemoryLimit{render.ComponentBackup, "the backup service", "spec.backup.deployment" + memory}, true
+		service := render.BackupReplica(cinder, zone).Component()
+		return MemoryLimit{service, strings.TrimSpace("the backup service " + zone), "spec.backup.deployment" + memory}, true
 	}
 	for i := range backends {
 		if b := &backends[i]; b.Spec.CinderRef.Name == cinder && isReplicaOf(b.Name) {
