@@ -36,15 +36,15 @@ class Targets:
 
     def __init__(self) -> None:
         rows = load("cinder.objects").ServiceList.get_all_by_topic(admin(), BACKUP)
-        zoned = [row for row in rows if label_of(row.host)]
-        self.have_zones = bool(zoned)
-        if zoned:
+        if any(label_of(row.host) for row in rows):
             # The services of a former Cinder keep their rows, and are no target.
-            own = without_zone(max(zoned, key=last_seen).host)
+            named = [row for row in rows if without_zone(row.host).endswith("-backup")]
+            own = without_zone(max(named, key=last_seen).host)
             rows = [row for row in rows if without_zone(row.host) == own]
         self.services: dict[str, list[Any]] = {}
         for row in rows:
             self.services.setdefault(label_of(row.host), []).append(row)
+        self.have_zones = any(self.services)
 
     def zone(self, label: str) -> str | None:
         rows = self.services.get(label) if label else None

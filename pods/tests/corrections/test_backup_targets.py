@@ -129,6 +129,15 @@ class Routing(unittest.TestCase):
             self.create(volume)
         self.assertEqual(fresh(volume).status, "available")
 
+    def test_a_zone_of_a_former_cinder_is_no_target(self):
+        for host in ZONES:
+            stop(host)
+        service_row("new-backup", BACKUP, availability_zone="nova")
+        self.scheduler.driver.host_manager.backup_service_states["new-backup"] = {
+            "backend_state": True
+        }
+        self.assertEqual(self.create(row(availability_zone="a")).host, "new-backup")
+
     def test_a_target_that_is_down_gives_an_error_and_changes_nothing(self):
         volume = row(availability_zone="a")
         backup = stored(A, volume)
