@@ -46,8 +46,12 @@ func (s *CinderStatus) BackupZoneOf(backend string) string {
 // EffectiveZone returns the availability zone of the backend.
 func (b *CinderBackend) EffectiveZone(cinder *CinderSpec) string {
 	const option = "backend_availability_zone"
-	return cmp.Or(string(b.Spec.AvailabilityZone), Unquote(b.Spec.ExtraOptions[option]), Unquote(cinder.ExtraConfig["backend_defaults"][option]),
-		string(cinder.AvailabilityZone), Unquote(cinder.ExtraConfig["DEFAULT"][OptionStorageZone]), "nova")
+	return cmp.Or(string(b.Spec.AvailabilityZone), Unquote(b.Spec.ExtraOptions[option]), Unquote(cinder.ExtraConfig["backend_defaults"][option]), cinder.EffectiveZone())
+}
+
+// EffectiveZone returns the availability zone of the Cinder.
+func (s *CinderSpec) EffectiveZone() string {
+	return cmp.Or(string(s.AvailabilityZone), Unquote(s.ExtraConfig["DEFAULT"][OptionStorageZone]), "nova")
 }
 
 // WithBackupDeployment returns the spec as the backup service of a target sees it. own may be nil.

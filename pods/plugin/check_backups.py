@@ -23,6 +23,7 @@ import sys
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from http import HTTPStatus
 
 from check_volumes import MARK, Failure, Object, Test, first_host, wait
 from volume_data import SIZE, Content, open_volume
@@ -33,6 +34,8 @@ FINAL = 10
 POLITENESS, USERS_PAUSE = 3600, 10
 # The time for the objects of a target that no longer exists.
 FORMER_SECONDS = 30
+# The time for the backups of a stopped pod. The rest of its grace period is for the volumes.
+STOP_SECONDS = 45
 
 
 @dataclass
@@ -87,12 +90,14 @@ class BackupTest(Test):
         self.remove_former()
         try:
             self.back_up_and_restore()
-        except Failure as failure:
+        except Exception as error:
+            unexpected = Failure(f"the test has failed: {error!r}", final=True)
+            failure = error if isinstance(error, Failure) else unexpected
             try:
                 self.clean_up()
             except Failure as second:
                 raise Failure(f"{failure}; {second}", final=failure.final) from second
-            raise
+            raise failure from None
         self.clean_up()
 
     def back_up_and_restore(self) -> None:
@@ -184,13 +189,13 @@ class BackupTest(Test):
 
     def wait_patiently(self, ask: Callable[[], str | None]) -> None:
         """The backup service can queue a step behind those of users. Only a time without them counts."""
-        queued = False
+        queued, next_look = False, 0.0
 
         def ask_and_look() -> str | None:
-            nonlocal queued
+            nonlocal queued, next_look
             missing = ask()
-            if missing and not queued:
-                queued = self.users_work()
+            if missing and not queued and self.age() >= next_look:
+                queued, next_look = self.users_work(), self.age() + USERS_PAUSE
             return missing
 
         while True:
@@ -243,8 +248,10 @@ class BackupTest(Test):
     def remove_backups(self, name: str, seconds: float) -> None:
         """Delete the backups of a run in this project, the incremental one first."""
         asked: set[str] = set()
+        stopped_at = None
 
         def ask() -> str | None:
+            nonlocal stopped_at
             listed = self.api.call("GET", f"/backups/detail?name={name}")["backups"]
             backups = [b for b in listed if b["name"] == name and self.is_own(b)]
             if not backups:
@@ -254,12 +261,29 @@ class BackupTest(Test):
             if status.startswith("error") and path in asked:
                 text = f"backup {backup['id']} is not deleted: {backup['fail_reason']}"
                 raise Failure(text, final=True)
-            if status not in ("creating", "restoring", "deleting"):
-                self.delete(path)
+            if status == "error_deleting":
+                reset = {"os-reset_status": {"status": "error"}}
+                self.api.call("POST", path + "/action", reset)
+            elif status not in ("creating", "restoring", "deleting"):
+                self.delete_backup(path, former=name != self.request.name)
                 asked.add(path)
-            return f"backup {backup['id']} is not deleted, its state is {status}"
+            text = f"backup {backup['id']} is not deleted, its state is {status}"
+            if self.stopped:
+                stopped_at = stopped_at or self.age()
+                if self.age() >= stopped_at + STOP_SECONDS:
+                    raise Failure(text, final=True)
+            return text
 
         wait(seconds, ask)
+
+    def delete_backup(self, path: str, former: bool) -> None:
+        """Only force removes a backup whose target is gone."""
+        try:
+            self.delete(path)
+        except Failure as failure:
+            if not former or failure.status != HTTPStatus.BAD_REQUEST:
+                raise
+            self.api.call("POST", path + "/action", {"os-force_delete": {}})
 
     def remove(self, volume_type: Object, seconds: float) -> None:
         """A backup that stays keeps the type, by which the next run finds it, but no volume."""

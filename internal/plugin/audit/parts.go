@@ -49,13 +49,12 @@ func plan(s *inspect.Subject) (parts []*part, unchecked []string) {
 	services := slices.DeleteFunc(slices.Clone(c.Status.EffectiveBackupServices()), func(b v1alpha1.BackupServiceStatus) bool {
 		return deployment(render.BackupReplica(c.Name, b.AvailabilityZone).Name()) == nil
 	})
-	inherits := !slices.ContainsFunc(services, func(b v1alpha1.BackupServiceStatus) bool { return b.AvailabilityZone == "" })
 	shared := workload.AuditRequest{
 		Backends: workload.BackendsByService(s.Backends),
 		Stopped:  c.Status.Stop != nil && c.Status.Stop.StoppedAt != nil,
 	}
 	for _, b := range services {
-		shared.Targets = append(shared.Targets, workload.AuditTargetOf(b.AvailabilityZone, inherits))
+		shared.Targets = append(shared.Targets, workload.AuditTargetOf(b.AvailabilityZone))
 	}
 	add := func(name, title, service string, backend *v1alpha1.CinderBackend) {
 		p := &part{AuditRequest: shared, title: title, service: deployment(service), backend: backend}

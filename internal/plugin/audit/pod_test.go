@@ -58,7 +58,7 @@ func TestPlan_HasAPartForEachBackupTarget(t *testing.T) {
 	s.Deployments = append(s.Deployments, appsv1.Deployment{Name: render.BackupReplica(s.Cinder.Name, zone).Name()})
 	for _, want := range [][]workload.AuditTarget{
 		{{}, {Zone: zone, Label: render.ZoneLabel(zone)}},
-		{{Zone: zone, Label: render.ZoneLabel(zone), Inherits: true}},
+		{{Zone: zone, Label: render.ZoneLabel(zone)}},
 	} {
 		parts, _ := plan(s)
 		var got []workload.AuditTarget

@@ -58,15 +58,14 @@ type AuditRequest struct {
 
 // AuditTarget is a backup target. Target in rows.py explains the fields.
 type AuditTarget struct {
-	Zone     string `json:"zone"`
-	Label    string `json:"label"`
-	Inherits bool   `json:"inherits"`
-	Removed  bool   `json:"removed"`
+	Zone    string `json:"zone"`
+	Label   string `json:"label"`
+	Removed bool   `json:"removed"`
 }
 
-// AuditTargetOf returns the target of a zone. inherits says that the Cinder has no target without a zone.
-func AuditTargetOf(zone string, inherits bool) AuditTarget {
-	return AuditTarget{Zone: zone, Label: render.ZoneLabel(zone), Inherits: inherits && zone != ""}
+// AuditTargetOf returns the target of a zone.
+func AuditTargetOf(zone string) AuditTarget {
+	return AuditTarget{Zone: zone, Label: render.ZoneLabel(zone)}
 }
 
 // BackendsByService returns the names of the backends by the host of their first replica, and by their cluster.

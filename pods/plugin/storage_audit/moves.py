@@ -94,9 +94,11 @@ def of_backups(
 ) -> Verdict:
     """check gets a Ceph pool, because each backup stays in the pool that its row names."""
     own = filter(target.has, rows.backups(query))
-    kept = Table(BY_ID, (b for b in own if b.status not in DISPENSABLE))
     if target.removed:
-        return verdict(b.id for b in kept)
+        # A service finishes its running backups before it stops.
+        done = set(DISPENSABLE) - {"creating"}
+        return verdict(b.id for b in own if b.status not in done)
+    kept = Table(BY_ID, (b for b in own if b.status not in DISPENSABLE))
     others = verdict(b.id for b in kept if not driver.startswith(b.driver or ""))
     if others.missing:
         return others

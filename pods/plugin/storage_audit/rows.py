@@ -80,7 +80,6 @@ class Backup(NamedTuple):
     objects: int | None
     updated_at: object
     host: str | None
-    zone: str | None
 
 
 class Target(NamedTuple):
@@ -89,15 +88,12 @@ class Target(NamedTuple):
     zone: str = ""
     # The zone as the host of the service spells it.
     label: str = ""
-    # The Cinder has no target without a zone, so this one also has the older backups of its zone.
-    inherits: bool = False
     # The target goes, so the data check only looks for its rows.
     removed: bool = False
 
     def has(self, backup: Backup) -> bool:
-        if match := ZONED.search(backup.host or ""):
-            return match[1] == self.label
-        return backup.zone == self.zone if self.inherits else not self.label
+        match = ZONED.search(backup.host or "")
+        return self.label == (match[1] if match else "")
 
 
 class Attachment(NamedTuple):
@@ -138,7 +134,7 @@ def snapshots(query: Query) -> Iterator[Snapshot]:
 
 def backups(query: Query) -> Iterator[Backup]:
     columns = """volume_id, status, size, service, container, service_metadata,
-    object_count, updated_at, host, availability_zone"""
+    object_count, updated_at, host"""
     return (Backup(*row) for row in read(query, "backups", columns))
 
 

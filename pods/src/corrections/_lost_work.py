@@ -96,8 +96,8 @@ SELECT 'backups', b.id, b.status, COALESCE(b.updated_at, b.created_at), v.host, 
 FROM backups b LEFT JOIN volumes v ON v.id = b.volume_id AND b.status = 'creating'
 WHERE b.deleted + 0 = 0 AND b.status IN ('creating', 'deleting', 'restoring')"""
 
-BUSY_BACKUPS = """SELECT id, CASE WHEN status = 'creating' THEN COALESCE(snapshot_id, volume_id) END, host,
-availability_zone FROM backups WHERE deleted + 0 = 0 AND status IN ('creating', 'deleting', 'restoring')"""
+BUSY_BACKUPS = """SELECT id, CASE WHEN status = 'creating' THEN COALESCE(snapshot_id, volume_id) END, host
+FROM backups WHERE deleted + 0 = 0 AND status IN ('creating', 'deleting', 'restoring')"""
 
 CHANGE = """UPDATE {} SET status = :new, updated_at = :now{}
 WHERE id = :id AND status = :status AND COALESCE(updated_at, created_at) = :changed"""
@@ -147,10 +147,8 @@ class Services:
         # The labels of the targets that can have a backup, or its source. Before the scheduler, any can.
         self.labels: dict[str, set[str]] = {}
         targets = Targets()
-        for backup, source, host, zone in sql(BUSY_BACKUPS):
-            labels = (
-                {targets.of_backup(host, zone)} if host else {"", *targets.services}
-            )
+        for backup, source, host in sql(BUSY_BACKUPS):
+            labels = {label_of(host)} if host else {"", *targets.services}
             for key in backup, source:
                 self.labels.setdefault(key, set()).update(labels)
 

@@ -22,7 +22,10 @@ ZONED = re.compile(rf"-backup{ZONE_MARK}([a-z0-9-]+)(?:_replica[2-9])?$")
 
 
 def label_of(host: str | None) -> str:
-    """Return the label of the target in a host. That of the target without a zone is empty."""
+    """Return the label of the target in a host. That of the target without a zone is empty.
+
+    That target also has the backups of an earlier Cinder.
+    """
     match = ZONED.search(host or "")
     return match[1] if match else ""
 
@@ -54,12 +57,6 @@ class Targets:
         """Return the label of the target for new backups in a zone."""
         labels = (label for label in self.services if self.zone(label) == zone)
         return next(labels, "")
-
-    def of_backup(self, host: str | None, zone: str | None) -> str:
-        """Return the label of the target that has a backup. That target may be gone."""
-        if label_of(host) or "" in self.services:
-            return label_of(host)
-        return self.for_zone(zone)
 
     def matter_for(self, label: str) -> bool:
         """Without zones, any backup service can do the work."""

@@ -22,7 +22,7 @@ from ._database import admin
 from ._patch import Patch, Proceed, extension, load, setting
 from ._refusals import Operation, Request, add_check, explain, refusal, volume_of
 from ._replicas import first_replica
-from ._targets import Targets, label_of
+from ._targets import label_of
 
 # A JSON list with the first host of each backend that this pod reaches. Without it, the pod reaches all.
 BACKENDS = "CINDER_BACKUP_BACKENDS"
@@ -74,8 +74,7 @@ def _start_backup(
         raise refusal(explain(request, why))
     if backup.parent_id:
         parent = load("cinder.objects").Backup.get_by_id(admin("yes"), backup.parent_id)
-        label = Targets().of_backup(parent.host, parent.availability_zone)
-        if label != label_of(self.host):
+        if label_of(parent.host) != label_of(self.host):
             make_full(context, backup)
     proceed()
 

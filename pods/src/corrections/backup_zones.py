@@ -15,10 +15,10 @@ from typing import Any
 from ._correction import API, SCHEDULER, VOLUME, Correction
 from ._database import wrap_database
 from ._patch import Patch, Proceed, extension, load, need, setting
-from ._targets import Targets
+from ._targets import Targets, label_of
 
-# The targets, and the label of the one that gets the backup that the API creates.
-CHOSEN: ContextVar[tuple[Targets, str] | None] = ContextVar("chosen", default=None)
+# The label of the target that gets the backup that the API creates.
+CHOSEN: ContextVar[str | None] = ContextVar("chosen", default=None)
 # The backup that the API restores, and the record that it imports.
 RESTORED: ContextVar[Any] = ContextVar("restored", default=None)
 RECORD: ContextVar[str] = ContextVar("record", default="")
@@ -40,12 +40,12 @@ def running_host(targets: Targets, label: str, if_absent: str) -> str:
     raise error
 
 
-def host_of_backup(targets: Targets, host: str | None, zone: str | None) -> str:
+def host_of_backup(targets: Targets, host: str | None) -> str:
     gone = (
-        "the target of the backup has been removed; an administrator can add it "
-        "again, or delete the backup with --force"
+        "the target of the backup has been removed, or is not attached yet; an "
+        "administrator can add it, or delete the backup with --force"
     )
-    return running_host(targets, targets.of_backup(host, zone), gone)
+    return running_host(targets, label_of(host), gone)
 
 
 def _get_available_backup_service_host(
@@ -53,9 +53,9 @@ def _get_available_backup_service_host(
 ) -> Any:
     """Cinder passes the host and the zone of an existing backup."""
     targets = Targets()
-    if not targets.matter_for(targets.of_backup(host, az)):
+    if not targets.matter_for(label_of(host)):
         return proceed(az=None)
-    return host_of_backup(targets, host, az)
+    return host_of_backup(targets, host)
 
 
 def schedule(proceed: Proceed, self: Any, host: Any, az: Any) -> Any:
@@ -79,20 +79,19 @@ def create(
     zone = availability_zone or volume.availability_zone
     label = targets.for_zone(zone)
     running_host(targets, label, f"the zone {zone} has no backup target; name another")
-    with setting(CHOSEN, (targets, label)):
+    with setting(CHOSEN, label):
         return proceed()
 
 
 def backup_get_all_by_volume(proceed: Proceed) -> Any:
     """Return the candidates for a parent. With one of another target, backup-storage makes a full backup."""
     rows = proceed()
-    if not (chosen := CHOSEN.get()):
+    if (label := CHOSEN.get()) is None:
         return rows
-    targets, label = chosen
     return [
         row
         for row in rows
-        if targets.of_backup(row.host, row.availability_zone) == label
+        if label_of(row.host) == label
         and row.status in ("available", "restoring")
     ] or rows
 
@@ -100,7 +99,7 @@ def backup_get_all_by_volume(proceed: Proceed) -> Any:
 def delete(proceed: Proceed, self: Any, context: Any, backup: Any, force: bool) -> Any:
     """Any target removes the row of a failed backup whose own target is gone, or with force of any such backup."""
     targets = Targets()
-    label = targets.of_backup(backup.host, backup.availability_zone)
+    label = label_of(backup.host)
     if not targets.matter_for(label):
         return proceed()
     context.authorize("backup:delete", target_obj=backup)
@@ -112,7 +111,7 @@ def delete(proceed: Proceed, self: Any, context: Any, backup: Any, force: bool) 
         backup.update({"host": other, "service": None, "status": "error"})
         return proceed(force=False)
     # With force, Cinder first calls this host, and would wait for a replica that is down.
-    backup.host = host_of_backup(targets, backup.host, backup.availability_zone)
+    backup.host = host_of_backup(targets, backup.host)
     return proceed()
 
 
@@ -124,6 +123,7 @@ def restore(proceed: Proceed, self: Any, context: Any, backup_id: str) -> Any:
 def create_volume(
     proceed: Proceed,
     self: Any,
+    context: Any,
     *,
     backup: Any,
     volume_type: Any,
@@ -133,11 +133,13 @@ def create_volume(
     if not (backup := backup or RESTORED.get()):
         return proceed()
     targets = Targets()
-    label = targets.of_backup(backup.host, backup.availability_zone)
+    label = label_of(backup.host)
     if not targets.matter_for(label):
         return proceed()
-    host_of_backup(targets, backup.host, backup.availability_zone)
-    specs = (volume_type or {}).get("extra_specs") or {}
+    host_of_backup(targets, backup.host)
+    types = load("cinder.volume.volume_types")
+    volume_type = volume_type or types.get_default_volume_type(context)
+    specs = volume_type.get("extra_specs") or {}
     if availability_zone or "RESKEY:availability_zones" in specs:
         return proceed()
     # A zone can have a target and no volume service.
@@ -159,9 +161,9 @@ def _list_backup_hosts(proceed: Proceed) -> Any:
     record = load("cinder.objects").Backup.decode_record(RECORD.get())
     fields = record if isinstance(record, dict) else {}
     zone = fields.get("availability_zone")
-    label = targets.of_backup(str(fields.get("host")), zone)
+    label = label_of(str(fields.get("host")))
     if label not in targets.services:
-        label = targets.of_backup(None, zone)
+        label = "" if "" in targets.services else targets.for_zone(zone)
     return [running_host(targets, label, f"the zone {zone} has no backup target")]
 
 

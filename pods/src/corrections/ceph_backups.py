@@ -38,13 +38,13 @@ from ._database import sql
 from ._patch import Patch, Proceed, load, need, need_attribute, setting
 from ._refusals import missing_guard, refusal
 from ._states import LOG
-from ._targets import Targets
+from ._targets import label_of
 
 # The backups that can have their data under the shared name.
 OWNERS = """SELECT id FROM backups WHERE volume_id = :volume AND id <> :id AND deleted = 0
 AND snapshot_id IS NOT NULL AND service_metadata IS NULL AND status IN ('available', 'restoring')"""
 # A parent comes from the same project and the same target, so each pair of them has a chain of its own.
-CHAINS = "SELECT id, project_id, host, availability_zone FROM backups WHERE volume_id = :volume AND deleted = 0"
+CHAINS = "SELECT id, project_id, host FROM backups WHERE volume_id = :volume AND deleted = 0"
 
 # This key in the metadata of an image has the ID of the last backup that has begun to write to it.
 # An image without the key may have the damage of an earlier chain.
@@ -159,13 +159,13 @@ def _remove_last_snapshots(proceed: Proceed, self: Any, source_rbd_image: Any) -
         snapshots = self.get_backup_snaps(image)
         if running_backups(backup.volume_id) != [backup.id]:
             return
-        rows, targets = sql(CHAINS, volume=backup.volume_id), Targets()
+        rows = sql(CHAINS, volume=backup.volume_id)
     except Exception:  # noqa: BLE001 - this backup is good, and the next one tries again
         LOG.exception("the volume %s keeps its old snapshots", backup.volume_id)
         return
 
     def chain(of: Any) -> tuple[str, str]:
-        return of.project_id, targets.of_backup(of.host, of.availability_zone)
+        return of.project_id, label_of(of.host)
 
     foreign = {row.id for row in rows if chain(row) != chain(backup)}
     own = [snapshot for snapshot in snapshots if snapshot["backup_id"] not in foreign]

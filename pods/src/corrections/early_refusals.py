@@ -23,7 +23,7 @@ from ._refusals import (
     refusal,
 )
 from ._states import LOG
-from ._targets import Targets
+from ._targets import Targets, label_of
 
 # Seconds. A service that restarts must not hold the workers of the API for long.
 TIMEOUT = 10
@@ -72,7 +72,7 @@ def ask_driver(context: Any, operation: Operation, volume: Any, **sizes: Any) ->
 def ask_backup_service(context: Any, backup: Any, **target: Any) -> None:
     facts = {"backup_id": backup.id, "size": backup.size or 0} | target
     targets = Targets()
-    label = targets.of_backup(backup.host, backup.availability_zone)
+    label = label_of(backup.host)
     if not targets.matter_for(label):
         ask(BACKUP, "2.0", context, Operation.RESTORE, **facts)
     elif host := targets.host(label):

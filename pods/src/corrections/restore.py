@@ -41,9 +41,7 @@ from ._restorable import (
     read_backup,
 )
 from ._states import LOG
-from ._targets import label_of
 
-LACKS_DATA = "the target lacks data of the backup; ask the administrator"
 # A key in the metadata of a backup on Ceph. Without it, data that starts like qcow2 may be such a file.
 FORMAT_KEY = "data_format"
 # The owner can remove that key, so a row has the same mark. Only the key is in an exported record.
@@ -154,10 +152,6 @@ def does_not_fit(manager: Any, request: Request) -> str | None:
     backup = read_backup(request.backup_id)
     if not manager._is_our_backup(backup):
         return "the backup is on a target of another type; ask the administrator"
-    # A restore gives a backup the host of its service, and so binds it to this target.
-    is_new_here = label_of(backup.host) != label_of(manager.host)
-    if is_new_here and not has_data(manager.service(backup.obj_context), backup):
-        return LACKS_DATA
     return obstacle(lambda: manager.service(backup.obj_context), backup, request.volume)
 
 
@@ -168,7 +162,8 @@ def _run_restore(
     if why := reason(self, request):
         raise fail(backup, why)
     if not has_data(self.service(context), backup):
-        raise fail(backup, explain(request, LACKS_DATA))
+        why = "the target lacks data of the backup; ask the administrator"
+        raise fail(backup, explain(request, why))
     if not has_key(context, backup):
         why = "the key manager does not give you the key of the backup"
         raise fail(backup, explain(request, why))

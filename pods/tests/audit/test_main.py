@@ -158,7 +158,6 @@ def test_each_backup_target_is_compared_with_its_own_backups(pod, database):
     a = {"zone": "A", "label": "a"}
     assert findings_of() == {old.id}
     assert findings_of(**a) == {own.id}
-    assert findings_of(**a, inherits=True) == {own.id, old.id}
     why = "no backup target serves their host c-backup_zone_b"
     unchecked = pod.run("database", targets=[{}, a])["unchecked"]
     assert unchecked == [{"kind": "Backup", "count": 1, "reason": why}]
@@ -166,6 +165,8 @@ def test_each_backup_target_is_compared_with_its_own_backups(pod, database):
     assert check(target=a) == lacks(own)
     # A removed target needs no storage.
     del os.environ["OS_DEFAULT__BACKUP_DRIVER"]
+    assert check(target=a | {"removed": True}) == lacks(own)
+    change(own, status="creating")
     assert check(target=a | {"removed": True}) == lacks(own)
     change(own, status="error")
     assert check(target=a | {"removed": True}) == GOES_ON

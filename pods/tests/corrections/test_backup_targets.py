@@ -16,7 +16,7 @@ from cinder.backup import api as plain_api
 from corrections import backup_storage, backup_zones, early_refusals, restore
 from corrections._correction import API, BACKUP, SCHEDULER, VOLUME
 from corrections._database import sql
-from corrections._patch import load_class
+from corrections._patch import load, load_class
 from tests.faults import shows_fault
 from tests.real_ceph import KEY, CephBackupCase
 from tests.real_cinder import (
@@ -115,13 +115,16 @@ class Routing(unittest.TestCase):
             self.assertEqual(self.hosts_of_requests(backup), {want})
             self.assertEqual(self.imports(host=host, availability_zone="a"), [want])
 
-    def test_without_a_target_for_all_zones_an_old_backup_follows_its_zone(self):
+    def test_without_a_target_for_all_zones_an_old_backup_needs_the_host_of_a_target(self):
         remove(OTHERS)
         for former in "controller", "former-backup":
             service_row(former, BACKUP, availability_zone="a")
             stop(former)
         backup = stored("controller", availability_zone="Zone B")
-        self.assertEqual(self.hosts_of_requests(backup), {B})
+        with self.assertRaisesRegex(exception.InvalidBackup, "is not attached yet"):
+            self.api.restore(CONTEXT, backup.id, row().id)
+        load("cinder.cmd.manage").BackupCommands().update_backup_host("controller", B)
+        self.assertEqual(self.hosts_of_requests(fresh(backup)), {B})
         foreign = {"host": "other-backup_zone_x", "availability_zone": "a"}
         self.assertEqual(self.imports(**foreign), [A])
         volume = row(availability_zone="c")
@@ -208,6 +211,11 @@ class Routing(unittest.TestCase):
             CONTEXT, filters={"display_name": "restored"}
         )
         self.assertEqual(new.availability_zone, "Zone B")
+        default = load("cinder.volume.volume_types").get_default_volume_type()
+        load("cinder.db").volume_type_extra_specs_update_or_create(
+            CONTEXT, default["id"], {"RESKEY:availability_zones": "nova"}
+        )
+        self.assertEqual(zone_of(B), "nova")
 
 
 class Reach(unittest.TestCase):
@@ -280,15 +288,6 @@ class Reach(unittest.TestCase):
         own, foreign = stored(A + "_replica2", volume), stored(B, volume)
         self.assertEqual(self.start(volume, parent_id=own.id).parent_id, own.id)
         self.assertIsNone(self.start(volume, parent_id=foreign.id).parent_id)
-
-    def test_a_target_takes_an_old_backup_only_if_it_has_the_data(self):
-        old, volume = stored("controller"), row(host="c@near#pool")
-        for present, want in (False, "lacks data"), (True, "^None$"):
-            with mock.patch.object(restore, "has_data", return_value=present):
-                why = early_refusals.why_refused(
-                    self.manager, CONTEXT, "restore", volume.id, backup_id=old.id
-                )
-            self.assertRegex(str(why), want)
 
 
 class OnCeph(CephBackupCase):

@@ -69,6 +69,10 @@ class MockCinder:
             return {"services": [row | {"state": "up"}]}
         if kind == "messages":
             return {"messages": []}
+        if rest.endswith("/action"):
+            item = self.all[kind][rest.partition("/")[0]]
+            item.update(body.get("os-reset_status") or {"has_target": True})
+            return self.delete(kind, item) if "os-force_delete" in body else {}
         if method == "POST":
             [(key, fields)] = body.items()
             return {key: getattr(self, "new_" + key)(fields)}
@@ -87,8 +91,9 @@ class MockCinder:
         used = any(
             v["volume_type"] == item["name"] for v in self.all["volumes"].values()
         )
-        busy = item["status"] != "available" or item.get("has_dependent_backups")
-        if busy or (kind == "types" and used):
+        busy = item["status"] not in ("available", "error")
+        needed = item.get("has_dependent_backups") or not item.get("has_target", True)
+        if busy or needed or (kind == "types" and used):
             raise Failure("in use", 400)
         if item.get("sticks"):
             item.update(status="error", fail_reason="no rights")
@@ -235,10 +240,29 @@ def test_a_stopped_pod_cleans_up_and_may_be_repeated(cinder):
     assert not cinder.left()
 
 
+def test_a_stopped_pod_deletes_its_volume_although_its_backup_hangs(cinder):
+    def stop(*request):
+        if request == ("POST", "/backups"):
+            del cinder.later[0]
+            signal.raise_signal(signal.SIGTERM)
+
+    cinder.after, check_backups.STOP_SECONDS = stop, 0
+    assert "its state is creating" in cinder.run(seconds=3600)[1]["error"]
+    assert not cinder.all["volumes"]
+
+
+def test_an_unexpected_error_leaves_nothing(cinder):
+    check_backups.open_volume = lambda *_: __import__("a_missing_library")
+    assert "a_missing_library" in cinder.run()[1]["error"]
+    assert not cinder.left()
+
+
 def test_it_deletes_only_its_own_and_those_of_a_former_target(cinder):
     marks = {"description": DESCRIPTION, "is_public": False}
     cinder.add("types", name=NAME + "-former", **marks)
-    cinder.add_backup(name=NAME + "-former", **marks)
+    cinder.add_backup(name=NAME + "-former", has_target=False, **marks)
+    cinder.add("types", name=NAME, **marks)
+    cinder.add_backup(name=NAME, status="error_deleting", **marks)
     kept = [
         cinder.add("types", name=NAME + "-other", **marks),
         cinder.add_backup(name=NAME + "-other", **marks),

@@ -221,7 +221,7 @@ func (r *Run) stageData(ctx context.Context, j dataJob, id string, s step, early
 	f.Backends, f.Backups, f.ScriptKeys = nil, nil, scripts.Keys()
 	request := workload.AuditRequest{Part: workload.AuditDatabase, Backends: workload.BackendsByService(staged.backends), Moves: j.moves, Early: early}
 	if zone, isBackup := change.BackupZoneOf(j.storage); isBackup {
-		request.Part, request.Target = workload.AuditBackups, workload.AuditTargetOf(zone, false)
+		request.Part, request.Target = workload.AuditBackups, workload.AuditTargetOf(zone)
 		request.Target.Removed = j.removed
 	}
 	if !j.comparesDatabases() && !j.removed {

@@ -37,7 +37,9 @@ func planBackupTest(p *pass.Pass, name string) (test workload.BackupTest, waitsF
 	if len(test.Backends) == 0 {
 		return test, "for a CinderBackend that the target reaches, and that takes volumes"
 	}
-	if !servesZone(p, target, test.Backends[0].Zone) {
+	// A target with a zone gets the backups of that zone also while it cannot run.
+	hasZones := slices.ContainsFunc(p.BackupBackends, func(b v1alpha1.CinderBackupBackend) bool { return b.Zone() != "" })
+	if hasZones && target.Zone != test.Backends[0].Zone {
 		test.BackupZone = cmp.Or(target.Zone, noZone)
 	}
 	for _, other := range p.BackupBackends {
@@ -46,7 +48,9 @@ func planBackupTest(p *pass.Pass, name string) (test workload.BackupTest, waitsF
 		}
 	}
 	for _, other := range p.Facts.Backups {
-		if other.Name != name && other.Zone != "" {
+		// The backups of the target without a zone show the zone of the Cinder.
+		looksOwn := target.Zone == "" && other.Zone == p.Cinder.Spec.EffectiveZone()
+		if other.Name != name && other.Zone != "" && !looksOwn {
 			test.OtherZones = append(test.OtherZones, other.Zone)
 		}
 	}
