@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For a target cluster with Rook 1.20.5 or newer: the pool and the user of a CinderBackend, and a name for the monitors.
+# For a target cluster with Rook 1.17 or newer: the pool and the user of a CinderBackend, and a name for the monitors.
 apiVersion: ceph.rook.io/v1
 kind: CephBlockPool
 metadata:
@@ -19,7 +19,8 @@ metadata:
   namespace: rook-ceph
 spec:
   # Choose the type before Rook creates the key. aes works with every client. Prefer aes256k if Cinder's image and
-  # all hypervisors have Ceph 19.2.6, 20.2.4 or newer. With Rook 1.17 to 1.20.4, remove these two lines.
+  # all hypervisors have Ceph 19.2.6, 20.2.4 or newer. Rook has this field since 1.19.9 and 1.20.5.
+  # Remove these two lines only with an earlier version of 1.19 or 1.20, or with 1.17 or 1.18.
   security:
     cephx: {keyType: aes}
   caps:

@@ -20,7 +20,8 @@ metadata:
   namespace: rook-ceph
 spec:
   # Choose the type before Rook creates the key. aes works with every client. Prefer aes256k if Cinder's image and
-  # all hypervisors have Ceph 19.2.6, 20.2.4 or newer. With Rook 1.17 to 1.20.4, remove these two lines.
+  # all hypervisors have Ceph 19.2.6, 20.2.4 or newer. Rook has this field since 1.19.9 and 1.20.5.
+  # Remove these two lines only with an earlier version of 1.19 or 1.20, or with 1.17 or 1.18.
   security:
     cephx: {keyType: aes}
   caps:
