@@ -186,6 +186,24 @@ func TestManifests_TheGitOpsSampleIsAccepted(t *testing.T) {
 	}
 }
 
+func TestManifests_TheGitOpsSampleTakesBackupsOnCeph(t *testing.T) {
+	fleet := t.TempDir()
+	if err := os.CopyFS(fleet, os.DirFS(filepath.Join("..", "..", "..", "config", "samples", "gitops"))); err != nil {
+		t.Fatal(err)
+	}
+	base, err := os.ReadFile(filepath.Join(fleet, "base", "cinder.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	before, _, _ := strings.Cut(strings.Replace(string(base), "s3-backups", "ceph-backups", 1), "  type: S3")
+	write(t, filepath.Join(fleet, "base"), "cinder.yaml", before+
+		"  type: RBD\n  rbd: {pool: backups, user: backup, monitors: [192.0.2.21], networks: [192.0.2.0/24], keySecretRef: {name: ceph-backup}}\n")
+	out, err := execute(t, options{from: []string{os.DevNull}, to: []string{filepath.Join(fleet, "sites")}}, "")
+	if cli.ExitCode(err) != 3 {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
 // Sites that share a namespace of the hub need a suffix, which must also reach the references between the objects.
 func TestManifests_TheBaseOfTheSampleTakesANameSuffix(t *testing.T) {
 	site := t.TempDir()

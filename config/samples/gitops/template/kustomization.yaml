@@ -28,7 +28,8 @@ replacements:
   - select: {kind: Cinder}
     fieldPaths: [spec.serviceUser.username]
     options: {delimiter: "-", index: 1} # cinder-CLUSTER
-  - select: {kind: CinderBackupBackend}
+  # Repeat this entry for each further backup target on S3. A target of another type needs another name.
+  - select: {kind: CinderBackupBackend, name: s3-backups}
     fieldPaths: [spec.s3.bucket]
     options: {delimiter: "-", index: 99} # appends -CLUSTER
   - select: {kind: Kustomization}
