@@ -37,14 +37,20 @@ const idleLimit, idleLimitOfReplicas = 300, 30
 //
 // The version does not tell whether a server has a variable: that depends on its patch release and its build.
 // So the statement looks each one up. Its syntax is valid in every SQL mode.
+//
+// MaxScale skips these comments. It repeats a statement on the next primary only if the remaining text is a SET.
 func firstStatement(idleSeconds int) string {
 	steps := []string{fmt.Sprintf("IF @@idle_transaction_timeout NOT BETWEEN 1 AND %[1]d THEN SET SESSION idle_transaction_timeout = %[1]d; END IF", idleSeconds)}
 	for _, v := range sessionVariables {
 		steps = append(steps, fmt.Sprintf("IF EXISTS (SELECT 1 FROM information_schema.session_variables WHERE variable_name = '%[1]s') "+
 			"THEN EXECUTE IMMEDIATE 'SET SESSION %[1]s = %[2]s'; END IF", v.name, v.value))
 	}
-	return "/*M!100300 IF TRUE THEN " + strings.Join(steps, "; ") + "; END IF */"
+	return "/*M!100300 IF TRUE THEN " + strings.Join(steps, "; ") + "; */ " + harmlessSet + " /*M!100300 ; END IF */"
 }
+
+// harmlessSet sets a variable that every server has to its default. ProxySQL knows the variable too: after an unknown one,
+// it would bind the session to one group of servers.
+const harmlessSet = "SET sql_auto_is_null = 0"
 
 const (
 	sectionDatabase = "database"

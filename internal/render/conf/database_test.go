@@ -5,6 +5,7 @@ package conf
 
 import (
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -51,6 +52,14 @@ func TestDatabase_SessionsRunWithoutSnapshotIsolation(t *testing.T) {
 		if overrides != (c.statement != noSnapshotIsolation) {
 			t.Errorf("%s: reported as overridden: %v", name, overrides)
 		}
+	}
+}
+
+// This is a model of MaxScale's tokenizer, for which a comment with a version is a space.
+func TestDatabase_MaxScaleSeesASessionCommand(t *testing.T) {
+	seen := strings.TrimSpace(regexp.MustCompile(`/\*M!\d+ .*?\*/`).ReplaceAllString(firstStatement(idleLimit), " "))
+	if !regexp.MustCompile(`^SET \w+ = \d+$`).MatchString(seen) {
+		t.Errorf("MaxScale and MySQL see %q, want one SET of a system variable", seen)
 	}
 }
 
