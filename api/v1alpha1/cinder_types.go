@@ -288,6 +288,11 @@ type CinderSpec struct {
 	// +optional
 	Stopped *bool `json:"stopped,omitempty"`
 
+	// suspend pauses the Cinder, as the annotation cinder.openstack.c5c3.io/paused does:
+	// the operator changes nothing, and the services keep running. Defaults to false.
+	// +optional
+	Suspend *bool `json:"suspend,omitempty"`
+
 	// deletionProtection makes the API server refuse the deletion of this Cinder,
 	// of its backends and backup targets, and of its namespace on the hub. Set it to
 	// false before you delete one of them. The condition DeletionProtected says
@@ -340,8 +345,8 @@ type CinderStatus struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
-	// paused is true while the operator changes nothing because of the annotation
-	// cinder.openstack.c5c3.io/paused.
+	// paused is true while the operator changes nothing because of spec.suspend or the
+	// annotation cinder.openstack.c5c3.io/paused.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 

@@ -84,8 +84,11 @@ const (
 	AnnotationResume = "cinder.openstack.c5c3.io/resume"
 )
 
-// Paused tells whether somebody paused the Cinder by annotation.
-func (c *Cinder) Paused() bool { return c.Annotations[AnnotationPaused] == "true" }
+// Paused tells whether somebody paused the Cinder, by annotation or in the spec.
+func (c *Cinder) Paused() bool { return c.Annotations[AnnotationPaused] == "true" || c.Suspended() }
+
+// Suspended reports whether the spec asks for a pause.
+func (c *Cinder) Suspended() bool { return c.Spec.Suspend != nil && *c.Spec.Suspend }
 
 // How target clusters are registered.
 const (

@@ -4893,6 +4893,11 @@ spec:
                 maxItems: 12
                 type: array
                 x-kubernetes-list-type: atomic
+              suspend:
+                description: |-
+                  suspend pauses the Cinder, as the annotation cinder.openstack.c5c3.io/paused does:
+                  the operator changes nothing, and the services keep running. Defaults to false.
+                type: boolean
               targetClusterRef:
                 description: |-
                   targetClusterRef names the registered cluster that this Cinder runs on. The
@@ -6040,7 +6045,7 @@ spec:
               rule: '!has(self.coordination) || self.?reporter.?enabled.orValue(true)'
             - message: has networkPolicy, dbBackup or successor without a value; write
                 its fields, or remove the key
-              rule: size(dyn(self)) == [has(self.api), has(self.autoscaling), has(self.availabilityZone), has(self.backup), has(self.caBundle), has(self.cache), has(self.coordination), has(self.corrections), has(self.database), has(self.dbBackup), has(self.dbPurge), has(self.defaultVolumeType), has(self.deletionProtection), has(self.extraConfig), has(self.gateway), has(self.glanceEndpoint), has(self.image), has(self.imagePullSecrets), has(self.internalTenant), has(self.jobs), has(self.keyManager), has(self.keystoneEndpoint), has(self.keystonePublicEndpoint), has(self.logging), has(self.maintenance), has(self.messaging), has(self.nameTemplates), has(self.networkPolicy), has(self.notifications), has(self.openStackRelease), has(self.podAnnotations), has(self.podDisruptionBudget), has(self.podLabels), has(self.policyOverrides), has(self.region), has(self.registration), has(self.reporter), has(self.scheduler), has(self.secretConfig), has(self.secretStoreRef), has(self.serviceAccountName), has(self.serviceUser), has(self.stopped), has(self.successor), has(self.supplementalGroups), has(self.targetClusterRef), has(self.targetNamespace), has(self.userAndGroupIDs), has(self.volume), has(self.volumeTest), has(self.volumeTypes)].filter(present, present).size()
+              rule: size(dyn(self)) == [has(self.api), has(self.autoscaling), has(self.availabilityZone), has(self.backup), has(self.caBundle), has(self.cache), has(self.coordination), has(self.corrections), has(self.database), has(self.dbBackup), has(self.dbPurge), has(self.defaultVolumeType), has(self.deletionProtection), has(self.extraConfig), has(self.gateway), has(self.glanceEndpoint), has(self.image), has(self.imagePullSecrets), has(self.internalTenant), has(self.jobs), has(self.keyManager), has(self.keystoneEndpoint), has(self.keystonePublicEndpoint), has(self.logging), has(self.maintenance), has(self.messaging), has(self.nameTemplates), has(self.networkPolicy), has(self.notifications), has(self.openStackRelease), has(self.podAnnotations), has(self.podDisruptionBudget), has(self.podLabels), has(self.policyOverrides), has(self.region), has(self.registration), has(self.reporter), has(self.scheduler), has(self.secretConfig), has(self.secretStoreRef), has(self.serviceAccountName), has(self.serviceUser), has(self.stopped), has(self.successor), has(self.supplementalGroups), has(self.suspend), has(self.targetClusterRef), has(self.targetNamespace), has(self.userAndGroupIDs), has(self.volume), has(self.volumeTest), has(self.volumeTypes)].filter(present, present).size()
           status:
             default:
               observedGeneration: -1
@@ -6643,8 +6648,8 @@ spec:
                 type: string
               paused:
                 description: |-
-                  paused is true while the operator changes nothing because of the annotation
-                  cinder.openstack.c5c3.io/paused.
+                  paused is true while the operator changes nothing because of spec.suspend or the
+                  annotation cinder.openstack.c5c3.io/paused.
                 type: boolean
               previousChange:
                 description: |-

@@ -5,6 +5,7 @@ package cinder_test
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"strings"
 	"testing"
@@ -14,6 +15,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -139,9 +141,9 @@ func changeOver(f *fixture) {
 	f.secret("cinder-service-user", map[string]string{"pw": "a$b"})
 	f.object(mariaDBKind, "mariadb", fields{"storage": fields{"size": "1Gi"}})
 	f.sayReady(mariaDBKind, "mariadb", "True", "StatefulSetReady", "Running")
-	// The pause keeps the operator away until the children exist.
+	// The Cinder is suspended, so the operator must leave it alone.
 	f.cinder(managedDatabase, withKeystone, func(cr *v1alpha1.Cinder) {
-		cr.Annotations = map[string]string{v1alpha1.AnnotationPaused: "true"}
+		cr.Spec.Suspend = new(true)
 		cr.Finalizers = []string{"cinder.openstack.c5c3.io/finalizer"}
 		if f.target != "" {
 			cr.Finalizers = append(cr.Finalizers, "openstack.c5c3.io/remote-children")
@@ -159,16 +161,34 @@ func changeOver(f *fixture) {
 	testenv.Eventually(f, "the status", func(ctx context.Context) error {
 		cr := f.get()
 		cr.Status = v1alpha1.CinderStatus{InstalledRelease: "2026.1", VolumeServices: []v1alpha1.VolumeServiceStatus{{Backend: "nfs-a", Host: "cinder@nfs-a"}}}
+		meta.SetStatusCondition(&cr.Status.Conditions, metav1.Condition{Type: "Suspended", Status: metav1.ConditionTrue, Reason: "ReconciliationSuspended"})
 		return f.hub.Status().Update(ctx, cr)
 	})
+	f.update(func(cr *v1alpha1.Cinder) {
+		metav1.SetMetaDataAnnotation(&cr.ObjectMeta, v1alpha1.AnnotationPausedReason, "change-over")
+	})
+	testenv.Eventually(f, "the pause", func(context.Context) error {
+		if conds := f.get().Status.Conditions; !strings.Contains(conditionsText(conds), "remove spec.suspend") {
+			return errors.New(conditionsText(conds))
+		}
+		return nil
+	})
+	for _, was := range children {
+		if is := f.awaitObject(was.GroupVersionKind(), was.GetName()); is.GetKind() == "Deployment" && is.GetGeneration() != was.GetGeneration() {
+			f.Errorf("the Deployment %s of a suspended Cinder has changed", is.GetName())
+		}
+	}
 
-	f.resume()
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Suspend = nil })
 	f.awaitCondition(v1alpha1.ConditionDatabaseReady, metav1.ConditionFalse, v1alpha1.ReasonDBSyncInProgress)
 	f.awaitNewJob(former.Name, former.UID)
 	f.endJob(former.Name, true)
 	f.awaitReady()
 	f.awaitUpToDate()
 	f.expectNoWrites()
+	if meta.FindStatusCondition(f.get().Status.Conditions, "Suspended") != nil {
+		f.Error("the condition Suspended has stayed")
+	}
 
 	for _, was := range children {
 		is := f.awaitObject(was.GroupVersionKind(), was.GetName())

@@ -17,6 +17,9 @@ import (
 	"c5c3.io/cinder-operator/controllers/pipeline"
 )
 
+// conditionSuspended is how CobaltCore's operator reports spec.suspend. After a change-over, it would stay True for ever.
+const conditionSuspended = "Suspended"
+
 // checkCredentials runs the steps of the credentials for a paused Cinder. They write nothing then.
 // The later steps cannot run, because each depends on what the step before it wrote.
 func (r *Reconciler) checkCredentials(ctx context.Context, p *pass.Pass, s *steps) (ctrl.Result, error) {
@@ -75,5 +78,8 @@ func setReadyPaused(p *pass.Pass) {
 }
 
 func resumeHint(cr *v1alpha1.Cinder) string {
+	if cr.Suspended() {
+		return fmt.Sprintf("to resume, remove spec.suspend, or run: kubectl cinder resume %s -n %s", cr.Name, cr.Namespace)
+	}
 	return fmt.Sprintf("to resume, run: kubectl annotate cinder %s -n %s %s-", cr.Name, cr.Namespace, v1alpha1.AnnotationPaused)
 }

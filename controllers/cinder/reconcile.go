@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -146,6 +147,7 @@ func (r *Reconciler) finish(ctx context.Context, p *pass.Pass, status *pipeline.
 		keepObservedGenerations(p)
 	} else {
 		cr.Status.ObservedGeneration = cr.Generation
+		meta.RemoveStatusCondition(p.Conditions(), conditionSuspended)
 	}
 	r.reportDeletionProtection(ctx, p)
 	p.UpdateCauses()

@@ -116,8 +116,8 @@ var cinderRestarts = []restart{
 	}, nil},
 	{"spec.dbPurge", "", "", func(c *v1alpha1.Cinder) { c.Spec.DBPurge = &v1alpha1.DBPurgeSpec{RetentionDays: new(int32(90))} }, nil},
 	{"spec.volumeTest", "", "", func(c *v1alpha1.Cinder) { c.Spec.VolumeTest = &v1alpha1.VolumeTestSpec{} }, nil},
-	{"spec.dbBackup, spec.stopped", "", "a stop ends all services", func(c *v1alpha1.Cinder) {
-		c.Spec.DBBackup, c.Spec.Stopped = &v1alpha1.DBBackupSpec{CronJobName: "dump"}, new(false)
+	{"spec.dbBackup, spec.stopped, spec.suspend", "", "a stop ends all services", func(c *v1alpha1.Cinder) {
+		c.Spec.DBBackup, c.Spec.Stopped, c.Spec.Suspend = &v1alpha1.DBBackupSpec{CronJobName: "dump"}, new(false), new(false)
 	}, nil},
 	{"spec.maintenance", "", "", openWindow, nil},
 	{"spec.gateway", "", "", func(c *v1alpha1.Cinder) {

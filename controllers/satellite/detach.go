@@ -122,7 +122,7 @@ func serviceStatus(parent *v1alpha1.Cinder, backend string) v1alpha1.VolumeServi
 // reports whether the user set the abandon annotation.
 func detachingMessage(parent *v1alpha1.Cinder, backend string, abandoned bool) string {
 	if parent.Paused() {
-		return fmt.Sprintf("Cinder %q is paused; the CinderBackend is detached when somebody removes the annotation %s from the Cinder", parent.Name, v1alpha1.AnnotationPaused)
+		return fmt.Sprintf("Cinder %q is paused; the CinderBackend is detached when the Cinder has neither spec.suspend nor the annotation %s", parent.Name, v1alpha1.AnnotationPaused)
 	}
 	message := serviceStatus(parent, backend).Detaching
 	waitsAsChange := changeWaits(parent) && parent.DeletionTimestamp.IsZero() && parent.Status.Change.Waits()

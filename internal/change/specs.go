@@ -90,7 +90,7 @@ func (s Specs) WithImmediate(from *v1alpha1.CinderSpec) Specs {
 	spec.Maintenance, spec.Reporter, spec.DBPurge = from.Maintenance, from.Reporter, from.DBPurge
 	spec.DeletionProtection, spec.Database.DeletionPolicy = from.DeletionProtection, from.Database.DeletionPolicy
 	spec.PodDisruptionBudget, spec.Database.BurstConnections = from.PodDisruptionBudget, from.Database.BurstConnections
-	spec.Stopped, spec.DBBackup, spec.VolumeTest = from.Stopped, from.DBBackup, from.VolumeTest
+	spec.Stopped, spec.Suspend, spec.DBBackup, spec.VolumeTest = from.Stopped, from.Suspend, from.DBBackup, from.VolumeTest
 	api, scheduler := valueOf(spec.API), valueOf(spec.Scheduler)
 	api.Deployment = withReplicas(api.Deployment, valueOf(from.API).Deployment)
 	scheduler.Deployment = withReplicas(scheduler.Deployment, valueOf(from.Scheduler).Deployment)

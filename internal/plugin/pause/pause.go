@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
@@ -74,7 +75,7 @@ func NewResumeCommand(env *cli.Env) *cobra.Command {
 		Use:   "resume (NAME | -l SELECTOR)",
 		Short: "Resume the reconciliation of a paused Cinder",
 		Long: `Resume a paused Cinder. The command ends when the operator reconciles it again. The condition
-Ready then has another reason than Paused.
+Ready then has another reason than Paused. It also removes spec.suspend.
 
 With -l, it resumes all Cinders with these labels, whoever has paused them. If that fails
 for some, it resumes the others, and exits with 1.`,
@@ -86,7 +87,7 @@ for some, it resumes the others, and exits with 1.`,
 			if err != nil {
 				return err
 			}
-			cinders = o.annotate(ctx, cinders, map[string]string{v1alpha1.AnnotationPaused: "", v1alpha1.AnnotationPausedReason: ""})
+			cinders = o.annotate(ctx, o.removeSuspend(ctx, cinders), map[string]string{v1alpha1.AnnotationPaused: "", v1alpha1.AnnotationPausedReason: ""})
 			for _, c := range o.await(ctx, cinders, false, "", inspect.PauseConfirmed) {
 				fmt.Fprintf(env.Out, "Cinder %s is resumed\n", client.ObjectKeyFromObject(c))
 			}
@@ -118,6 +119,20 @@ func (o *options) annotate(ctx context.Context, cinders []*v1alpha1.Cinder, anno
 		err := o.hub.Annotate(ctx, c, annotations)
 		if err != nil {
 			o.failed = append(o.failed, err)
+		}
+		return err != nil
+	})
+}
+
+func (o *options) removeSuspend(ctx context.Context, cinders []*v1alpha1.Cinder) []*v1alpha1.Cinder {
+	return slices.DeleteFunc(cinders, func(c *v1alpha1.Cinder) bool {
+		if !c.Suspended() {
+			return false
+		}
+		patch := fmt.Appendf(nil, `{"metadata":{"uid":%q},"spec":{"suspend":null}}`, c.UID)
+		err := o.hub.Patch(ctx, c, client.RawPatch(types.MergePatchType, patch), cli.FieldOwner)
+		if err != nil {
+			o.failed = append(o.failed, fmt.Errorf("remove spec.suspend of Cinder %s: %w", client.ObjectKeyFromObject(c), err))
 		}
 		return err != nil
 	})
@@ -176,7 +191,7 @@ func (o *options) ask(ctx context.Context, c *v1alpha1.Cinder, paused bool) (str
 func unconfirmed(cinder *v1alpha1.Cinder, paused bool) (string, error) {
 	switch {
 	case cinder.Paused() != paused:
-		return "", fmt.Errorf("another client changed the annotation %s of Cinder %s in the meantime", v1alpha1.AnnotationPaused, client.ObjectKeyFromObject(cinder))
+		return "", fmt.Errorf("another client changed spec.suspend or the annotation %s of Cinder %s in the meantime", v1alpha1.AnnotationPaused, client.ObjectKeyFromObject(cinder))
 	case inspect.PauseConfirmed(cinder) == paused:
 		return "", nil
 	case paused:

@@ -54,7 +54,7 @@ var restartsNothing = slices.Concat(
 	below("Cinder.database", "burstConnections", "deletionPolicy"),
 	below("Cinder.successor", "namespace", "hubID"),
 	below("Cinder.maintenance", "windows.0.schedule", "windows.0.duration", "windows.0.timeZone", "waitForIdle", "sequentialUpgrades"),
-	below("Cinder", "secretStoreRef.kind", "secretStoreRef.name", "deletionProtection", "stopped", "dbBackup.cronJobName", "dbBackup.maxAge"),
+	below("Cinder", "secretStoreRef.kind", "secretStoreRef.name", "deletionProtection", "stopped", "suspend", "dbBackup.cronJobName", "dbBackup.maxAge"),
 	// No renderer reads them.
 	below("Cinder", "database.replicas", "database.storageSize", "cache.backend", "cache.replicas", "messaging.replicas"),
 	below("Cinder", "database.tls.clientCertSecretRef.key"),

@@ -44,6 +44,12 @@ func TestPauseAndResume_AnnotateTheCinder(t *testing.T) {
 			t.Errorf("after %v: annotations %v", tc.args, a)
 		}
 	}
+
+	harness.Change(t, lab.Hub, cinder, func(c *v1alpha1.Cinder) { c.Spec.Suspend = new(true) })
+	lab.WaitFor(t, harness.ReadyTimeout, cinder, harness.Want{Type: v1alpha1.ConditionReady, Reason: v1alpha1.ReasonPaused, Message: "remove spec.suspend"})
+	if got := run(t, "resume", "cinder", "-n", ns); got.Code != cli.ExitOK {
+		t.Errorf("resume a Cinder with spec.suspend: %d\n%s", got.Code, got.both())
+	}
 }
 
 func TestPauseAndResume_SelectByLabel(t *testing.T) {
