@@ -41,6 +41,7 @@ func TestOneNode(t *testing.T) {
 		f.delete(t, full.resource)
 	})
 	t.Run("a second Cinder leaves the database alone", f.refusesASecondCinder)
+	t.Run("the dumps of the sample", f.provesItsDumps)
 	t.Run("a move of the database", f.movesItsDatabase)
 	t.Run("a wave with a volume", f.testsAWaveWithAVolume)
 	f.addSnapshotBackend(t)
