@@ -15,6 +15,7 @@ import (
 
 	"c5c3.io/cinder-operator/internal/plugin/applynow"
 	"c5c3.io/cinder-operator/internal/plugin/audit"
+	"c5c3.io/cinder-operator/internal/plugin/backups"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/health"
 	"c5c3.io/cinder-operator/internal/plugin/logs"
@@ -51,6 +52,7 @@ list the objects that they could not read, and show the others.`,
 	root.SetErr(env.ErrOut)
 	env.AddFlags(root.PersistentFlags())
 	root.AddCommand(
+		backups.NewCommand(env),
 		status.NewCommand(env), health.NewCommand(env), selftest.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
 		pause.NewCommand(env), pause.NewResumeCommand(env), stop.NewCommand(env), stop.NewStartCommand(env),
 		applynow.NewCommand(env), rollout.NewCommand(env), audit.NewCommand(env), newVersionCommand(env),

@@ -26,7 +26,7 @@ func TestMain_HelpNamesEveryCommand(t *testing.T) {
 
 func TestMain_TheContextOfATargetIsNotAHub(t *testing.T) {
 	for _, command := range []string{
-		"status", "status -A", "status cinder", "report", "report cinder", "logs cinder api", "pause cinder", "stop cinder", "restart cinder api",
+		"backups -A", "status", "status -A", "status cinder", "report", "report cinder", "logs cinder api", "pause cinder", "stop cinder", "restart cinder api",
 		"audit cinder", "test cinder", "apply-now cinder", "orphans list", "clusters list", "rollout status", "rollout forget production",
 	} {
 		t.Run(command, func(t *testing.T) {
