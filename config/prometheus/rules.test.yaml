@@ -6,7 +6,7 @@
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 # Without an order promtool picks one at random, and alerts that read a rule of another group fire a minute late.
-group_eval_order: [cinder-operator, cinder-operator-clusters, cinder-operator-cinders, cinder-operator-rollouts]
+group_eval_order: [cinder-operator, cinder-operator-clusters, cinder-operator-cinders, cinder-operator-forecasts, cinder-operator-rollouts]
 tests:
 - name: CinderOperatorDown fires after 5 minutes without an operator
   input_series:
@@ -721,3 +721,31 @@ tests:
   promql_expr_test:
   - {eval_time: 34m, expr: *firing}
   - {eval_time: 35m, expr: *firing, exp_samples: [{labels: '{alertname="CinderDBBackupOverdue"}', value: 1}]}
+
+- name: CinderRestoreFailed fires after 15 minutes for each target, and replaces CinderRestoreOverdue
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x70'}
+  - {series: 'cinder_operator_backup_test_failed{namespace="n", cinder="a", target_cluster="", backup_backend="zone-a"}', values: '1x70'}
+  - {series: 'cinder_operator_backup_test_last_restore_timestamp_seconds{namespace="n", cinder="a", target_cluster="", backup_backend="zone-a"}', values: '-400000x70'}
+  - {series: 'cinder_operator_backup_test_failed{namespace="n", cinder="a", target_cluster="", backup_backend="zone-b"}', values: '0x70'}
+  - {series: 'cinder_operator_backup_test_failed{namespace="n", cinder="a", target_cluster="", backup_backend="repaired"}', values: '1x20 0x50'}
+  promql_expr_test:
+  - {eval_time: 14m, expr: *firing}
+  - {eval_time: 15m, expr: *firing, exp_samples: [{labels: '{alertname="CinderRestoreFailed"}', value: 2}]}
+  - {eval_time: 70m, expr: *firing, exp_samples: [{labels: '{alertname="CinderRestoreFailed"}', value: 1}]}
+
+- name: CinderServiceDown names each backup target that is down
+  input_series:
+  - {series: 'cinder_operator_build_info{version="v1"}', values: '1x10'}
+  - {series: 'cinder_operator_service_state{namespace="n", cinder="a", target_cluster="", service="backup", backend="", state="Up"}', values: '1x10'}
+  - {series: 'cinder_operator_service_state{namespace="n", cinder="a", target_cluster="", service="backup", backend="zone-a", state="Down"}', values: '1x10'}
+  - {series: 'cinder_operator_service_state{namespace="n", cinder="a", target_cluster="", service="backup", backend="zone-b", state="Down"}', values: '1x10'}
+  alert_rule_test:
+  - eval_time: 3m
+    alertname: CinderServiceDown
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: n, cinder: a}
+      exp_annotations:
+        summary: A service of Cinder n/a is down
+        description: "A service of Cinder n/a has not worked for 3 minutes. The backup service of zone-a is Down. The backup service of zone-b is Down. Next: kubectl describe cinder a -n n"
+        runbook_url: docs/runbooks/CinderServiceDown.md

@@ -341,6 +341,44 @@ spec:
           The CronJob that backs up the database of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} is overdue or cannot be used.
           A restore would forget all newer volumes. Next: kubectl cinder status {{ $labels.cinder }} -n {{ $labels.namespace }}
         runbook_url: docs/runbooks/CinderDBBackupOverdue.md
+    - alert: CinderRestoreFailed
+      expr: |-
+        max by (namespace, cinder, backup_backend, target_cluster) (cinder_operator_backup_test_failed) > 0
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+      for: 15m
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The test of CinderBackupBackend {{ $labels.namespace }}/{{ $labels.backup_backend }} has failed
+        description: >-
+          Cinder {{ $labels.cinder }} could not back up or restore a test volume with CinderBackupBackend {{ $labels.namespace }}/{{ $labels.backup_backend }}.
+          The backups of users may fail in the same way. Next: kubectl cinder backups -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderRestoreFailed.md
+    # A target that has never passed counts from its first sample. A long "for" would begin again at each restart of the operator.
+    - alert: CinderRestoreOverdue
+      expr: |-
+        max by (namespace, cinder, backup_backend, target_cluster) (cinder_operator_backup_test_failed) == 0
+        and on (namespace, cinder, backup_backend) (
+          time() - cinder_operator_backup_test_last_restore_timestamp_seconds > 3 * 86400
+          or
+          last_over_time(cinder_operator_backup_test_failed[1d] offset 3d)
+          unless on (namespace, cinder, backup_backend) cinder_operator_backup_test_last_restore_timestamp_seconds
+        )
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) cinder_operator:stopped_cinders
+      for: 1h
+      keep_firing_for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: CinderBackupBackend {{ $labels.namespace }}/{{ $labels.backup_backend }} has no recent proof of a restore
+        description: >-
+          For three days, no test of Cinder {{ $labels.cinder }} has restored the right bytes from CinderBackupBackend {{ $labels.namespace }}/{{ $labels.backup_backend }}.
+          Next: kubectl cinder backups -n {{ $labels.namespace }} -o yaml
+        runbook_url: docs/runbooks/CinderRestoreOverdue.md
     # The purge runs once a day by default: a second run has failed as well.
     - alert: CinderDBPurgeFailing
       expr: |-
@@ -598,6 +636,39 @@ spec:
           The hub has had no fresh report of Cinder {{ $labels.namespace }}/{{ $labels.cinder }} for 15 minutes. The alerts about its services,
           pools and volumes cannot fire. Next: kubectl describe cinder {{ $labels.cinder }} -n {{ $labels.namespace }}
         runbook_url: docs/runbooks/CinderReportStale.md
+
+  # The forecast reads a week of samples, so it runs less often.
+  - name: cinder-operator-forecasts
+    interval: 4m
+    rules:
+    # "max by" continues the series of a former leader. With less than three days of data, one large volume looks like a trend.
+    - alert: CinderPoolFillingUp
+      expr: |-
+        min by (namespace, cinder, backend, target_cluster) (
+          label_replace(
+            max by (namespace, cinder, backend, target_cluster) (cinder_operator_backend_free_bytes)
+            / (deriv(max by (namespace, cinder, backend, target_cluster) (cinder_operator_backend_capacity_bytes - cinder_operator_backend_free_bytes)[7d:1h]) > 0),
+            "share", "used", "", ""
+          )
+          or
+          max by (namespace, cinder, backend, target_cluster) (clamp_min(cinder_operator_backend_provision_limit_bytes - cinder_operator_backend_provisioned_bytes, 0))
+          / (deriv(max by (namespace, cinder, backend, target_cluster) (cinder_operator_backend_provisioned_bytes)[7d:1h]) > 0)
+        ) / 86400 < 30
+        and on (namespace, backend) count_over_time(count by (namespace, backend) (cinder_operator_backend_free_bytes or cinder_operator_backend_provisioned_bytes)[7d:1h]) > 72
+        and on (target_cluster) cinder_operator:connected_clusters
+        unless on (namespace, cinder) cinder_operator_deletion_timestamp_seconds{kind="Cinder"}
+        unless on (namespace, cinder) cinder_operator:cinders_without_available_backend
+        unless on (namespace, backend) ALERTS{alertname="CinderPoolNearlyFull", alertstate="firing"}
+      for: 1h
+      keep_firing_for: 1h
+      labels:
+        severity: warning
+      annotations:
+        summary: The pool of CinderBackend {{ $labels.namespace }}/{{ $labels.backend }} will be full within 30 days
+        description: >-
+          If it grows as in the last 7 days, the pool of CinderBackend {{ $labels.namespace }}/{{ $labels.backend }} of Cinder {{ $labels.cinder }} is full in {{ $value | printf "%.0f" }} days.
+          Next: kubectl get cinderbackends -n {{ $labels.namespace }}
+        runbook_url: docs/runbooks/CinderPoolFillingUp.md
 
   - name: cinder-operator-rollouts
     rules:

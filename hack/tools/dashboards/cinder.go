@@ -52,7 +52,7 @@ time() - max by (namespace, cinder, type) `+unmetSince+` > 20`, "{{namespace}}/{
 		WithPanel(jobs("Schema migrations", "db_sync", "Jobs that brought the database to the schema of a release: one after the installation, three in an upgrade.")).
 		WithPanel(jobs("Database purges", "db_purge", "Jobs that removed deleted rows for good. While they fail, the database grows.")).
 		WithPanel(jobs("Backend removals", "service_remove", "Jobs that took a detached backend out of Cinder's list of services.")).
-		WithPanel(dbBackups()).
+		WithPanel(storage(chosenThere).backups()).
 		WithRow(dashboard.NewRowBuilder("Operator (all Cinders)")).
 		WithPanel(lines("Reconcile duration", "How long the operator took to reconcile one Cinder, with all steps.", "s",
 			quantile(0.5, "", `controller_runtime_reconcile_time_seconds_bucket{controller="cinder"}`, "p50"),
@@ -78,8 +78,8 @@ func ready() *stat.PanelBuilder {
 		WithTarget(now(`min by (namespace, cinder) (cinder_operator_cinder_condition{type="Ready", ` + chosenThere + `})`).LegendFormat("{{namespace}}/{{cinder}}")).
 		Mappings([]dashboard.ValueMapping{means("1", "Ready", blue), means("0", "not Ready", vermilion), means("-1", "unknown", grey)}).
 		NoValue("No data: does the operator run?").
-		DataLinks([]cog.Builder[dashboard.DashboardLink]{dashboard.NewDashboardLinkBuilder("Show only this Cinder").
-			Url("/d/cinder-operator?var-datasource=${datasource}&var-namespace=${__field.labels.namespace}&var-cinder=${__field.labels.cinder}")}).
+		DataLinks([]cog.Builder[dashboard.DashboardLink]{visible{dashboard.NewDashboardLinkBuilder("Show only this Cinder").
+			Url("/d/cinder-operator?var-datasource=${datasource}&var-namespace=${__field.labels.namespace}&var-cinder=${__field.labels.cinder}")}}).
 		ReduceOptions(latest()).Orientation(common.VizOrientationAuto).
 		ColorMode(common.BigValueColorModeBackgroundSolid).GraphMode(common.BigValueGraphModeNone).TextMode(common.BigValueTextModeValueAndName)
 }
@@ -105,16 +105,6 @@ func deletions() *table.PanelBuilder {
 		column{"name", "Name", nil},
 		column{"Value", "Duration", since},
 	).Height(9).Span(10).NoValue("No deletion is pending").SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Duration", true)})
-}
-
-func dbBackups() *table.PanelBuilder {
-	return list("Database backups", "The age of the last backup of each Cinder with spec.dbBackup. A restore forgets all volumes that are younger.",
-		[]string{"time() - max by (target_cluster, namespace, cinder) (cinder_operator_db_backup_timestamp_seconds{" + chosenThere + "})"},
-		regionColumn,
-		column{"namespace", "Namespace", nil},
-		column{"cinder", "Cinder", nil},
-		column{"Value", "Age", []dashboard.DynamicConfigValue{property("unit", "s"), property("decimals", 0)}},
-	).Height(6).NoValue("No backup is known").SortBy([]cog.Builder[common.TableSortByFieldState]{sorted("Age", true)})
 }
 
 // jobs counts the Jobs of a kind that ended, and says how long they take.

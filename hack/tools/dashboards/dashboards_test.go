@@ -219,6 +219,15 @@ func TestNoCellShowsTheTextOfAnEmptyTable(t *testing.T) {
 	}
 }
 
+func TestTheLinkToTheOtherDashboardIsInNoMenu(t *testing.T) {
+	for _, builder := range []*dashboard.DashboardBuilder{fleet(), cinder()} {
+		d, err := builder.Build()
+		if err != nil || len(d.Links) != 1 || d.Links[0].Placement != nil {
+			t.Errorf("the links are %+v, and the error is %v", d.Links, err)
+		}
+	}
+}
+
 func TestEveryRunbookThatADashboardNamesIsThere(t *testing.T) {
 	for _, r := range remedies {
 		if _, err := os.Stat(filepath.Join(root, "docs", "runbooks", r.runbook+".md")); err != nil {

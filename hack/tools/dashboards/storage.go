@@ -199,7 +199,8 @@ func (s storage) addToFleet(d *dashboard.DashboardBuilder) {
 		WithPanel(s.troubledWork().Span(12)).
 		WithPanel(lines("User failures", "Failed operations that Cinder reported to its users in the hour before, for the 10 regions with the most.", "short",
 			series(hub("target_cluster", "topk(10, sum by (target_cluster) ("+s.failures()+") > 0)"), "{{target_cluster}}")).
-			Decimals(0).Thresholds(scale(orange)).NoValue("None in the reports"))
+			Decimals(0).Thresholds(scale(orange)).NoValue("None in the reports")).
+		WithPanel(s.backups())
 }
 
 // addToCinder adds the row with the details of the selected Cinders.

@@ -44,6 +44,17 @@ func region(query string) *dashboard.QueryVariableBuilder {
 	return choice("cluster", "Region", query).AllValue(".*")
 }
 
-func goTo(title, uid string) *dashboard.DashboardLinkBuilder {
-	return dashboard.NewDashboardLinkBuilder(title).Type(dashboard.DashboardLinkTypeLink).Url("/d/" + uid).IncludeVars(true).KeepTime(true)
+func goTo(title, uid string) visible {
+	return visible{dashboard.NewDashboardLinkBuilder(title).Type(dashboard.DashboardLinkTypeLink).Url("/d/" + uid).IncludeVars(true).KeepTime(true)}
+}
+
+// visible is a link that Grafana shows above the panels: the builder can only put it into a closed menu.
+type visible struct {
+	*dashboard.DashboardLinkBuilder
+}
+
+func (v visible) Build() (dashboard.DashboardLink, error) {
+	link, err := v.DashboardLinkBuilder.Build()
+	link.Placement = nil
+	return link, err
 }

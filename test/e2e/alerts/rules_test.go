@@ -77,15 +77,19 @@ func TestAlerts_FireOnTimeAndNotBefore(t *testing.T) {
 	parsed, file := plain(t, folder)
 	promtool(t, "check", "rules", "--lint=all", "--lint-fatal", file)
 
-	tests, err := os.ReadFile(filepath.Join(root, "config", "prometheus", "rules.test.yaml"))
-	if err != nil {
-		t.Fatal(err)
+	var tests []byte
+	for _, name := range []string{"rules.test.yaml", "rules.days.test.yaml"} {
+		content, err := os.ReadFile(filepath.Join(root, "config", "prometheus", name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		cases := filepath.Join(folder, name)
+		if err := os.WriteFile(cases, content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		promtool(t, "test", "rules", cases)
+		tests = append(tests, content...)
 	}
-	cases := filepath.Join(folder, "rules.test.yaml")
-	if err := os.WriteFile(cases, tests, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	promtool(t, "test", "rules", cases)
 	for _, group := range parsed.Spec.Groups {
 		for _, rule := range group.Rules {
 			if rule.Alert != "" && !strings.Contains(string(tests), "- name: "+rule.Alert+" fires ") {

@@ -89,6 +89,26 @@ func TestTables_ShowUnknownAndNotZero(t *testing.T) {
 	})
 }
 
+func TestTables_HaveALineForEachBackupTarget(t *testing.T) {
+	useGrafanasLibrary(t)
+	oslo := ofCinder("oslo")
+	// The queries ask for a time 40 minutes ago.
+	hoursAgo := func(n time.Duration) float64 { return float64(time.Now().Add(-40*time.Minute - n*time.Hour).Unix()) }
+	target := func(name string, failed, restored float64) metrics {
+		labels := oslo + `,backup_backend="` + name + `"`
+		m := slices.Concat(gauge("backup_test_failed", labels, failed), gauge("service_state", oslo+`,service="backup",state="Down",backend="`+name+`"`, 1))
+		if restored == 0 {
+			return m
+		}
+		return append(m, gauge("backup_test_last_restore_timestamp_seconds", labels, restored)...)
+	}
+	shown := show(t, operator(1), cinder(""), cinder("oslo"), target("a", 0, hoursAgo(5)), target("b", 1, hoursAgo(48)), target("c", 0, 0),
+		gauge("db_backup_timestamp_seconds", oslo, hoursAgo(3)), gauge("cinder_image_info", oslo+`,digest="sha256:1"`, 1))
+	shown.want(t, "Backups", []string{"Region", "Target", "Test", "Last restore", "Last dump", "Digest of the API"},
+		"hub||not tested|none|none|", "oslo|a|restored|5 hours|3 hours|sha256:1", "oslo|b|failed|2 days|3 hours|sha256:1", "oslo|c|no proof|none|3 hours|sha256:1")
+	shown.want(t, "Services that take no work", []string{"Service", "Backend"}, "backup|a", "backup|b", "backup|c")
+}
+
 // A series has a sample each minute.
 type series struct {
 	name, labels     string
