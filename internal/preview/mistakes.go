@@ -43,6 +43,11 @@ func mistakesOf(s admission.Specs) (found []Finding) {
 			needs(v1alpha1.KindCinderBackend+"/"+b.Name, "spec.migrateTo", name)
 		}
 	}
+	for _, b := range s.BackupBackends {
+		for _, name := range b.Spec.AdditionalBackends {
+			needs(v1alpha1.KindCinderBackupBackend+"/"+b.Name, "spec.additionalBackends", name)
+		}
+	}
 	if zone := emptyDefaultZone(s); zone != "" {
 		found = append(found, Finding{Reason: EmptyZone, Message: fmt.Sprintf(
 			"spec.availabilityZone: no backend is in the default zone %s, so a new volume without a zone fails; choose the zone of a backend before the first start", zone)})
