@@ -10,7 +10,7 @@
 # The list is what oslo.config's own generator says, machine-readable, for the namespaces of Cinder's sample
 # cinder.conf. Two things are added that it does not print: the names under which an option was known before (they are still read,
 # and are deprecated for the new name), and the options that drivers register by themselves when they are loaded.
-# catalog_secrets.py then adds the secret flag, the types and the volume drivers.
+# catalog_secrets.py then adds the secret flag, the types, the defaults and the volume drivers.
 
 set -euo pipefail
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
-"""Copies a catalog from standard input to standard output, and adds the secret flags, the types and the volume drivers.
+"""Copies a catalog from standard input to standard output, and adds the secret flags, types, defaults and volume drivers.
 
 They are those of the Cinder and the libraries that this Python has. No option of a section is added or dropped.
 """
@@ -160,6 +160,31 @@ def value_rule(opt: Any) -> dict[str, Any]:
     return {}
 
 
+@cache
+def own_options() -> set[int]:
+    """Returns the identities of the options of Cinder itself, and of its drivers for Ceph and NFS."""
+    listed = importlib.import_module("cinder.opts").list_opts()
+    own = {id(opt) for _, opts in listed for opt in opts}
+    for module in driver_modules():
+        if family(module.__name__) not in ("rbd", *COMMON):
+            own -= {id(opt) for opt in options_in(module)}
+    return own
+
+
+def fixed_default(opt: Any) -> str | None:
+    """Returns the default as a file would have it, unless it depends on the machine or on another option."""
+    value = opt.default
+    if id(opt) not in own_options() or opt.sample_default or opt.secret or opt.multi:
+        return None
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, list):
+        value = ",".join(map(str, value))
+    if isinstance(value, str | int | float) and "$" not in str(value):
+        return str(value)
+    return None
+
+
 def compact(value: object) -> str:
     """Returns JSON without spaces."""
     return json.dumps(value, sort_keys=True, separators=(",", ":"))
@@ -181,6 +206,12 @@ def main() -> None:
             about.pop("value", None)  # copied from another release
             if any(rules) and all(rule == rules[0] for rule in rules):
                 about["value"] = rules[0]
+            about.pop("default", None)
+            defaults = {fixed_default(opt) for opt in opts}
+            if len(defaults) == 1 and None not in defaults:
+                about["default"] = defaults.pop()
+            if any(opt.multi for opt in opts):
+                about["repeats"] = True
     print(
         f'{{"release":{compact(catalog["release"])},\n"cinder":{compact(catalog["cinder"])},\n"sections":{{'
     )

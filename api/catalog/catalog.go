@@ -37,6 +37,9 @@ type Catalog struct {
 	drivers map[string]Driver
 	// values has the rules by section and option.
 	values map[[2]string]*valueRule
+	// defaults and repeats have the same keys as values.
+	defaults map[[2]string]string
+	repeats  map[[2]string]bool
 }
 
 // Release returns the OpenStack release, such as 2026.1.
@@ -135,8 +138,10 @@ var embedded = sync.OnceValue(func() map[string]*Catalog {
 func read(content []byte) (*Catalog, error) {
 	type entry struct {
 		Option
-		Secret bool       `json:"secret"`
-		Value  *valueRule `json:"value"`
+		Secret  bool       `json:"secret"`
+		Value   *valueRule `json:"value"`
+		Default *string    `json:"default"`
+		Repeats bool       `json:"repeats"`
 	}
 	var file struct {
 		Release        string                      `json:"release"`
@@ -152,6 +157,7 @@ func read(content []byte) (*Catalog, error) {
 	}
 	c := &Catalog{
 		release: file.Release, version: file.Cinder, drivers: file.Drivers, values: map[[2]string]*valueRule{},
+		defaults: map[[2]string]string{}, repeats: map[[2]string]bool{},
 		sections: map[string]map[string]Option{}, backend: map[string]bool{}, secret: map[string][]string{},
 	}
 	for section, options := range file.Sections {
@@ -164,6 +170,12 @@ func read(content []byte) (*Catalog, error) {
 			c.sections[name][option] = about.Option
 			if about.Value != nil {
 				c.values[[2]string{name, option}] = about.Value
+			}
+			if about.Default != nil {
+				c.defaults[[2]string{name, option}] = *about.Default
+			}
+			if about.Repeats {
+				c.repeats[[2]string{name, option}] = true
 			}
 			if about.Secret {
 				c.secret[option] = append(c.secret[option], name)

@@ -26,6 +26,18 @@ var (
 	integer = regexp.MustCompile(`^[+-]?\d+(_\d+)*$`)
 )
 
+// Default returns the default of an option in the syntax of a file. The catalog knows only the fixed defaults of
+// Cinder's own options, and not those of its libraries and of vendors' drivers.
+func (c *Catalog) Default(section, name string) (value string, known bool) {
+	value, known = c.defaults[[2]string{SectionName(section), name}]
+	return value, known
+}
+
+// Repeats reports whether Cinder reads all values of a repeated option. Otherwise the last one wins.
+func (c *Catalog) Repeats(section, name string) bool {
+	return c.repeats[[2]string{SectionName(section), name}]
+}
+
 // CheckValue returns an error if Cinder cannot read the value of a switch, a number or a choice. It accepts all
 // values of other options. The value must have no quotes and no references. The error does not contain it.
 func (c *Catalog) CheckValue(section, name, value string) error {
