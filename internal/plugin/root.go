@@ -18,6 +18,7 @@ import (
 	"c5c3.io/cinder-operator/internal/plugin/backups"
 	"c5c3.io/cinder-operator/internal/plugin/cli"
 	"c5c3.io/cinder-operator/internal/plugin/health"
+	"c5c3.io/cinder-operator/internal/plugin/importconf"
 	"c5c3.io/cinder-operator/internal/plugin/logs"
 	"c5c3.io/cinder-operator/internal/plugin/orphans"
 	"c5c3.io/cinder-operator/internal/plugin/pause"
@@ -56,7 +57,7 @@ list the objects that they could not read, and show the others.`,
 		status.NewCommand(env), health.NewCommand(env), selftest.NewCommand(env), report.NewCommand(env), targets.NewCommand(env), orphans.NewCommand(env),
 		pause.NewCommand(env), pause.NewResumeCommand(env), stop.NewCommand(env), stop.NewStartCommand(env),
 		applynow.NewCommand(env), rollout.NewCommand(env), audit.NewCommand(env), newVersionCommand(env),
-		trace.NewCommand(env), logs.NewCommand(env), restart.NewCommand(env), plan.NewCommand(env),
+		trace.NewCommand(env), logs.NewCommand(env), restart.NewCommand(env), plan.NewCommand(env), importconf.NewCommand(env),
 	)
 	return root
 }

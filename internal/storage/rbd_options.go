@@ -19,6 +19,11 @@ var (
 	cephOptionValue = regexp.MustCompile(`^[-A-Za-z0-9._:/,+= ]+$`)
 )
 
+// IsClientOption reports whether spec.rbd.clientOptions accepts the name and the value of an option of ceph.conf.
+func IsClientOption(name, value string) (validName, validValue bool) {
+	return cephOptionName.MatchString(name), cephOptionValue.MatchString(value)
+}
+
 func (r rbd) validateOptions() error {
 	names := map[string]bool{}
 	for name, value := range r.pool.ClientOptions {

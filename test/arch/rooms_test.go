@@ -93,6 +93,7 @@ var rooms = []room{
 	{folder: "internal/preview", may: join(api, []string{"internal/advice", "internal/change", "internal/crdschema", "internal/placement", "internal/redact"}), mayNot: multicluster, helper: true},
 	{folder: "internal/certificates", mayNot: multicluster, helper: true},
 	{folder: "internal/redact", may: []string{"api/v1alpha1", "api/catalog", "internal/render", "internal/storage"}, mayNot: join(clients, multicluster)},
+	{folder: "internal/importer", may: join(api, []string{"internal/advice", "internal/render", "internal/storage"}), mayNot: multicluster},
 	{folder: "internal/podstatus", may: []string{"internal/render"}, mayNot: join(clients, multicluster)},
 	{folder: "internal/reasons", may: []string{"api/v1alpha1"}, mayNot: join(clients, multicluster), helper: true},
 	{folder: "internal/jobstatus", mayNot: join(clients, multicluster)},
@@ -143,7 +144,7 @@ var rooms = []room{
 	// The kubectl plugin reads what the operator wrote, and starts no controller.
 	{folder: "internal/plugin", may: join(api, []string{
 		"clusters", "projection", "internal/render", "internal/crdcheck", "internal/podstatus", "internal/jobstatus", "internal/redact", "config", "pods",
-		"internal/change", "internal/owners", "internal/placement", "internal/preview", "internal/reasons", "internal/report", "internal/volumetest",
+		"internal/change", "internal/importer", "internal/owners", "internal/placement", "internal/preview", "internal/reasons", "internal/report", "internal/volumetest",
 	})},
 
 	{folder: "cmd", may: join(api, []string{

@@ -105,8 +105,13 @@ func renderedOptions(text string) iter.Seq[setting] {
 
 // DefaultOption returns the value of an option of [DEFAULT] in a rendered cinder.conf, or an empty string.
 func DefaultOption(cinderConf, name string) string {
+	return Option(cinderConf, ini.DefaultSection, name)
+}
+
+// Option is DefaultOption for any section.
+func Option(cinderConf, section, name string) string {
 	for option := range renderedOptions(cinderConf) {
-		if option.section == ini.DefaultSection && option.name == name {
+		if option.section == section && option.name == name {
 			return strings.ReplaceAll(render.Unquote(option.value), `\$`, "$")
 		}
 	}

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The cinder-operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render/ini"
+)
+
+// backupDrivers has the options of [DEFAULT] that each backup driver reads, by its module.
+var backupDrivers = map[string]*regexp.Regexp{
+	"ceph":  whole(`backup_ceph_.*|restore_discard_excess_bytes`),
+	"nfs":   whole(`backup_(share|mount_.*|file_size|container|sha_block_size_bytes|enable_progress_timer|compression_algorithm)`),
+	"s3":    whole(`backup_(s3_.*|compression_algorithm)`),
+	"swift": whole(`backup_(swift_.*|compression_algorithm)|swift_catalog_info|keystone_catalog_info`),
+	"":      whole(`backup_(driver|posix_path|gcs_.*)|glusterfs_backup_.*`),
+}
+
+var compressions = map[string]string{"off": "none", "no": "none", "gzip": "zlib", "bzip2": "bz2"}
+
+// backups makes one backup target for each zone. A single target has no zone, so that it serves all volumes.
+func (c *converter) backups() {
+	zones := map[string][]*service{}
+	for _, s := range c.running("backup", func(s *service) bool { return s.get(defaults, "backup_driver") != "" || s.role() == "backup" }) {
+		zone := cmp.Or(s.get(defaults, v1alpha1.OptionStorageZone), "nova")
+		zones[zone] = append(zones[zone], s)
+	}
+	for _, zone := range slices.Sorted(maps.Keys(zones)) {
+		s := scopeOf(zones[zone], defaults)
+		b := &v1alpha1.CinderBackupBackend{TypeMeta: typeMeta(v1alpha1.KindCinderBackupBackend), ObjectMeta: metav1.ObjectMeta{Namespace: c.Cinder.Namespace}}
+		b.Name, b.Spec.CinderRef.Name = c.objectName("backups"), c.Cinder.Name
+		if len(zones) > 1 {
+			b.Name, b.Spec.AvailabilityZone = c.objectName("backups-"+zone), v1alpha1.AvailabilityZone(zone)
+			s.field(v1alpha1.OptionStorageZone)
+		}
+		module, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(s.get("backup_driver"), "swift"), "cinder.backup.drivers."), ".")
+		if c.backupStorage(b, module, zones[zone][0], s) {
+			s.field("backup_driver")
+			s.drop(slices.DeleteFunc(b.Spec.Type.DeniedExtraOptions(), func(name string) bool { return !backupDrivers[module].MatchString(name) })...)
+			c.backupOptions(b, backupDrivers[module], s)
+			c.out.BackupBackends = append(c.out.BackupBackends, *b)
+		}
+	}
+	main := c.section(defaults)
+	for _, options := range backupDrivers {
+		maps.DeleteFunc(main, func(name string, _ []*option) bool { return options.MatchString(name) })
+	}
+}
+
+// backupStorage fills the block of the driver. It returns false if no type fits.
+func (c *converter) backupStorage(b *v1alpha1.CinderBackupBackend, module string, from *service, s scope) bool {
+	object, spec := b.Kind+"/"+b.Name, &b.Spec
+	credential := func(key, option string) v1alpha1.SecretNameRefSpec {
+		return v1alpha1.SecretNameRefSpec{Name: c.secret(b.Name, key, s.use(option, InSecret, ""), option)}
+	}
+	ca := func(option string) *v1alpha1.KeyRefSpec {
+		if file := s.use(option, InSecret, noteFile); file != "" {
+			return &v1alpha1.KeyRefSpec{Name: c.fileSecret(b.Name, keyCA, file)}
+		}
+		return nil
+	}
+	sizeOption := "backup_" + module + "_object_size"
+	switch {
+	case module == "ceph":
+		pool := v1alpha1.RBDPoolSpec{Pool: cmp.Or(s.field("backup_ceph_pool"), "backups"), User: cmp.Or(s.field("backup_ceph_user"), "cinder")}
+		pool = c.ceph(object, from, pool, s.use("backup_ceph_conf", Field, noteCephConf), "")
+		spec.Type, spec.RBD = v1alpha1.CinderBackupBackendTypeRBD, &v1alpha1.RBDBackupBackendSpec{RBDPoolSpec: pool}
+		return true
+	case module == "nfs":
+		spec.Type, spec.NFS, sizeOption = v1alpha1.CinderBackupBackendTypeNFS, &v1alpha1.NFSBackupBackendSpec{}, "backup_file_size"
+		if parts := share.FindStringSubmatch(s.field("backup_share")); len(parts) > 0 {
+			spec.NFS.Server, spec.NFS.Path = parts[1], parts[2]
+		}
+		if spec.NFS.MountOptions = s.field("backup_mount_options"); spec.NFS.MountOptions == "" {
+			c.decide("%s: %s", object, noteMount)
+		}
+		if s.get(sizeOption) == "" {
+			c.decide("%s: old backups have chunks of 1.9 GiB; to restore them, give spec.backup.deployment of the Cinder 6Gi of memory", object)
+		}
+	case module == "s3":
+		credential("accessKey", "backup_s3_store_access_key")
+		spec.Type, spec.S3 = v1alpha1.CinderBackupBackendTypeS3, &v1alpha1.S3BackupBackendSpec{
+			Endpoint: v1alpha1.ServerURL(s.field("backup_s3_endpoint_url")), Bucket: cmp.Or(s.field("backup_s3_store_bucket"), "volumebackups"),
+			CredentialsSecretRef: credential("secretKey", "backup_s3_store_secret_key"), CABundleSecretRef: ca("backup_s3_ca_cert_file"),
+		}
+	case module == "swift" && s.get("backup_swift_auth") == "single_user":
+		s.field("backup_swift_auth")
+		s.use("backup_swift_url", Decision, "the backup service takes the address of Swift from the catalog; check that it is the same")
+		spec.Type, spec.Swift = v1alpha1.CinderBackupBackendTypeSwift, &v1alpha1.SwiftBackupBackendSpec{
+			AuthURL: v1alpha1.ServerURL(cmp.Or(s.field("backup_swift_auth_url"), c.spec.KeystoneEndpoint)), Username: s.field("backup_swift_user"),
+			UserDomainName: s.field("backup_swift_user_domain"), ProjectDomainName: s.field("backup_swift_project_domain"),
+			ProjectName: cmp.Or(s.field("backup_swift_project"), s.get("backup_swift_tenant")), Container: cmp.Or(s.field("backup_swift_container"), "volumebackups"),
+			CredentialsSecretRef: credential("swiftPassword", "backup_swift_key"), CABundleSecretRef: ca("backup_swift_ca_cert_file"),
+		}
+	default:
+		const note = "there is no backup target, and old backups cannot be restored after the move: only Ceph, NFS, S3 and Swift with backup_swift_auth = single_user are supported"
+		if s.use("backup_driver", Decision, note) == "" {
+			c.decide(note)
+		}
+		return false
+	}
+	if size, err := strconv.ParseInt(s.get(sizeOption), 10, 64); err == nil {
+		s.field(sizeOption)
+		spec.FileSize = &size
+	}
+	name := strings.ToLower(s.changed("backup_compression_algorithm", "it is spec.compression"))
+	spec.Compression = v1alpha1.BackupCompression(cmp.Or(compressions[name], name))
+	return true
+}
+
+// backupOptions passes on the other options of the driver. Only the Cinder can take credentials.
+func (c *converter) backupOptions(b *v1alpha1.CinderBackupBackend, ofDriver *regexp.Regexp, s scope) {
+	for _, name := range slices.DeleteFunc(s.names(), func(name string) bool { return !ofDriver.MatchString(name) }) {
+		trial := b.DeepCopy()
+		trial.Spec.ExtraOptions = map[string]string{name: ini.Literal(s.get(name))}
+		switch {
+		case !c.passes(s, defaults, name, c.newWarnings(b, trial)):
+		case s[name][0].isCredential():
+			c.setSecret(defaults, name, s.use(name, InSecret, ""))
+		default:
+			b.Spec.ExtraOptions = with(b.Spec.ExtraOptions, name, ini.Literal(s.use(name, Passed, "")))
+		}
+	}
+}
