@@ -26,15 +26,16 @@ import (
 	"c5c3.io/cinder-operator/test/testutil/harness"
 )
 
-// The new Cinder has a wrong host, a wrong template and no secret UUID. The test takes the right ones from the condition.
+// The test imports the old cinder.conf, and spoils the host, the template and the secret UUID. It takes the right ones from the condition.
 func TestOneNode_Takeover(t *testing.T) {
 	const backend = "rbd-a"
 	f, _ := newSmallLab(t, harness.Options{}, func(c *v1alpha1.Cinder) { c.Spec.VolumeTypes = nil })
 	newAPI := f.api
-	b := harness.Backend(f.cinder, backend)
-	b.Spec.Type, b.Spec.NFS = v1alpha1.CinderBackendTypeRBD, nil
-	b.Spec.RBD = &v1alpha1.RBDBackendSpec{RBDPoolSpec: f.startSmallOldCinder(t)}
-	b.Spec.Names = &v1alpha1.BackendNames{Host: "controller", Section: "Ceph_SSD", Cluster: "ceph", VolumeBackendName: "SSD"}
+	f.startSmallOldCinder(t)
+	b, _, addVirtualHost := f.importOldCinder(t, release)
+	f.kubectl(t, "exec", "--namespace", metav1.NamespaceDefault, "rabbitmq", "--", "env", "RABBITMQ_NODENAME=rabbit@localhost", "sh", "-ec", addVirtualHost)
+	imported, templates := b.DeepCopy(), f.cinder.Spec.NameTemplates
+	b.Spec.Names.Host, b.Spec.RBD.SecretUUID, f.cinder.Spec.NameTemplates = "controller", "", nil
 
 	if err := volumetypes.Create(t.Context(), f.api, volumetypes.CreateOpts{Name: backend, ExtraSpecs: map[string]string{"volume_backend_name": "SSD"}}).Err; err != nil {
 		t.Fatal(err)
@@ -63,6 +64,14 @@ func TestOneNode_Takeover(t *testing.T) {
 	}
 	if message := f.awaitTakeover(t, v1alpha1.ReasonTakeoverChecked); !strings.Contains(message, "3 of 3 volumes") {
 		t.Error("the check has not found all volumes")
+	}
+	for _, object := range []client.Object{b, f.cinder} {
+		if err := f.lab.Hub.Client.Get(t.Context(), client.ObjectKeyFromObject(object), object); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if *b.Spec.Names != *imported.Spec.Names || b.Spec.RBD.SecretUUID != imported.Spec.RBD.SecretUUID || *f.cinder.Spec.NameTemplates != *templates {
+		t.Errorf("the corrected specs are %+v and %+v, and differ from the import", f.cinder.Spec, b.Spec)
 	}
 	f.expectDatabaseInUse(t, f.cinder, "rbd:volumes@Ceph_SSD")
 	f.createVolume(t, backend) // the old Cinder still works
@@ -94,7 +103,7 @@ func (f *fixture) awaitTakeover(t *testing.T, reason string) string {
 }
 
 // startSmallOldCinder starts Ceph and a Cinder without the operator, and lets f.api use it.
-func (f *fixture) startSmallOldCinder(t *testing.T) v1alpha1.RBDPoolSpec {
+func (f *fixture) startSmallOldCinder(t *testing.T) {
 	t.Helper()
 	for pod, script := range map[string]string{
 		"mariadb":  `mariadb --execute "GRANT ALL ON cinder.* TO old@'%' IDENTIFIED BY 'old'"`,
@@ -103,12 +112,11 @@ func (f *fixture) startSmallOldCinder(t *testing.T) v1alpha1.RBDPoolSpec {
 		f.kubectl(t, "exec", "--namespace", metav1.NamespaceDefault, pod, "--", "sh", "-ec", script)
 	}
 	f.startCeph(t)
-	pool := f.smallPool(t, "volumes")
+	f.smallPool(t, "volumes")
 	f.kubectl(t, "create", "configmap", "old-cinder", "--from-file", "test/e2e/real/testdata/start/old-cinder.sh")
 	f.kubectl(t, "apply", "--filename", "test/e2e/real/testdata/old-cinder-small.yaml")
 	f.api = blockStorage(t, f.lab.Hub, &v1alpha1.Cinder{ObjectMeta: named("old-cinder")}, "0123456789abcdef0123456789abcdef")
 	harness.Eventually(t, 2*time.Minute, "the old Cinder works", harness.Seldom(f.schedulerHasAPool))
-	return pool
 }
 
 // secretOfNewAttachment returns the UUID with which a hypervisor would look up its Ceph key.

@@ -45,7 +45,11 @@ func (f *fixture) takesOverACinder(t *testing.T) {
 	keptChecksum, rows := f.checksum(t, kept), f.sql(t, oldRows)
 
 	f.run(t, "nothing starts while the old Cinder runs", func(t *testing.T) {
-		f.apply(t, "takeover.yaml")
+		volumes, target, addVirtualHost := f.importOldCinder(t, oldestRelease, "testdata/takeover-keystone.conf", "--cluster", f.target.Name)
+		f.exec(t, "rabbitmq-server-0", "sh", "-ec", addVirtualHost)
+		f.lab.Hub.Create(t, volumes)
+		f.lab.Hub.Create(t, target)
+		f.lab.Hub.Create(t, f.cinder)
 		f.expectDatabaseInUse(t, f.cinder, "cinder-volume rbd:volumes@Ceph_SSD")
 		f.lab.WaitFor(t, timeout, f.cinder, harness.Want{Type: v1alpha1.ConditionTakeoverReady, Status: metav1.ConditionTrue, Message: "2 of 2 volumes"})
 	})
@@ -80,7 +84,7 @@ func (f *fixture) takesOverACinder(t *testing.T) {
 		if got := f.sql(t, disabled); got != "1" {
 			t.Errorf("the column disabled of the cluster is %q after the count", got)
 		}
-		f.exec(t, "deployment/cinder-volume-"+backend, render.ScriptsDir+"/health", "first-report", "rbd:volumes@Ceph_SSD", "cinder-volume")
+		f.exec(t, "deployment/cinder-volume-"+importedBackend, render.ScriptsDir+"/health", "first-report", "rbd:volumes@Ceph_SSD", "cinder-volume")
 		if got := f.sql(t, disabled); got != "0" {
 			t.Errorf("the column disabled of the cluster is %q after a start of the service", got)
 		}
@@ -88,8 +92,8 @@ func (f *fixture) takesOverACinder(t *testing.T) {
 	f.run(t, "the way back", func(t *testing.T) {
 		f.lab.Hub.Delete(t, f.cinder)
 		f.lab.Hub.WaitGone(t, timeout, f.cinder)
-		f.lab.Remove(t, &v1alpha1.CinderBackend{ObjectMeta: named(backend)})
-		f.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named("rbd-backups")})
+		f.lab.Remove(t, &v1alpha1.CinderBackend{ObjectMeta: named(importedBackend)})
+		f.lab.Remove(t, &v1alpha1.CinderBackupBackend{ObjectMeta: named(importedBackups)})
 		f.kubectl(t, "wait", "--for=delete", "pods", "--selector", "app.kubernetes.io/name=cinder", "--timeout=100s")
 		if now := f.sql(t, oldRows); now != rows {
 			t.Errorf("the rows of the services are\n%s\nwant\n%s", now, rows)

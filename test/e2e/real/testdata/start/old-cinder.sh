@@ -27,6 +27,8 @@ backup_driver_stats_polling_interval = 10
 state_path = /var/lib/cinder
 [database]
 connection = mysql+pymysql://old:old@${DATABASE:-mariadb.openstack.svc}/cinder
+[keystone_authtoken]
+memcached_servers = memcached.openstack.svc:11211
 [oslo_concurrency]
 lock_path = /var/lib/cinder
 [oslo_messaging_rabbit]
