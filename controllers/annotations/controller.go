@@ -31,8 +31,10 @@ import (
 // SetupWithManager adds the controller to the manager of the hub.
 func SetupWithManager(mgr manager.Manager) error {
 	annotated := predicate.NewPredicateFuncs(func(obj client.Object) bool {
-		if c, isCinder := obj.(*v1alpha1.Cinder); isCinder && c.Stopped() {
-			return true
+		if c, isCinder := obj.(*v1alpha1.Cinder); isCinder {
+			if c.Stopped() || c.Suspended() {
+				return true
+			}
 		}
 		_, limited := obj.GetAnnotations()[v1alpha1.AnnotationAbandonUntil]
 		return limited || slices.ContainsFunc(keys, func(key string) bool { return obj.GetAnnotations()[key] != "" })
@@ -77,22 +79,21 @@ func (r *reconciler) share(ctx context.Context, kind string, key client.ObjectKe
 	if err := limitAbandon(ctx, r.client, stored, time.Now()); err != nil {
 		return err
 	}
-	stopped, _, _ := unstructured.NestedBool(stored.Object, "spec", "stopped")
-	return keep(ctx, r.client, gvk, stored, stopped)
+	return keep(ctx, r.client, gvk, stored, switchesOf(stored)...)
 }
 
 // KeepOnRollout does for a CinderRollout what the controller does for other kinds. The controller cannot watch
 // CinderRollouts: it would not start while the hub lacks their CRD or their role. r must have its managed fields.
 func KeepOnRollout(ctx context.Context, c client.Client, r *v1alpha1.CinderRollout) error {
 	// After a conflict, the caller gets the newer object.
-	if err := keep(ctx, c, v1alpha1.GroupVersion.WithKind(v1alpha1.KindCinderRollout), r, false); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+	if err := keep(ctx, c, v1alpha1.GroupVersion.WithKind(v1alpha1.KindCinderRollout), r); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 		return fmt.Errorf("become a field manager of the annotations of CinderRollout %s: %w", client.ObjectKeyFromObject(r), err)
 	}
 	return nil
 }
 
-func keep(ctx context.Context, c client.Client, gvk schema.GroupVersionKind, stored metav1.Object, stopped bool) error {
-	obj, err := toApply(stored, stopped)
+func keep(ctx context.Context, c client.Client, gvk schema.GroupVersionKind, stored metav1.Object, switches ...string) error {
+	obj, err := toApply(stored, switches...)
 	if err != nil || obj == nil {
 		return err
 	}

@@ -26,13 +26,20 @@ var keys = []string{
 	v1alpha1.AnnotationSuspended, v1alpha1.AnnotationApprove, v1alpha1.AnnotationResume,
 }
 
-// toApply returns an object with the fields that the operator must apply, or nil if it need not write. stopped is the value of
-// spec.stopped.
+// switchesOf returns the argument of toApply.
+func switchesOf(obj *unstructured.Unstructured) []string {
+	return slices.DeleteFunc([]string{"stopped", "suspend"}, func(name string) bool {
+		set, _, _ := unstructured.NestedBool(obj.Object, "spec", name)
+		return !set
+	})
+}
+
+// toApply returns an object with the fields that the operator must apply, or nil if it need not write. switches are the fields of
+// the spec that an emergency can set, and that are true.
 //
 // It leaves out those that only a server-side apply has set. Their manager removes them by leaving them
 // out of its next apply, and a second manager would prevent that.
-func toApply(obj metav1.Object, stopped bool) (*unstructured.Unstructured, error) {
-	const keyStopped = "spec.stopped"
+func toApply(obj metav1.Object, switches ...string) (*unstructured.Unstructured, error) {
 	wanted, ours := sets.New[string](), sets.New[string]()
 	for _, entry := range obj.GetManagedFields() {
 		byKubectl := entry.Operation == metav1.ManagedFieldsOperationUpdate && strings.HasPrefix(entry.Manager, "kubectl")
@@ -44,9 +51,7 @@ func toApply(obj metav1.Object, stopped bool) (*unstructured.Unstructured, error
 			Metadata struct {
 				Annotations map[string]struct{} `json:"f:annotations"`
 			} `json:"f:metadata"`
-			Spec struct {
-				Stopped *struct{} `json:"f:stopped"`
-			} `json:"f:spec"`
+			Spec map[string]struct{} `json:"f:spec"`
 		}
 		if err := json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields); err != nil {
 			return nil, fmt.Errorf("read the fields of manager %s: %w", entry.Manager, err)
@@ -56,8 +61,10 @@ func toApply(obj metav1.Object, stopped bool) (*unstructured.Unstructured, error
 			_, set := obj.GetAnnotations()[key]
 			return !owned || !set
 		})
-		if stopped && fields.Spec.Stopped != nil {
-			managed = append(managed, keyStopped)
+		for _, name := range switches {
+			if _, owned := fields.Spec["f:"+name]; owned {
+				managed = append(managed, name)
+			}
 		}
 		wanted.Insert(managed...)
 		if !byKubectl {
@@ -67,10 +74,10 @@ func toApply(obj metav1.Object, stopped bool) (*unstructured.Unstructured, error
 	if wanted.Equal(ours) {
 		return nil, nil
 	}
-	out, annotations := &unstructured.Unstructured{Object: map[string]any{}}, map[string]string{}
+	out, spec, annotations := &unstructured.Unstructured{Object: map[string]any{}}, map[string]any{}, map[string]string{}
 	for key := range wanted {
-		if key == keyStopped {
-			out.Object["spec"] = map[string]any{"stopped": true}
+		if slices.Contains(switches, key) {
+			out.Object["spec"], spec[key] = spec, true
 		} else {
 			annotations[key] = obj.GetAnnotations()[key]
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 )
@@ -38,7 +39,7 @@ func TestToApply(t *testing.T) {
 		"a manager that Flux leaves": {entries{entry("helm", update, paused)}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			obj, err := toApply(&metav1.ObjectMeta{ManagedFields: tc.entries, Annotations: map[string]string{paused: "true", reason: "why", "other": "x"}}, false)
+			obj, err := toApply(&metav1.ObjectMeta{ManagedFields: tc.entries, Annotations: map[string]string{paused: "true", reason: "why", "other": "x"}})
 			var got map[string]string
 			if obj != nil {
 				got = obj.GetAnnotations()
@@ -47,5 +48,16 @@ func TestToApply(t *testing.T) {
 				t.Errorf("error %v, annotations (-want +got):\n%s", err, diff)
 			}
 		})
+	}
+}
+
+func TestToApply_KeepsASuspensionFromKubectl(t *testing.T) {
+	c := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"suspend": true, "stopped": true}}}
+	c.SetManagedFields([]metav1.ManagedFieldsEntry{
+		{Manager: "kubectl-patch", Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:suspend":{},"f:image":{"f:tag":{}}}}`)},
+	})
+	obj, err := toApply(c, switchesOf(c)...)
+	if err != nil || obj == nil || !cmp.Equal(obj.Object["spec"], map[string]any{"suspend": true}) {
+		t.Errorf("got %v and the error %v", obj, err)
 	}
 }

@@ -63,6 +63,8 @@ func (n *namespace) describeEdit(e *Entry, f *fleet, before, after admission.Spe
 		e.step(Stop, "", "all services stop, without a wave or a window")
 	case was && !is:
 		e.step(Start, "", "the services start again")
+	case before.Cinder.Suspended() && !after.Cinder.Paused():
+		e.warn(RestartsUnknown, "", "the pause ends, so all edits that have waited for it can begin")
 	case !is && len(e.Values) > 0 && before.Cinder.Status.InstalledRelease != "":
 		e.Restarts = []string{}
 	}

@@ -90,7 +90,7 @@ class BackupTest(Test):
         self.remove_former()
         try:
             self.back_up_and_restore()
-        except Exception as error:
+        except Exception as error:  # noqa: BLE001 - no error may leave objects behind
             unexpected = Failure(f"the test has failed: {error!r}", final=True)
             failure = error if isinstance(error, Failure) else unexpected
             try:

@@ -84,6 +84,7 @@ func TestPlan(t *testing.T) {
 		{"another pool", region, edit(t, region, "pool: volumes", "pool: other"), 3, "volume-rbd-a check:Data waits"},
 		{"another pool without a check", unchecked, edit(t, unchecked, "pool: volumes", "pool: other"), 3, "CheckSkipped volume-rbd-a waits"},
 		{"another pool after a stop", with("stopped: true"), edit(t, region, "pool: volumes", "pool: other"), 3, "Start volume-rbd-a check:Data"},
+		{"the end of a suspension", with("suspend: true"), region, 3, "RestartsUnknown"},
 		{"a stop during a pause", paused, edit(t, paused, "# more", "stopped: true"), 3, "Stop Paused"},
 		{"another Secret", region, edit(t, region, "{name: messaging}", "{name: bus}"), 3, all + " check:Input waits"},
 		{"a backend without its Cinder", part(1), edit(t, part(1), "pool: volumes", "pool: other"), 3, "CinderMissing"},

@@ -80,6 +80,10 @@ data:
       return olderThan(minutes, condition)
     end
 
+    -- A pause keeps the observed generation.
+    if status.paused and obj.spec.suspend then
+      return {status = "Suspended", message = "spec.suspend pauses this Cinder"}
+    end
     if status.observedGeneration ~= obj.metadata.generation or ready == nil then
       return {status = "Progressing", message = "The operator has not seen this spec yet"}
     end

@@ -34,10 +34,11 @@ data:
   backup: |
     source /scripts/settings
     [[ $last_table ]] || { echo "the database $database is empty or incomplete" >&2 && exit 1; }
+    find . -maxdepth 1 -type f -mtime +2 -name '*.part' -delete
     dump "$JOB"
     bash /scripts/prove "$JOB.part" "$database"
     mv "$JOB.part" "$JOB.sql.gz"
-    find . -maxdepth 1 -type f -mtime +30 '(' -name '*.sql.gz' -o -name '*.part' ')' -delete
+    find . -maxdepth 1 -type f -mtime +30 -name '*.sql.gz' -delete
     ls -lt -- *.sql.gz
   # Restores a dump into a scratch server, which has no network and ends with this script.
   prove: |
@@ -58,7 +59,7 @@ data:
       sleep 0.5
     done
     # An error would print its statement, which can contain credentials of the storage.
-    gzip --decompress --stdout "$file" | scratch --skip-print-query-on-error || fail "the scratch server cannot restore it"
+    gzip --decompress --stdout "$file" | scratch --loose-skip-print-query-on-error || fail "the scratch server cannot restore it"
     for table in alembic_version services volume_types volumes volume_attachment snapshots backups workers; do
       rows=$(scratch "$database" --execute="SELECT COUNT(*) FROM $table") || fail "it lacks the table $table"
       [[ $rows != 0 || $table != alembic_version ]] || fail "it has no version of the schema"
@@ -81,7 +82,7 @@ data:
       dump "$replaced"
       mv "$replaced.part" "$replaced.sql.gz"
     fi
-    gzip --decompress --stdout "$file" | mariadb "${login[@]}"
+    gzip --decompress --stdout "$file" | mariadb "${login[@]}" --loose-skip-print-query-on-error
     echo "restored $file"
 ---
 apiVersion: batch/v1
