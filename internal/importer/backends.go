@@ -40,7 +40,11 @@ func (c *converter) backends() {
 	for _, s := range c.services {
 		sections = append(sections, list(s.get(defaults, "enabled_backends"))...)
 	}
-	for _, section := range slices.Compact(slices.Sorted(slices.Values(sections))) {
+	if sections = slices.Compact(slices.Sorted(slices.Values(sections))); len(sections) > maxBackends {
+		c.err = fmt.Errorf("enabled_backends has more than %d sections; import only those that have volumes", maxBackends)
+		return
+	}
+	for _, section := range sections {
 		groups := map[string][]*service{}
 		for _, s := range c.running("volume", func(s *service) bool { return slices.Contains(list(s.get(defaults, "enabled_backends")), section) }) {
 			owner := cmp.Or(s.get(defaults, "cluster"), s.get(catalog.SectionName(section), "backend_host"), s.get(defaults, "host"))
@@ -65,6 +69,10 @@ func (c *converter) backend(section string, services []*service) {
 	}
 	spec.CinderRef.Name, spec.Names = c.Cinder.Name, &v1alpha1.BackendNames{Section: section, Host: own.field("backend_host")}
 	if spec.Names.Host == "" {
+		if len(services) > 1 && main.get("host") == "" && main.get("cluster") == "" {
+			c.decide("%s: %d services have this section and name no host; if they do not share their storage, as with LVM, "+
+				"add [DEFAULT] host to each file and import again, and otherwise assign all their volumes to one host after the move", object, len(services))
+		}
 		spec.Names.Host = cmp.Or(main.changed("host", "it is spec.names.host of the backends"), c.Host)
 	}
 	if spec.Names.Host == "" {
@@ -144,6 +152,10 @@ func (c *converter) exports(object, field string, from *service, s scope) (expor
 	for line := range strings.Lines(decode(lines)) {
 		line = strings.TrimSpace(line)
 		if parts := share.FindStringSubmatch(line); len(parts) > 0 && line[0] != '#' {
+			if innerCredential.MatchString(parts[3]) {
+				c.lacks(object, field, "remove the credential from the mount options of the shares file")
+				continue
+			}
 			exports = append(exports, v1alpha1.DriverExport{Server: parts[1], Path: parts[2], MountOptions: strings.Trim(options+","+parts[3], ",")})
 		} else if line != "" && line[0] != '#' {
 			c.lacks(object, field, "write each line of the shares file as SERVER:/PATH, with an optional -o OPTIONS")
@@ -167,10 +179,11 @@ func (c *converter) driverOptions(b *v1alpha1.CinderBackend, class string, servi
 		section = ""
 		c.extraSections(b, services, s)
 	}
+	bare := b.DeepCopy()
 	for _, name := range s.names() {
-		trial := b.DeepCopy()
+		trial := bare.DeepCopy()
 		trial.Spec.ExtraOptions = map[string]string{name: ini.Literal(s.get(name))}
-		warnings := c.newWarnings(b, trial)
+		warnings := c.newWarnings(bare, trial)
 		repeats := len(s[name][0].values) > 1 && c.catalog.Repeats(backendDefaults, name)
 		onlyInSecret := repeats || needsSecret(s[name][0])
 		switch {
@@ -195,7 +208,7 @@ func needsSecret(o *option) bool {
 	if o.value() == "" {
 		return false
 	}
-	return o.secret || catalog.IsDriverCredential(o.Name, o.value())
+	return o.secret || innerCredential.MatchString(o.value()) || catalog.IsDriverCredential(o.Name, o.value())
 }
 
 // secretOptions keeps all values of an option that can repeat.

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
+	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/ini"
 )
 
@@ -28,7 +29,8 @@ var backupDrivers = map[string]*regexp.Regexp{
 
 var compressions = map[string]string{"off": "none", "no": "none", "gzip": "zlib", "bzip2": "bz2"}
 
-// backups makes one backup target for each zone. A single target has no zone, so that it serves all volumes.
+// backups makes one backup target for each zone. A single target has no zone, so that it serves all volumes
+// and inherits the old backups.
 func (c *converter) backups() {
 	zones := map[string][]*service{}
 	for _, s := range c.running("backup", func(s *service) bool { return s.get(defaults, "backup_driver") != "" || s.role() == "backup" }) {
@@ -49,11 +51,26 @@ func (c *converter) backups() {
 			s.drop(slices.DeleteFunc(b.Spec.Type.DeniedExtraOptions(), func(name string) bool { return !backupDrivers[module].MatchString(name) })...)
 			c.backupOptions(b, backupDrivers[module], s)
 			c.out.BackupBackends = append(c.out.BackupBackends, *b)
+			if b.Spec.AvailabilityZone != "" {
+				c.handOverBackups(b, zones[zone])
+			}
 		}
 	}
 	main := c.section(defaults)
 	for _, options := range backupDrivers {
 		maps.DeleteFunc(main, func(name string, _ []*option) bool { return options.MatchString(name) })
+	}
+}
+
+// handOverBackups asks for the step without which a target with a zone has none of the old backups.
+func (c *converter) handOverBackups(b *v1alpha1.CinderBackupBackend, services []*service) {
+	for _, from := range services {
+		host, hint := scopeOf([]*service{from}, defaults).changed("host", "it is in the command for the old backups"), ""
+		if host == "" {
+			host, hint = "HOST", ", with the HOST of "+from.name+" from `openstack volume service list`"
+		}
+		c.decide("%s/%s: to restore its old backups, run this after the move%s: cinder-manage backup update_backup_host --currenthost %s --newhost %s",
+			b.Kind, b.Name, hint, shellWord(host), render.BackupHost(c.Cinder.Name, string(b.Spec.AvailabilityZone)))
 	}
 }
 

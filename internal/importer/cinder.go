@@ -5,6 +5,7 @@ package importer
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -30,9 +31,17 @@ func (c *converter) names() {
 	// Volume and backup services have their own zones.
 	s[v1alpha1.OptionStorageZone] = slices.DeleteFunc(s[v1alpha1.OptionStorageZone], func(o *option) bool { return o.from != c.services[0] })
 	c.spec.AvailabilityZone = v1alpha1.AvailabilityZone(s.field(v1alpha1.OptionStorageZone))
-	templates := v1alpha1.NameTemplates{
-		Volume: v1alpha1.NameTemplate(s.field(v1alpha1.OptionVolumeNameTemplate)), Snapshot: v1alpha1.NameTemplate(s.field(v1alpha1.OptionSnapshotNameTemplate)),
+	// The volume services have named the data, whatever the files of the others say.
+	volumes := c.running("volume", func(s *service) bool { return s.get(defaults, "enabled_backends") != "" })
+	template := func(name, fallback string) v1alpha1.NameTemplate {
+		delete(s, name)
+		value := scopeOf(volumes, defaults).field(name)
+		if slices.ContainsFunc(volumes, func(s *service) bool { return cmp.Or(s.get(defaults, name), fallback) != cmp.Or(value, fallback) }) {
+			c.lacks("", "spec.nameTemplates", "the volume services differ in "+name+", and a Cinder has only one; rename the data of the others first")
+		}
+		return v1alpha1.NameTemplate(value)
 	}
+	templates := v1alpha1.NameTemplates{Volume: template(v1alpha1.OptionVolumeNameTemplate, "volume-%s"), Snapshot: template(v1alpha1.OptionSnapshotNameTemplate, "snapshot-%s")}
 	if templates != (v1alpha1.NameTemplates{}) {
 		c.spec.NameTemplates = &templates
 	}
@@ -73,6 +82,9 @@ func (c *converter) database() {
 			query.Set("ssl_ca", ca[1])
 			query.Del("read_default_file")
 		}
+	}
+	if isTrue(query.Get("ssl_disabled")) { // PyMySQL then ignores the other parameters for TLS
+		maps.DeleteFunc(query, func(name string, _ []string) bool { return strings.HasPrefix(name, "ssl") })
 	}
 	for name := range query {
 		if strings.HasPrefix(name, "ssl") {
@@ -142,13 +154,14 @@ func (c *converter) messaging() {
 		}
 		s.use(key, InSecret, "it has a new virtual host")
 		transportURL = rpc.servers + vhost + rpc.query
-		c.decide("create the new virtual host: rabbitmqctl add_vhost %[1]s && rabbitmqctl set_permissions -p %[1]s '%[2]s' '.*' '.*' '.*'",
-			vhost, strings.ReplaceAll(rpc.user, "'", `'\''`))
+		c.decide("create the new virtual host: rabbitmqctl add_vhost %[1]s && rabbitmqctl set_permissions -p %[1]s %[2]s '.*' '.*' '.*'", vhost, shellWord(rpc.user))
 	}
 	c.spec.Messaging.TLS = rpc.tls
 	c.spec.Messaging.SecretRef = &v1alpha1.SecretRefSpec{Name: c.secret("messaging", key, transportURL, "a URL of RabbitMQ with a new virtual host")}
 	c.notifications(rpc)
 }
+
+func shellWord(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
 
 func (c *converter) notifications(rpc bus) {
 	const key = "transport_url"

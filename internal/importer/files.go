@@ -20,8 +20,13 @@ import (
 	"gopkg.in/ini.v1"
 )
 
-// maxFileSize is in bytes. Cinder's sample with all its comments has 200 KiB.
-const maxFileSize = 1 << 20
+const (
+	// maxFileSize is in bytes. Cinder's sample with all its comments has 200 KiB.
+	maxFileSize = 1 << 20
+	// maxLines leaves out comments and empty lines.
+	maxLines    = 5000
+	maxBackends = 250
+)
 
 func readFile(name string) (string, error) {
 	f, err := os.Open(name) //nolint:gosec // the user names the files
@@ -39,6 +44,7 @@ func readFile(name string) (string, error) {
 var (
 	lineEnd = regexp.MustCompile(`[ \t]*(\r\n?|\n|$)`)
 	control = regexp.MustCompile(`[\x00-\x08]`)
+	setting = regexp.MustCompile(`(?m)^[ \t]*[^#;\s]`)
 	// The library gives quotes a meaning that they lack in oslo.config, so it gets other characters.
 	mask, unmask = strings.NewReplacer("`", "\x01", `"`, "\x02"), strings.NewReplacer("\x01", "`", "\x02", `"`)
 )
@@ -58,6 +64,9 @@ func parse(name string, options ini.LoadOptions) (*ini.File, error) {
 	text := decode(content)
 	if control.MatchString(text) {
 		return nil, fmt.Errorf("%s is not text; save it as UTF-8", name)
+	}
+	if len(setting.FindAllStringIndex(text, maxLines+1)) > maxLines {
+		return nil, fmt.Errorf("%s has more than %d lines with options, so it is no file of Cinder's configuration", name, maxLines)
 	}
 	if options.AllowPythonMultilineValues {
 		text = mask.Replace(text)
@@ -107,7 +116,7 @@ func configFiles(name string) (files []string, dir string, err error) {
 	return files, dir, err
 }
 
-var cinderSection = regexp.MustCompile(`(?m)^(volume_driver|backup_driver|enabled_backends)\s*=`)
+var cinderSection = regexp.MustCompile(`(?m)^(volume_driver|backup_\w+|enabled_backends|backend_host|rbd_(pool|user|secret_uuid|ceph_conf))\s*=`)
 
 func hasCinderSection(file string) bool {
 	content, _ := readFile(file)

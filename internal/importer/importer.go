@@ -88,7 +88,9 @@ type converter struct {
 	shared   map[string]scope
 	// copies has the old path for each file that find has returned.
 	copies map[string]string
-	err    error
+	// expanded counts the bytes that the references to other options have read.
+	expanded int
+	err      error
 }
 
 // Import converts the files. Its error says that one of them cannot be read.

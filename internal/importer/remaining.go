@@ -29,7 +29,7 @@ var rules = []struct {
 	{whole(`DEFAULT/(my_ip|host|cluster|enabled_backends|storage_availability_zone|target_ip_address|osapi_volume_(listen.*|workers)|backdoor_.*|rootwrap_config)`,
 		`oslo_messaging_rabbit/(hostname|processname)|os_brick/lock_path|oslo_concurrency/.*|(privsep.*|cinder_sys_admin)/.*`), Dropped, "it describes the old node"},
 	{whole(`DEFAULT/(log_(dir|file|config_append|rotat.*)|max_logfile_.*|use_(syslog|journal|stderr)|syslog_.*|watch_log_file)|oslo_reports/.*`), Dropped, "the pods log to their output"},
-	{whole(`database/(max_pool_size|max_overflow|pool_timeout|max_retries)|keystone_authtoken/(memcache_security_strategy|service_type)|DEFAULT/backup_use_same_host`,
+	{whole(`database/(max_pool_size|max_overflow|pool_timeout|max_retries)|keystone_authtoken/(memcache_security_strategy|service_type)|DEFAULT/(backup_use_same_host|enable_new_services)`,
 		`oslo_messaging_rabbit/(amqp_.*|heartbeat_.*|rabbit_(ha_queues|stream_fanout|qos_prefetch_count|transient_.*)|ssl|ssl_ca_file|ssl_version)`), Dropped, noteOwned},
 	{whole(`DEFAULT/config_(source|dir|file)`), Decision, "the import does not read this source; add its options as a further file"},
 	{whole(`DEFAULT/osapi_volume_use_ssl|ssl/.*`), Decision, "for TLS, set spec.api.tls or spec.gateway"},
@@ -50,7 +50,7 @@ func (c *converter) remaining() {
 	delete(sections, backendDefaults) // each backend has a copy
 	for _, section := range slices.Sorted(maps.Keys(sections)) {
 		s := c.section(section)
-		isBackend := s["volume_driver"] != nil || s["volume_backend_name"] != nil
+		isBackend := !c.catalog.HasSection(section) && len(s["volume_driver"])+len(s["volume_backend_name"]) > 0
 		for _, name := range s.names() {
 			s[name] = slices.DeleteFunc(s[name], func(o *option) bool { return o.Class != 0 })
 			if len(s[name]) > 0 && !isBackend {

@@ -66,7 +66,9 @@ func (s scope) field(name string) string { return s.changed(name, "") }
 
 // changed is field for a value that does not arrive as it is.
 func (s scope) changed(name, note string) string {
-	if slices.ContainsFunc(s[name], func(o *option) bool { return o.secret || len(catalog.Passwords(name, o.value())) > 0 }) {
+	if slices.ContainsFunc(s[name], func(o *option) bool {
+		return o.secret || innerCredential.MatchString(o.value()) || len(catalog.Passwords(name, o.value())) > 0
+	}) {
 		s.use(name, Decision, "it has a credential, which its field cannot take; set the field without it")
 		return ""
 	}

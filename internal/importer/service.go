@@ -70,7 +70,7 @@ var (
 	}
 )
 
-// read reads the services. A path without a database adds to the one before it, like a further --config-file.
+// read reads the services. A path without a cinder.conf and a database adds to the one before it, like a further --config-file.
 func (c *converter) read() error {
 	seen := map[string]bool{}
 	for _, name := range c.Paths {
@@ -79,12 +79,13 @@ func (c *converter) read() error {
 			return err
 		}
 		var parsed []*ini.File
+		isMain := filepath.Base(files[0]) == "cinder.conf" && !seen[files[0]]
 		for _, file := range files {
 			if seen[file] {
 				continue
 			}
 			seen[file] = true
-			if strings.HasPrefix(filepath.Base(file), "ceph") && !hasCinderSection(file) {
+			if strings.HasPrefix(filepath.Base(file), "ceph") && filepath.Base(filepath.Dir(file)) != "cinder.conf.d" && !hasCinderSection(file) {
 				c.CephDirs = append(c.CephDirs, dir)
 				continue
 			}
@@ -94,7 +95,8 @@ func (c *converter) read() error {
 			}
 			parsed = append(parsed, f)
 		}
-		if slices.ContainsFunc(parsed, func(f *ini.File) bool { return f.Section("database").HasKey("connection") }) || len(c.services) == 0 {
+		hasDatabase := slices.ContainsFunc(parsed, func(f *ini.File) bool { return f.Section("database").HasKey("connection") })
+		if hasDatabase || isMain || len(c.services) == 0 {
 			c.services = append(c.services, &service{name: filepath.Clean(name), dir: dir, sections: map[string]map[string]*option{}})
 		}
 		for _, f := range parsed {
@@ -106,6 +108,9 @@ func (c *converter) read() error {
 	}
 	for _, o := range c.options {
 		c.resolve(o, 0)
+	}
+	if c.expanded > maxFileSize {
+		return fmt.Errorf("the $variables of the files expand to more than %d MiB; write the values instead", maxFileSize>>20)
 	}
 	// The API's value wins where the services differ.
 	slices.SortStableFunc(c.services, func(a, b *service) int { return cmp.Compare(cmp.Or(a.role(), "b"), cmp.Or(b.role(), "b")) })
@@ -162,7 +167,7 @@ var (
 
 // resolve replaces the references to other options, as oslo.config does.
 func (c *converter) resolve(o *option, depth int) {
-	const maxDepth, maxLength = 16, 64 << 10
+	const maxDepth = 16
 	if o.resolved {
 		return
 	}
@@ -170,16 +175,15 @@ func (c *converter) resolve(o *option, depth int) {
 	var values []string
 	for _, raw := range o.values {
 		problem = "" // only the last value counts
-		length := len(raw)
 		value := reference.ReplaceAllStringFunc(strings.ReplaceAll(raw, `\$`, "$$"), func(match string) string {
 			if match == "$$" {
 				return "$"
 			}
 			text, ok := "", false
-			if depth < maxDepth && length < maxLength && problem == "" {
+			if depth < maxDepth && c.expanded <= maxFileSize && problem == "" {
 				text, ok = c.lookUp(o, strings.Trim(match, "${}"), depth)
 			}
-			if length += len(text); !ok {
+			if !ok {
 				problem = "its $variable has no value in the files; write the value instead, or $$ for a dollar sign"
 			}
 			return text
@@ -211,11 +215,19 @@ func (c *converter) lookUp(from *option, key string, depth int) (value string, o
 		return c.catalog.Default(defaults, key)
 	}
 	c.resolve(other, depth+1)
+	for _, text := range other.values {
+		c.expanded += len(text) + 1
+	}
 	from.secret = from.secret || other.isCredential()
+	// An option with a harmless name can hold the value of a credential.
+	other.secret = other.secret || catalog.IsCredentialName(from.Name)
 	from.local = from.local || other.local || name == "my_ip" || name == "host"
 	return other.value(), !other.invalid
 }
 
+// innerCredential matches a list of settings with a credential, such as the mount options of SMB.
+var innerCredential = regexp.MustCompile(`(?i)(^|[\s,;_])(pass(w(or)?d)?|secret|token)=[^=\s]`)
+
 func (o *option) isCredential() bool {
-	return o.secret || slices.ContainsFunc(o.values, func(value string) bool { return catalog.IsCredential(o.Section, o.Name, value) })
+	return o.secret || innerCredential.MatchString(o.value()) || slices.ContainsFunc(o.values, func(value string) bool { return catalog.IsCredential(o.Section, o.Name, value) })
 }

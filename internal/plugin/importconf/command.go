@@ -37,9 +37,10 @@ func NewCommand(env *cli.Env) *cobra.Command {
 and the backup targets that take it over. It needs no cluster, and applies nothing.
 
 A PATH is the cinder.conf of a service, or its folder. import also reads cinder.conf.d and
-backends.conf there, or else all *.conf. A PATH without [database] connection adds to the
+backends.conf there, or else all *.conf. Another PATH without a database adds to the
 PATH before it. Other files, such as ceph.conf, keyrings, NFS shares, policy.yaml and CA
-files, must be in that folder, or in a folder ceph in it or beside it. Files can have 1 MiB.
+files, must be in that folder, or in a folder ceph in it or beside it. A file can have
+1 MiB and 5000 options, and all files together 250 backends.
 
 The report says what became of each option. The exit code is 1 if a field is missing or the
 hub would refuse the manifests; the files are written anyway. The namespace defaults to openstack.`,

@@ -110,3 +110,10 @@ func TestImport_ProtectsTheFiles(t *testing.T) {
 		t.Errorf("the file of the Secrets is %v, %v", info, err)
 	}
 }
+
+func TestPrintList_SendsNoControlCharacter(t *testing.T) {
+	var out strings.Builder
+	if printList(&out, "Dropped", []string{"a\x1b[2J", "b"}); out.String() != "Dropped:\n  * a?[2J\n  * b\n\n" {
+		t.Errorf("the list is %q", out.String())
+	}
+}

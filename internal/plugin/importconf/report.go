@@ -6,6 +6,7 @@ package importconf
 import (
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"c5c3.io/cinder-operator/internal/importer"
@@ -43,8 +44,11 @@ func printEntries(w io.Writer, entries []importer.Entry) {
 	printList(w, "Need a decision", lines[importer.Decision])
 }
 
+// control matches the characters with which a name in the files could steer the terminal.
+var control = regexp.MustCompile(`[^\P{Cc}\n]`)
+
 func printList(w io.Writer, title string, lines []string) {
 	if len(lines) > 0 {
-		fmt.Fprintf(w, "%s:\n  * %s\n\n", title, strings.Join(lines, "\n  * "))
+		fmt.Fprintf(w, "%s:\n  * %s\n\n", title, control.ReplaceAllString(strings.Join(lines, "\n  * "), "?"))
 	}
 }
