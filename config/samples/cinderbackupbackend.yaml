@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Where the Cinder writes volume backups to: an NFS export. A Cinder takes at most one of them, and without one it runs no
-# backup service.
+# Where the Cinder writes volume backups to: an NFS export. Without a target, it runs no backup service.
+# Further targets need spec.availabilityZone.
 apiVersion: cinder.openstack.c5c3.io/v1alpha1
 kind: CinderBackupBackend
 metadata:
