@@ -35,6 +35,8 @@ type answer struct {
 	refusals  []Finding
 	warnings  []string
 	variables variables
+	// emptyKeys are the keys without a value that the old manifest has too.
+	emptyKeys []string
 	// skipped is the text of Input.Skipped.
 	skipped string
 }
@@ -100,6 +102,7 @@ func (n *namespace) asStored(ctx context.Context, u *unstructured.Unstructured) 
 	if err != nil {
 		return nil, err
 	}
+	n.oldEmptyKeys[keyOf(u)] = emptyKeys(s, n.manifestOf(u))
 	if _, err := s.Decode(u); err != nil {
 		// The hub has refused this metadata, and the commit may be the repair.
 		u.Object["metadata"] = map[string]any{"name": u.GetName(), "namespace": u.GetNamespace()}
@@ -107,7 +110,7 @@ func (n *namespace) asStored(ctx context.Context, u *unstructured.Unstructured) 
 			return nil, err
 		}
 	}
-	dropEmptyKeys(u.Object["spec"])
+	dropEmptyKeys(s, u)
 	if n.in.Hub != nil {
 		return newObject(u)
 	}
@@ -188,7 +191,7 @@ func (n *namespace) checkSchema(ctx context.Context, u *unstructured.Unstructure
 	if old != nil && !reflect.DeepEqual(u.Object["spec"], old.Object["spec"]) {
 		u.SetGeneration(old.GetGeneration() + 1)
 	}
-	a.refuseEmptyKeys(s, u, old, nulls)
+	a.refuseEmptyKeys(s, u, old, nulls, n.oldEmptyKeys[keyOf(u)])
 	for _, e := range s.Validate(ctx, u, old) {
 		if !nulls[e.Field] {
 			a.reject(e.Field, e.Type, e.ErrorBody())
@@ -236,16 +239,19 @@ func (n *namespace) askWebhook(ctx context.Context, k key, proposed objects) err
 	return nil
 }
 
+// prunes reports whether an object goes with its manifest. The rollouts of a hub are usually in another folder than its Cinders.
+func (n *namespace) prunes(k key) bool {
+	if n.in.Hub == nil {
+		return true
+	}
+	return n.in.Hub.Prune && k.kind != v1alpha1.KindCinderRollout
+}
+
 // prune deletes the objects without a manifest, unless the policies of config/deletion-protection refuse that.
 func (n *namespace) prune() {
 	for _, k := range sortedKeys(n.before) {
 		obj := n.before[k]
-		// The rollouts of a hub are usually in another folder than its Cinders.
-		prunes := n.in.Hub != nil && n.in.Hub.Prune && k.kind != v1alpha1.KindCinderRollout
-		if n.in.Hub != nil && !prunes {
-			continue
-		}
-		if n.answers[k] != nil || obj.GetDeletionTimestamp() != nil {
+		if !n.prunes(k) || n.answers[k] != nil || obj.GetDeletionTimestamp() != nil {
 			continue
 		}
 		a := &answer{owner: ownerOf(obj.Unstructured), deletes: true}

@@ -32,7 +32,7 @@ func (n *namespace) describeCinder(ctx context.Context, e *Entry, f *fleet) (err
 		return nil
 	}
 	f.warnOfSharedDatabase(e, before.Cinder, after.Cinder)
-	f.describeRegistration(e, after.Cinder)
+	f.describeRegistration(e, after.Cinder, before.Cinder == nil)
 	if n.skipped != "" {
 		e.lose(ManifestSkipped, "", "the manifest of the Namespace %s; with pruning, that deletes the Cinder", n.skipped)
 	}

@@ -7,7 +7,9 @@ import (
 	"maps"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/json"
 
 	"c5c3.io/cinder-operator/internal/crdschema"
 )
@@ -27,9 +29,19 @@ func emptyKeys(s *crdschema.Schema, u *unstructured.Unstructured) map[string]boo
 	return paths
 }
 
-// refuseEmptyKeys refuses the nulls that no default has replaced. Server-side apply also makes a null of a block from
+// manifestOf returns the manifest of an old object. A hub has it only after a client-side apply.
+func (n *namespace) manifestOf(old *unstructured.Unstructured) *unstructured.Unstructured {
+	if n.in.Hub == nil {
+		return old
+	}
+	u := &unstructured.Unstructured{}
+	_ = json.Unmarshal([]byte(old.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &u.Object) // without it, each empty key is new
+	return u
+}
+
+// refuseEmptyKeys refuses the new nulls that no default has replaced. Server-side apply also makes a null of a block from
 // which it removes the last entry.
-func (a *answer) refuseEmptyKeys(s *crdschema.Schema, u, old *unstructured.Unstructured, nulls map[string]bool) {
+func (a *answer) refuseEmptyKeys(s *crdschema.Schema, u, old *unstructured.Unstructured, nulls, oldNulls map[string]bool) {
 	s.Walk(u, old, func(f crdschema.Field) {
 		delete(nulls, f.Path)
 		is, isBlock := f.Value.(map[string]any)
@@ -43,6 +55,11 @@ func (a *answer) refuseEmptyKeys(s *crdschema.Schema, u, old *unstructured.Unstr
 		}
 	})
 	for _, path := range slices.Sorted(maps.Keys(nulls)) {
+		if oldNulls[path] { // the tool may use client-side apply
+			a.emptyKeys = append(a.emptyKeys, path)
+			delete(nulls, path)
+			continue
+		}
 		a.refusals = append(a.refusals, Finding{Reason: EmptyKey, Field: path, Message: "has no value; " + refusedByApply})
 	}
 }

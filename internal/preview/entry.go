@@ -66,16 +66,17 @@ func (e *Entry) addValues(k key, values []Value) {
 	}
 }
 
-// describeObject adds the answer to one request. An object that does not change has no warnings.
+// describeObject adds the answer to one request. An object that does not change has no warnings about its fields.
 func (n *namespace) describeObject(e *Entry, k key, f *fleet) {
 	a, before, after := n.answers[k], n.before[k], n.stored[k]
 	for _, refusal := range a.refusals {
 		refusal.Object = k.object()
 		e.Refusals = append(e.Refusals, refusal)
 	}
-	deletedByTool := a.skipped != "" && before != nil && n.in.Hub == nil
-	if deletedByTool {
+	if a.skipped != "" && before != nil && n.prunes(k) {
 		e.lose(ManifestSkipped, k.object(), "the manifest %s; with pruning, that deletes the object", a.skipped)
+	} else if a.skipped != "" {
+		e.warn(ManifestSkipped, k.object(), "the manifest "+a.skipped)
 	}
 	var values []Value
 	switch {
@@ -92,14 +93,14 @@ func (n *namespace) describeObject(e *Entry, k key, f *fleet) {
 			values = valuesBetween(nil, after.typed)
 		}
 	default:
-		if values = valuesBetween(before.typed, after.typed); len(values) == 0 {
+		if values = valuesBetween(before.typed, after.typed); len(values)+len(a.variables.changedFrom(n.oldVariables[k])) == 0 {
 			return
 		}
 	}
 	e.addValues(k, values)
 	e.warnOfVariables(k, a, n.oldVariables[k])
-	if a.skipped != "" && !deletedByTool {
-		e.warn(ManifestSkipped, k.object(), "the manifest "+a.skipped)
+	for _, path := range a.emptyKeys {
+		e.warn(EmptyKey, k.object(), path+": has no value; "+refusedByApply)
 	}
 	for _, warning := range a.warnings {
 		e.warn("", k.object(), warning)

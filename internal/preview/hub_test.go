@@ -52,8 +52,39 @@ func TestOf_AVariableStandsForTheValueOnTheHub(t *testing.T) {
 	for host, want := range map[string]Result{`"${SITE}.example.org"`: NoChange, `"${SITE}.example.com"`: Change} {
 		next := manifestOf(t, v1alpha1.KindCinder, "cinder", "spec: "+strings.NewReplacer("db.example.org", host, "3307", `"${PORT:=3306}"`).Replace(hubSpec))
 		plan, err := Of(t.Context(), Input{Before: []*unstructured.Unstructured{stored}, After: []*unstructured.Unstructured{next}, Hub: &Hub{}, Variables: true})
-		if err != nil || plan.Result != want {
+		if err != nil || plan.Result != want || !strings.Contains(fmt.Sprint(plan.Unknown), "the values of variables") {
 			t.Errorf("%s: got %+v, %v", host, plan, err)
 		}
+	}
+}
+
+func TestOf_AnUnchangedManifestThatAToolSkips(t *testing.T) {
+	both := []*unstructured.Unstructured{manifestOf(t, v1alpha1.KindCinder, "cinder", "spec: "+hubSpec)}
+	for prune, want := range map[bool]Result{false: Change, true: Loss} {
+		plan, err := Of(t.Context(), Input{Before: both, After: both, Hub: &Hub{Prune: prune}, Skipped: map[*unstructured.Unstructured]string{both[0]: "is in a subfolder"}})
+		if err != nil || plan.Result != want {
+			t.Errorf("prune %t: got %+v, %v", prune, plan, err)
+		}
+	}
+}
+
+func TestOf_AnEmptyKeyOfAClientSideApply(t *testing.T) {
+	next := manifestOf(t, v1alpha1.KindCinder, "cinder", "spec: {podLabels: null, "+hubSpec[1:])
+	for applied, want := range map[string]Result{`{"spec": {"podLabels": null}}`: NoChange, `{"spec": {}}`: Refusal, "": Refusal} {
+		stored := manifestOf(t, v1alpha1.KindCinder, "cinder", "spec: "+hubSpec)
+		stored.SetAnnotations(map[string]string{"kubectl.kubernetes.io/last-applied-configuration": applied})
+		plan, err := Of(t.Context(), Input{Before: []*unstructured.Unstructured{stored}, After: []*unstructured.Unstructured{next}, Hub: &Hub{}})
+		if err != nil || plan.Result != want {
+			t.Errorf("%s: got %+v, %v", applied, plan, err)
+		}
+	}
+}
+
+func TestOf_AHubStoresASectionWithoutAValue(t *testing.T) {
+	spec := "spec: {extraConfig: {DEFAULT: null}, secretConfig: {profiler: null}, " + hubSpec[1:]
+	stored := manifestOf(t, v1alpha1.KindCinder, "cinder", spec+`, status: {installedRelease: "2026.1"}`)
+	plan, err := Of(t.Context(), Input{Before: []*unstructured.Unstructured{stored}, After: []*unstructured.Unstructured{manifestOf(t, v1alpha1.KindCinder, "cinder", spec)}, Hub: &Hub{}})
+	if err != nil || plan.Result != NoChange {
+		t.Errorf("got %+v, %v", plan, err)
 	}
 }

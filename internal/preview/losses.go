@@ -8,6 +8,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/change"
 )
 
 func (e *Entry) lose(reason, object, format string, args ...any) {
@@ -30,9 +31,21 @@ func (n *namespace) describeDeletion(e *Entry, k key, f *fleet) {
 		e.lose(CinderDeleted, "", "the Cinder is deleted, and its services stop%s", volumes)
 	case k.kind == v1alpha1.KindCinderBackend:
 		e.lose(BackendDeleted, k.object(), "the backend is deleted, and takes no new volumes%s", volumes)
+	case n.checksBackups(k, e.Name):
+		e.lose(BackupTargetDeleted, k.object(), "the backup target is deleted; the data check holds that change while the target has backups")
 	default:
 		e.lose(BackupTargetDeleted, k.object(), "the backup target is deleted, so nobody can restore its backups")
 	}
+}
+
+// checksBackups reports whether a deleted backup target stops only if it has no backups.
+func (n *namespace) checksBackups(k key, cinder string) bool {
+	before, after := n.specs(n.before, cinder), n.specs(n.stored, cinder)
+	target, ok := n.before[k].typed.(*v1alpha1.CinderBackupBackend)
+	if !ok || before.Cinder == nil || after.Cinder == nil {
+		return false
+	}
+	return change.RemovesBackups(string(target.Spec.AvailabilityZone), change.SpecsOf(before), change.SpecsOf(after))
 }
 
 // volumesOf says how many volumes a deleted Cinder or backend has. Only a hub knows that.

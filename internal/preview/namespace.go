@@ -37,6 +37,10 @@ type namespace struct {
 	// answers has an entry for each manifest and each deletion.
 	answers      map[key]*answer
 	oldVariables map[key]variables
+	// oldEmptyKeys has the keys without a value in the old manifests.
+	oldEmptyKeys map[key]map[string]bool
+	// assumesValues says that a value on the hub stands for a variable.
+	assumesValues bool
 
 	entries     []Entry
 	unchanged   int

@@ -75,7 +75,7 @@ func Of(ctx context.Context, in Input) (*Plan, error) {
 			plan.Result = e.Result
 		}
 	}
-	plan.Unknown = unknown(&in, f, plan)
+	plan.Unknown = unknown(&in, all, f, plan)
 	return plan, nil
 }
 
@@ -87,6 +87,7 @@ func namespacesOf(in *Input) (all []*namespace) {
 		if byName[name] == nil {
 			byName[name] = &namespace{
 				in: in, name: name, before: objects{}, stored: objects{}, answers: map[key]*answer{}, families: map[key][]key{}, oldVariables: map[key]variables{},
+				oldEmptyKeys: map[key]map[string]bool{},
 			}
 		}
 		n, owner := byName[name], ownerOf(u)
@@ -148,7 +149,7 @@ func inParallel(all []*namespace, do func(*namespace) error) error {
 }
 
 // unknown lists the limits that concern this plan.
-func unknown(in *Input, f *fleet, plan *Plan) []string {
+func unknown(in *Input, all []*namespace, f *fleet, plan *Plan) []string {
 	limits := []string{}
 	add := func(applies bool, text string) {
 		if applies {
@@ -160,6 +161,7 @@ func unknown(in *Input, f *fleet, plan *Plan) []string {
 	waits := some(func(e Entry) bool { return e.Schedule != nil })
 	add(offline, "the state of the hub")
 	add(!offline && !in.Hub.Prune, "deletions (add --prune)")
+	add(slices.ContainsFunc(all, func(n *namespace) bool { return n.assumesValues }), "the values of variables (it assumes those on the hub)")
 	add(offline && waits && len(f.before.byName)+len(f.after.byName) == 0, "the rollouts (add their manifests to both sides)")
 	add(!offline && in.Hub.RolloutsUnknown, "the rollouts (you may not list them in namespace "+in.ClustersNamespace+")")
 	add(some(func(e Entry) bool { return e.Schedule != nil && len(e.Schedule.Waves) > 1 }), "the labels of some clusters (add their registrations)")

@@ -5,7 +5,6 @@ package preview
 
 import (
 	"encoding/json"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 
 	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/address"
+	"c5c3.io/cinder-operator/internal/crdschema"
 )
 
 // assumeInstalled gives the manifest of a Cinder the status that it has when it runs. An export of a hub keeps its own.
@@ -39,20 +39,14 @@ func assumeInstalled(u *unstructured.Unstructured) (*object, error) {
 	return newObject(u)
 }
 
-// dropEmptyKeys removes the keys without a value from the spec of an old manifest. No hub stores them, so an
-// update cannot keep them as it may keep another invalid value.
-func dropEmptyKeys(value any) {
-	switch value := value.(type) {
-	case map[string]any:
-		maps.DeleteFunc(value, func(_ string, field any) bool { return field == nil })
-		for _, field := range value {
-			dropEmptyKeys(field)
+// dropEmptyKeys removes the keys without a value that no hub stores, so that an update cannot keep them as it may keep
+// another invalid value. A hub stores only those of the maps of options: a block is nullable so that a rule can refuse it.
+func dropEmptyKeys(s *crdschema.Schema, u *unstructured.Unstructured) {
+	s.Walk(u, nil, func(f crdschema.Field) {
+		if isOptions := f.Schema.Nullable && f.Schema.AdditionalProperties != nil; f.Value == nil && !isOptions {
+			delete(f.Parent, f.Name)
 		}
-	case []any:
-		for _, entry := range value {
-			dropEmptyKeys(entry)
-		}
-	}
+	})
 }
 
 // keepStoredFields gives a manifest the parts of the stored object that an apply does not replace: the status, and a stop

@@ -37,6 +37,8 @@ type Plan struct {
 	Unknown []string `json:"unknown"`
 	// Ignored has the new files that the plan has left out because of a .sourceignore. The caller sets it.
 	Ignored []string `json:"ignored,omitempty"`
+	// Warnings are about files, and not about one entry. The caller sets them.
+	Warnings []string `json:"warnings,omitempty"`
 	// Credentials are those that the manifests have. A message may quote them, so the caller must hide them.
 	Credentials []string `json:"-"`
 }
@@ -89,9 +91,11 @@ const (
 	RegistrationRemoved = "RegistrationRemoved"
 	// ManifestSkipped is also a warning, for an object that the tool does not create.
 	ManifestSkipped = "ManifestSkipped"
+	// NamespaceNotAllowed is a loss for a successor, and otherwise a warning.
+	NamespaceNotAllowed = "NamespaceNotAllowed"
 )
 
-// EmptyKey is the reason of a refusal that only server-side apply gets.
+// EmptyKey is the reason of a refusal that only server-side apply gets. It is a warning if the old manifest has the key too.
 const EmptyKey = "EmptyKey"
 
 // The reasons of the warnings that no webhook gives.

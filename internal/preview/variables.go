@@ -28,7 +28,7 @@ var variable = regexp.MustCompile(`\$\{[A-Za-z_]\w*([:=#%/^,-][^}]*)?\}`)
 type variables map[string]string
 
 // takeVariables finds the variables of a manifest. A field gets the value on the hub if that fits. Otherwise a text keeps
-// its variable, and a field of another type is removed, because no rule could read it.
+// its variable, and a field of another type is removed, because no rule could read it. An unknown protection is on.
 func (n *namespace) takeVariables(s *crdschema.Schema, u, old *unstructured.Unstructured) variables {
 	if !n.in.Variables {
 		return nil
@@ -46,6 +46,10 @@ func (n *namespace) takeVariables(s *crdschema.Schema, u, old *unstructured.Unst
 		case !variable.MatchString(text):
 		case n.in.Hub != nil && f.Stored != nil && canBecome(text, fmt.Sprint(f.Stored)):
 			f.Set(f.Stored)
+			n.assumesValues = true
+		case f.Path == "spec.deletionProtection":
+			found[f.Path] = text
+			f.Set(true)
 		case f.Schema.Type == "string":
 			found[dotted(f.Path)] = text
 		default:
@@ -117,9 +121,20 @@ func (n *namespace) predict(before, after admission.Specs) (change.Prediction, e
 	return p, err
 }
 
-// warnOfVariables names the new variables of an object. Beside a refusal it names all, because one may be its cause.
+// changedFrom returns the fields of the spec that gain, lose or change a variable.
+func (v variables) changedFrom(old variables) []string {
+	paths := slices.AppendSeq(slices.Collect(maps.Keys(v)), maps.Keys(old))
+	return slices.DeleteFunc(paths, func(path string) bool { return v[path] == old[path] || !strings.HasPrefix(path, "spec.") })
+}
+
+// warnOfVariables names the changed variables of an object. Beside a refusal it names all, because one may be its cause.
 func (e *Entry) warnOfVariables(k key, a *answer, old variables) {
-	paths := slices.DeleteFunc(slices.Sorted(maps.Keys(a.variables)), func(path string) bool { return a.variables[path] == old[path] && len(a.refusals) == 0 })
+	paths := slices.DeleteFunc(slices.Collect(maps.Keys(a.variables)), func(path string) bool { return a.variables[path] == old[path] && len(a.refusals) == 0 })
+	if !a.deletes {
+		paths = append(paths, a.variables.changedFrom(old)...)
+	}
+	slices.Sort(paths)
+	paths = slices.Compact(paths)
 	if len(paths) > 0 {
 		e.warn(Variable, k.object(), strings.Join(paths, ", ")+
 			": the plan cannot check a value with a variable; to check it, substitute the variables as your tool does, for example with flux envsubst")

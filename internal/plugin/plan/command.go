@@ -65,7 +65,7 @@ Exit codes: 0 no change, 1 or 2 an error, 3 a change, 4 a loss, 5 a refusal by t
 }
 
 func (o options) run(ctx context.Context, env *cli.Env) error {
-	in, ignored, err := o.read(ctx, env)
+	in, files, err := o.read(ctx, env)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func (o options) run(ctx context.Context, env *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	plan.Ignored = ignored
+	plan.Ignored, plan.Warnings = files.ignored, slices.Compact(files.warnings)
 	env.Filter.Hide(plan.Credentials, nil)
 	switch o.format {
 	case output.JSON:
@@ -89,8 +89,8 @@ func (o options) run(ctx context.Context, env *cli.Env) error {
 	return &cli.ExitError{Code: exitCodes[plan.Result]}
 }
 
-// read also returns the new files that a .sourceignore excludes.
-func (o options) read(ctx context.Context, env *cli.Env) (in preview.Input, ignored []string, err error) {
+// read also returns the new side.
+func (o options) read(ctx context.Context, env *cli.Env) (in preview.Input, after *manifests, err error) {
 	in = preview.Input{ClustersNamespace: env.ClustersNamespace, Now: o.now(), Variables: true}
 	paths := slices.Concat(o.from, o.to)
 	switch first := slices.Index(paths, stdin); {
@@ -105,7 +105,7 @@ func (o options) read(ctx context.Context, env *cli.Env) (in preview.Input, igno
 			return in, nil, withoutHub(err)
 		}
 	}
-	after, err := readManifests(env, o.to, namespace, true)
+	after, err = readManifests(env, o.to, namespace, true)
 	if err != nil {
 		return in, nil, err
 	}
@@ -120,5 +120,5 @@ func (o options) read(ctx context.Context, env *cli.Env) (in preview.Input, igno
 	case len(o.from) == 0:
 		err = readHub(ctx, env, &in, o.prune)
 	}
-	return in, after.ignored, err
+	return in, after, err
 }

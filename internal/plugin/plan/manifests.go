@@ -41,6 +41,9 @@ type manifests struct {
 	isNew bool
 	// ignored are the files in the folders that a .sourceignore excludes.
 	ignored []string
+	// seen has the file of each object of the current path. warnings name what Flux cannot build.
+	seen     map[string]string
+	warnings []string
 }
 
 type manifest struct {
@@ -56,6 +59,7 @@ func nameOf(u *unstructured.Unstructured) string {
 func readManifests(env *cli.Env, paths []string, namespace string, isNew bool) (*manifests, error) {
 	m := &manifests{namespace: namespace, isNew: isNew, byName: map[string]manifest{}, disk: &disk{FileSystem: filesys.MakeFsOnDisk(), rules: ignoreRules{}}}
 	for _, path := range paths {
+		m.seen = map[string]string{}
 		if err := m.read(env.In, path); err != nil {
 			env.Filter.ExpectLogs() // a parser may quote the manifest
 			env.Filter.Hide(m.disk.credentials(), nil)
@@ -189,6 +193,9 @@ func (m *manifests) add(document any, source string, from origin) error {
 		if err := m.add(item, source, from); err != nil {
 			return err
 		}
+	}
+	if !isList && from.inFolder && !from.json {
+		m.checkForFlux(document, u, source)
 	}
 	// Without this error, the object would count as deleted.
 	lacksGroup := strings.HasPrefix(u.GetKind(), v1alpha1.KindCinder) && u.GroupVersionKind().Group == ""

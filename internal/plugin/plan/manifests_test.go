@@ -136,6 +136,9 @@ func TestManifests_AFileThatAToolDoesNotRead(t *testing.T) {
 		".sourceignore":               {flat, plus(flat, "site/.sourceignore", "b.yaml"), 4, "what .sourceignore lists"},
 		".sourceignore of the root":   {flat, plus(flat, ".sourceignore", "/site/\n!a.yaml"), 4, "the backend is deleted"},
 		".sourceignore above the Git": {flat, plus(plus(flat, "site/.git", ""), ".sourceignore", "b.yaml"), 0, "without a change"},
+		"a file without a kind":       {flat, plus(flat, "site/values.yaml", "replicas: 3"), 0, "values.yaml has a document without a kind"},
+		"an object twice":             {flat, plus(flat, "site/c.yaml", join(namespace, namespace)), 0, "c.yaml repeats Namespace"},
+		"files that Flux accepts":     {flat, plus(plus(flat, "site/c.yaml", "# nothing\n---\n{}"), "site/d.json", `{"a": 1}`), 0, "without a change\n\nThe plan cannot know"},
 		"a repeated key is repaired":  {files{"site/a.yaml": edit(t, part(0), "# more", "cache: {servers: ['memcached.example.org:11211']}")}, files{"site/a.yaml": part(0)}, 0, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -57,6 +57,10 @@ func TestPlan(t *testing.T) {
 	allowing := func(list string) string {
 		return edit(t, registration(""), "kind: Secret,", "kind: Secret, stringData: {allowedNamespaces: '"+list+"'},")
 	}
+	allowingTarget := func(list string) string { return allowing("*', allowedTargetNamespaces: '" + list) }
+	replicas := func(name string) string { return with(`api: {deployment: {replicas: "${` + name + `}"}}`) }
+	emptySections := with("extraConfig: {DEFAULT: , oslo_policy: {enforce_scope: 'true'}}\n  secretConfig: {profiler: }")
+	mayProtect := with("deletionProtection: ${PROTECTED}")
 	pinned := edit(t, region, `tag: "2026.1"`, `tag: "2026.1", digest: "sha256:`+strings.Repeat("a", 64)+`"`)
 	inZone := edit(t, region, "type: RBD", "type: RBD\n  availabilityZone: az1")
 	substituted := edit(t, region, "clusterRef: {name: mariadb}", `host: "${DB_HOST}", port: "${DB_PORT}"`, "https://keystone.example.org/v3", "${KEYSTONE}")
@@ -134,6 +138,12 @@ func TestPlan(t *testing.T) {
 		{"a removed registration", join(region, registration("")), region, 4, "RegistrationRemoved"},
 		{"a registration loses its label", join(region, registration("")), join(region, edit(t, registration(""), `"true"`, `"false"`)), 4, "RegistrationRemoved"},
 		{"a registration loses the namespace", join(region, allowing("a, region-1")), join(region, allowing("a")), 4, "RegistrationRemoved"},
+		{"a registration loses the target namespace", join(successor, allowingTarget("other=region-1")), join(successor, allowingTarget("a=region-1")), 4, "RegistrationRemoved"},
+		{"a new Cinder that is not allowed", allowing("a"), join(region, allowing("a")), 3, "Create Create Create NamespaceNotAllowed"},
+		{"a successor that is not allowed", join(leaving, allowing("region-1")), join(successor, allowing("region-1")), 4, "NamespaceNotAllowed Create Create Create " + handover},
+		{"a successor without its target namespace", join(leaving, allowing("*")), join(successor, allowing("*")), 4, "NamespaceNotAllowed Create Create Create " + handover},
+		{"a successor that is allowed", join(leaving, allowing("region-1")), join(successor, allowingTarget("region-1")), 3, "Create Create Create " + handover},
+		{"a variable may allow a successor", join(leaving, allowing("region-1")), join(successor, allowingTarget("${LIST}")), 3, "Create Create Create " + handover},
 		{"a registration allows all", join(region, allowing("region-1")), join(region, allowing("*")), 0, ""},
 
 		{"an upgrade with the old digest", pinned, edit(t, pinned, "2026.1", "2026.2"), 3, "UpgradeHeld check:Image check:DBBackup"},
@@ -144,6 +154,13 @@ func TestPlan(t *testing.T) {
 		{"variables stay", substituted, edit(t, substituted, "2026.1", "2026.2"), 3, "Upgrade " + all + " check:Image check:DBBackup waits"},
 		{"a new region with variables", "", substituted, 3, "Create Create Create Variable"},
 		{"a mistake beside a variable", substituted, edit(t, substituted, "duration: 4h", "duration: long"), 5, "Variable refused:spec.maintenance.windows[0].duration"},
+		{"another variable for a number", replicas("A"), replicas("B"), 3, "Variable"},
+		{"a variable for a number is removed", replicas("A"), with("api: {deployment: {}}"), 3, "Variable"},
+		{"a variable for a number stays", replicas("A"), replicas("A"), 0, ""},
+		{"a variable may protect a backend", mayProtect, edit(t, mayProtect, part(1), ""), 5, "BackendDeleted refused:CinderBackend/rbd-a"},
+		{"a key stays without a value", with("podLabels:"), with("podLabels:"), 0, ""},
+		{"an upgrade beside such a key", with("podLabels:"), edit(t, with("podLabels:"), "2026.1", "2026.2"), 3, "Upgrade EmptyKey " + all + " check:Image check:DBBackup waits"},
+		{"a section stays without a value", emptySections, emptySections, 0, ""},
 		{"a key without a value", region, with("podLabels:"), 5, "refused:spec.podLabels"},
 		{"a block loses its last entry", with("podLabels: {a: b}"), with("podLabels: {}"), 5, "refused:spec.podLabels"},
 		{"options without a value", region, with("extraConfig:"), 0, ""},
@@ -192,6 +209,13 @@ func TestPlan_AllRegionsDiffer(t *testing.T) {
 
 func TestPlan_AMoveWithoutASuccessorNamesThatField(t *testing.T) {
 	if out, _ := between(t, region, moved(t), ""); !strings.Contains(out, "to move it to the namespace other, first set spec.successor") {
+		t.Error(out)
+	}
+}
+
+func TestPlan_TheDataCheckHoldsADeletedTargetOfAZone(t *testing.T) {
+	inZone := edit(t, region, "type: S3", "type: S3\n  availabilityZone: nova")
+	if out, _ := between(t, inZone, join(part(0), part(1)), ""); !strings.Contains(out, "the data check holds") || strings.Contains(out, "nobody") {
 		t.Error(out)
 	}
 }

@@ -17,6 +17,13 @@ const maxComment = 60_000
 
 // footer returns the last lines of a plan.
 func footer(plan *preview.Plan) (lines []string) {
+	for i, warning := range plan.Warnings {
+		if i == maxNames {
+			lines = append(lines, fmt.Sprintf("The JSON has %d more such warnings.", len(plan.Warnings)-i))
+			break
+		}
+		lines = append(lines, labelWarning+": "+oneLine(warning))
+	}
 	if files := plan.Ignored; len(files) > 0 {
 		text := strings.Join(files[:min(len(files), maxNames)], ", ")
 		if len(files) > maxNames {

@@ -76,6 +76,23 @@ func skipped(before, after *manifests) map[*unstructured.Unstructured]string {
 	return found
 }
 
+// checkForFlux warns of a document with which Flux cannot build a folder. Flux takes each YAML file for a manifest.
+func (m *manifests) checkForFlux(document any, u *unstructured.Unstructured, source string) {
+	warn := func(fault, remedy string) {
+		m.warnings = append(m.warnings, source+" "+fault+", so Flux applies nothing of the folder; "+remedy)
+	}
+	id := u.GetAPIVersion() + " " + nameOf(u)
+	switch fields, isMap := document.(map[string]any); {
+	case document == nil, isMap && len(fields) == 0:
+	case u.GetKind() == "":
+		warn("has a document without a kind", "move the file, or list it in .sourceignore")
+	case m.seen[id] != "":
+		warn(fmt.Sprintf("repeats %s %s of %s", u.GetKind(), u.GetName(), m.seen[id]), "remove one of the two")
+	default:
+		m.seen[id] = source
+	}
+}
+
 // ignoreRules has the patterns of .sourceignore that apply in each folder.
 type ignoreRules map[string][]gitignore.Pattern
 
