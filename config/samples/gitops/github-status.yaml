@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: The cinder-operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Flux marks each commit that it has applied, so that github-plan.yaml can compare with it.
+# Flux marks each commit that it has applied and found healthy, so that github-plan.yaml can compare with it.
 # The key token of the Secret must be allowed to write the commit statuses of the repository.
-apiVersion: notification.toolkit.fluxcd.io/v1beta3
+# If your Flux lacks v1 of these kinds, write v1beta3.
+apiVersion: notification.toolkit.fluxcd.io/v1
 kind: Provider
 metadata:
   name: cinder-fleet
@@ -13,7 +14,7 @@ spec:
   address: https://git.example.org/storage/cinder-fleet
   secretRef: {name: github-token}
 ---
-apiVersion: notification.toolkit.fluxcd.io/v1beta3
+apiVersion: notification.toolkit.fluxcd.io/v1
 kind: Alert
 metadata:
   name: cinder-fleet
