@@ -101,6 +101,7 @@ func (c *converter) backend(section string, services []*service) {
 		spec.Type, spec.RBD = v1alpha1.CinderBackendTypeRBD, &v1alpha1.RBDBackendSpec{SecretUUID: s.field("rbd_secret_uuid")}
 		pool := v1alpha1.RBDPoolSpec{Pool: cmp.Or(s.field("rbd_pool"), "rbd"), User: cmp.Or(s.field("rbd_user"), "admin"), ClusterName: s.field("rbd_cluster_name")}
 		spec.RBD.RBDPoolSpec = c.ceph(object, services[0], pool, s.use("rbd_ceph_conf", Field, noteCephConf), s.use("rbd_keyring_conf", InSecret, noteFile))
+		c.expectOnePool(object, catalog.SectionName(section), services)
 		if dataPool := s.changed("rbd_data_pool", "it is rbd_default_data_pool in spec.rbd.clientOptions"); dataPool != "" {
 			spec.RBD.ClientOptions = with(spec.RBD.ClientOptions, "rbd_default_data_pool", v1alpha1.CephOptionValue(dataPool))
 		}
@@ -123,6 +124,25 @@ func (c *converter) backend(section string, services []*service) {
 	s.drop(spec.Type.DeniedExtraOptions()...)
 	c.driverOptions(b, class, services, s)
 	c.out.Backends = append(c.out.Backends, *b)
+}
+
+// expectOnePool reports the services whose volumes are not in the pool of the first, which the backend has.
+func (c *converter) expectOnePool(object, section string, services []*service) {
+	get := func(s *service, name, fallback string) string {
+		return cmp.Or(s.get(section, name), s.get(backendDefaults, name), fallback)
+	}
+	confPath := func(s *service) string {
+		return get(s, "rbd_ceph_conf", "/etc/ceph/"+get(s, "rbd_cluster_name", "ceph")+".conf")
+	}
+	remedy := "its service has the section and the host of " + services[0].name + ", so its volumes would be out of reach; " +
+		"give that service and its volumes another backend_host, and import again"
+	for _, other := range services[1:] {
+		if file := c.otherCluster(services[0], other, confPath); file != "" {
+			c.lacks(object, "the Ceph cluster of "+file, remedy)
+		} else if get(other, "rbd_pool", "rbd") != get(services[0], "rbd_pool", "rbd") {
+			c.lacks(object, "the rbd_pool of "+other.name, remedy)
+		}
+	}
 }
 
 // otherZone returns the zone of a service, unless it is that of the Cinder.

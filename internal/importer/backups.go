@@ -45,7 +45,8 @@ func (c *converter) backups() {
 			b.Name, b.Spec.AvailabilityZone = c.objectName("backups-"+zone), v1alpha1.AvailabilityZone(zone)
 			s.field(v1alpha1.OptionStorageZone)
 		}
-		module, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(s.get("backup_driver"), "swift"), "cinder.backup.drivers."), ".")
+		module := backupModule(s.get("backup_driver"))
+		c.expectOneStore(b.Kind+"/"+b.Name, zones[zone])
 		if c.backupStorage(b, module, zones[zone][0], s) {
 			s.field("backup_driver")
 			s.drop(slices.DeleteFunc(b.Spec.Type.DeniedExtraOptions(), func(name string) bool { return !backupDrivers[module].MatchString(name) })...)
@@ -56,9 +57,52 @@ func (c *converter) backups() {
 			}
 		}
 	}
+	c.zonesWithoutBackups()
 	main := c.section(defaults)
 	for _, options := range backupDrivers {
 		maps.DeleteFunc(main, func(name string, _ []*option) bool { return options.MatchString(name) })
+	}
+}
+
+func backupModule(driver string) string {
+	module, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(driver, "swift"), "cinder.backup.drivers."), ".")
+	return module
+}
+
+// expectOneStore reports the services whose backups are not in the store of the first, which the target has.
+func (c *converter) expectOneStore(object string, services []*service) {
+	first := services[0]
+	module := backupModule(first.get(defaults, "backup_driver"))
+	address := map[string]string{"nfs": "backup_share", "s3": "backup_s3_endpoint_url", "swift": "backup_swift_auth_url"}[module]
+	confPath := func(s *service) string { return cmp.Or(s.get(defaults, "backup_ceph_conf"), "/etc/ceph/ceph.conf") }
+	remedy := "its backups cannot be restored, because a zone has one target and the import took that of " + first.name + "; " +
+		"give each store its own storage_availability_zone in the files, and import again"
+	for _, other := range services[1:] {
+		switch {
+		case backupModule(other.get(defaults, "backup_driver")) != module:
+			c.lacks(object, "the backup_driver of "+other.name, remedy)
+		case other.get(defaults, address) != first.get(defaults, address):
+			c.lacks(object, "the "+address+" of "+other.name, remedy)
+		case module == "ceph":
+			if file := c.otherCluster(first, other, confPath); file != "" {
+				c.lacks(object, "the Ceph cluster of "+file, remedy)
+			}
+		}
+	}
+}
+
+func (c *converter) zonesWithoutBackups() {
+	var zones []string
+	for _, b := range c.out.Backends {
+		zone := cmp.Or(b.Spec.AvailabilityZone, c.spec.AvailabilityZone, "nova")
+		if !slices.ContainsFunc(c.out.BackupBackends, func(target v1alpha1.CinderBackupBackend) bool {
+			return cmp.Or(target.Spec.AvailabilityZone, zone) == zone
+		}) {
+			zones = append(zones, string(zone))
+		}
+	}
+	if slices.Sort(zones); len(zones) > 0 {
+		c.decide("no backup target serves the volumes in %s; to back them up, add the files of their cinder-backup or a CinderBackupBackend", strings.Join(slices.Compact(zones), ", "))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"net/netip"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"gopkg.in/ini.v1"
@@ -41,6 +42,28 @@ func (c *converter) cephOptions(from *service, file, user string) scope {
 	return s
 }
 
+// otherCluster returns the ceph.conf of a service if it names another cluster than that of the first service.
+func (c *converter) otherCluster(first, other *service, confPath func(*service) string) string {
+	firstFile, file := c.find(first, confPath(first)), c.find(other, confPath(other))
+	if firstFile == "" { // ceph reports it
+		return ""
+	}
+	if file == "" {
+		c.decide("%s has no %s; check that it uses the Ceph cluster of %s", other.name, path.Base(confPath(other)), firstFile)
+		return ""
+	}
+	a, b := c.cephOptions(first, firstFile, ""), c.cephOptions(other, file, "")
+	monitors := monitor.FindAllString(a.get("mon_host"), -1)
+	equal := slices.ContainsFunc(monitor.FindAllString(b.get("mon_host"), -1), func(address string) bool { return slices.Contains(monitors, address) })
+	if a.get("fsid") != "" && b.get("fsid") != "" {
+		equal = a.get("fsid") == b.get("fsid")
+	}
+	if equal {
+		return ""
+	}
+	return file
+}
+
 // ceph completes a pool from ceph.conf and the keyring. Both paths may be empty.
 func (c *converter) ceph(object string, from *service, pool v1alpha1.RBDPoolSpec, confPath, keyringPath string) v1alpha1.RBDPoolSpec {
 	cluster := cmp.Or(pool.ClusterName, "ceph")
@@ -52,6 +75,7 @@ func (c *converter) ceph(object string, from *service, pool v1alpha1.RBDPoolSpec
 	s := scope{}
 	if file := c.find(from, confPath); file != "" {
 		s = c.cephOptions(from, file, pool.User)
+		c.out.Entries = append(c.out.Entries, Entry{Class: Field, Note: object + " has the Ceph cluster of " + file})
 	}
 	for _, address := range monitor.FindAllString(s.field("mon_host"), -1) {
 		pool.Monitors = append(pool.Monitors, v1alpha1.CephHost(address))
@@ -76,8 +100,13 @@ func (c *converter) ceph(object string, from *service, pool v1alpha1.RBDPoolSpec
 	keyrings := cmp.Or(keyringPath, s.use("keyring", InSecret, noteFile), "/etc/ceph/$cluster.$name.keyring,/etc/ceph/$cluster.keyring")
 	keyrings += ",/etc/ceph/" + cmp.Or(pool.ClusterName, cluster) + ".$name.keyring" // as in Kolla, and for os-brick
 	for _, keyring := range list(strings.NewReplacer("$cluster", cluster, "$name", "client."+pool.User, "$id", pool.User).Replace(keyrings)) {
-		if file := c.find(from, keyring); key == "" && file != "" {
-			key = c.cephOptions(from, file, pool.User).use("key", InSecret, noteFile)
+		if key != "" {
+			break
+		}
+		if file := c.find(from, keyring); file != "" {
+			if key = c.cephOptions(from, file, pool.User).use("key", InSecret, noteFile); key != "" {
+				c.out.Entries = append(c.out.Entries, Entry{Class: InSecret, Note: object + " has the key of " + file})
+			}
 		}
 	}
 	kind, name, _ := strings.Cut(object, "/")

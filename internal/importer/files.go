@@ -144,19 +144,48 @@ func isFile(name string) bool {
 // find returns the user's copy of a file that a service has at oldPath, or an empty string. It never reads oldPath
 // itself: on this machine, that may be the file of another site.
 func (c *converter) find(s *service, oldPath string) string {
-	dirs := slices.Concat(c.CephDirs, []string{s.dir, filepath.Join(s.dir, "ceph"), filepath.Join(s.dir, "..", "ceph")})
-	parts := strings.Split(strings.TrimPrefix(path.Clean("/"+oldPath), "/"), "/")
-	for i := range parts {
-		for _, dir := range dirs {
-			file := filepath.Join(dir, filepath.Join(parts[i:]...))
-			// One copy cannot stand for two files with the same name.
-			if whole := path.Join(parts...); isFile(file) && cmp.Or(c.copies[file], whole) == whole {
-				c.copies[file] = whole
-				return file
+	whole := strings.TrimPrefix(path.Clean("/"+oldPath), "/")
+	for end, more := whole, true; more; _, end, more = strings.Cut(end, "/") {
+		in := func(dirs ...string) (files []string) {
+			for _, dir := range dirs {
+				// One copy cannot stand for two files with the same name.
+				if file := filepath.Join(dir, end); isFile(file) && cmp.Or(c.copies[file], whole) == whole {
+					files = append(files, file)
+				}
+			}
+			return files
+		}
+		own := in(s.dir, filepath.Join(s.dir, "ceph"))
+		files := append(in(c.CephDirs...), own...)
+		if len(files) == 0 {
+			files = in(filepath.Join(s.dir, "..", "ceph"))
+		}
+		if len(files) == 0 {
+			continue
+		}
+		// A shared copy stands for all services, unless one of them shows that they differ.
+		if len(own) == 0 {
+			for _, other := range c.services {
+				files = append(files, in(other.dir, filepath.Join(other.dir, "ceph"))...)
 			}
 		}
+		c.err = cmp.Or(c.err, expectEqual(s, files))
+		c.copies[files[0]] = whole
+		return files[0]
 	}
 	return ""
+}
+
+// expectEqual returns an error if it matters which of the files a service gets.
+func expectEqual(s *service, files []string) error {
+	first, err := readFile(files[0])
+	for _, file := range files[1:] {
+		other, otherErr := readFile(file)
+		if err = cmp.Or(err, otherErr); err == nil && decode(other) != decode(first) {
+			return fmt.Errorf("%s and %s differ, and either could be the file of %s; give each service its own copy in its folder ceph, and leave out --ceph-dir", files[0], file, s.name)
+		}
+	}
+	return err
 }
 
 // content returns the content of find's file. If it is unreadable, the import fails.

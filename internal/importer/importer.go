@@ -53,7 +53,7 @@ const (
 
 // Entry is a line of the report.
 type Entry struct {
-	// Section and Name are empty for a decision that concerns no single option.
+	// Section and Name are empty for a line that concerns no single option.
 	Section, Name string
 	Class         Class
 	// Note is the reason. It is empty if the new services read the old value.
@@ -93,7 +93,7 @@ type converter struct {
 	err      error
 }
 
-// Import converts the files. Its error says that one of them cannot be read.
+// Import converts the files. Its error says that one of them cannot be read, or has copies that differ.
 func Import(in Input) (*Result, error) {
 	c := &converter{Input: in, shared: map[string]scope{}, copies: map[string]string{}}
 	c.out.Cinder, c.out.Secrets = in.Cinder.DeepCopy(), map[string]map[string]string{}
@@ -114,19 +114,22 @@ func Import(in Input) (*Result, error) {
 	c.backends()
 	c.backups()
 	c.remaining()
-	// An unused copy of an option that another service has used needs no line.
-	listed := map[[2]string]bool{}
+	c.decide("the Cinder has no spec.deletionProtection, dbBackup, volumeTest or maintenance; for production, go through docs/install/production-checklist.md")
+	// An unused or dropped copy of an option that another service has used needs no line.
+	highest := map[[2]string]Class{}
 	for _, o := range c.options {
-		if o.Class != 0 {
-			listed[[2]string{o.Section, o.Name}], c.out.Entries = true, append(c.out.Entries, o.Entry)
+		key := [2]string{o.Section, o.Name}
+		highest[key] = max(highest[key], o.Class)
+	}
+	for _, o := range c.options {
+		switch class := highest[[2]string{o.Section, o.Name}]; {
+		case class == 0:
+			c.out.Entries = append(c.out.Entries, Entry{o.Section, o.Name, Dropped, noteUnused})
+		case o.Class > Dropped || o.Class == class:
+			c.out.Entries = append(c.out.Entries, o.Entry)
 		}
 		if o.former[1] != "" {
 			c.out.Entries = append(c.out.Entries, Entry{o.former[0], o.former[1], max(o.Class, Dropped), "see its new name, [" + o.Section + "] " + o.Name})
-		}
-	}
-	for _, o := range c.options {
-		if !listed[[2]string{o.Section, o.Name}] {
-			c.out.Entries = append(c.out.Entries, Entry{o.Section, o.Name, Dropped, noteUnused})
 		}
 	}
 	slices.SortFunc(c.out.Entries, func(a, b Entry) int {

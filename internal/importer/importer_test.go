@@ -231,3 +231,32 @@ func TestImport_ReadsAPartThatIsNamedAfterCeph(t *testing.T) {
 		}
 	}
 }
+
+func TestImport_NamesZonesWithoutBackups(t *testing.T) {
+	const backup, volume = backupCeph + "storage_availability_zone = ", small + "backend_availability_zone = az3"
+	if r := folders(t, map[string]string{"volume": volume, "backup1": backup + "az1", "backup2": backup + "az2"}); !asks(r, "no backup target serves the volumes in az3") {
+		t.Errorf("the report is %v", r.Entries)
+	}
+	if r := folders(t, map[string]string{"volume": volume, "backup1": backup + "az1"}); asks(r, "no backup target serves") {
+		t.Errorf("with a target for all zones, the report is %v", r.Entries)
+	}
+}
+
+func TestImport_DoesNotCallAUsedOptionDropped(t *testing.T) {
+	r := folders(t, map[string]string{"cinder-api": small, "cinder-volume": small})
+	for _, name := range []string{"enabled_backends", "host"} {
+		if entries := slices.DeleteFunc(slices.Clone(r.Entries), func(e Entry) bool { return e.Name != name }); len(entries) != 1 || entries[0].Class != Field {
+			t.Errorf("the report has %v", entries)
+		}
+	}
+}
+
+func TestImport_AsksForAPasswordInsteadOfAnApplicationCredential(t *testing.T) {
+	const login = "auth_type = v3applicationcredential\napplication_credential_id = 1\napplication_credential_secret = s3cret"
+	r := must(Import(input(file(t, strings.Replace(small, "password = s3cret", login, 1)))))
+	for _, want := range []string{"cannot use an application credential", "the password of the service user; put it into the key password of the Secret block-storage-imported-keystone"} {
+		if !asks(r, want) {
+			t.Errorf("the report lacks %q: %v", want, r.Entries)
+		}
+	}
+}

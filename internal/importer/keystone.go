@@ -55,7 +55,7 @@ func (c *converter) keystone() {
 	}
 }
 
-var partOfLogin = regexp.MustCompile(`^(auth_(url|type|section)|user|project_|password)`)
+var partOfLogin = regexp.MustCompile(`^(auth_(url|type|section)|user|project_|password|application_credential_)`)
 
 // login takes the options of a user of Keystone.
 func login(s scope) (user v1alpha1.ServiceUserSpec, password string) {
@@ -77,6 +77,9 @@ func login(s scope) (user v1alpha1.ServiceUserSpec, password string) {
 	}
 	for _, name := range []string{"auth_type", "auth_section", "user_id", "project_id", "system_scope"} {
 		s.use(name, Decision, "the operator logs in with the name and the password of a user, and the name of a project; write them into the manifest")
+	}
+	for _, name := range []string{"application_credential_id", "application_credential_name", "application_credential_secret"} {
+		s.use(name, Decision, "the operator cannot use an application credential; it needs spec.serviceUser with the password of that user")
 	}
 	return user, s.use("password", InSecret, "")
 }
