@@ -30,7 +30,7 @@ func unmountedExport(spec *v1alpha1.CinderBackendSpec, parent *v1alpha1.CinderSp
 		}
 	}
 	maps.Copy(options, spec.ExtraOptions)
-	host, share := unquoted(options["nas_host"]), unquoted(options["nas_share_path"])
+	host, share := v1alpha1.Unquote(options["nas_host"]), v1alpha1.Unquote(options["nas_share_path"])
 	named := host != "" || share != ""
 	field := "spec.nfs"
 	if spec.Driver != nil {

@@ -59,7 +59,7 @@ func (c catalogCheck) check(field string, options map[string]string, notRendered
 		return nil
 	}
 	for _, name := range slices.DeleteFunc(sortedKeys(options), notRendered) {
-		value := unquoted(options[name])
+		value := v1alpha1.Unquote(options[name])
 		refersToOption := strings.Contains(value, "$")
 		if c.reads != nil && !c.reads(known, name) {
 			notes = append(notes, fmt.Sprintf("%s[%s]: cinder %s has no such option for this backend, so it may be ignored; check the spelling", field, name, known.Release()))

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"c5c3.io/cinder-operator/api/v1alpha1"
 	"c5c3.io/cinder-operator/internal/render"
 )
 
@@ -49,7 +50,7 @@ func (p *podFiles) check(field string, options map[string]string, notRendered fu
 
 // expand replaces references to other options. An unknown reference leaves a dollar sign.
 func (p *podFiles) expand(value string, section map[string]string) string {
-	return os.Expand(unquoted(value), func(name string) string {
+	return os.Expand(v1alpha1.Unquote(value), func(name string) string {
 		fallback := "$"
 		if name == "state_path" {
 			fallback = render.StateDir
@@ -57,7 +58,7 @@ func (p *podFiles) expand(value string, section map[string]string) string {
 		// The limit keeps many references to a long value from filling the memory.
 		const longestPath = 256
 		if other := cmp.Or(section[name], p.defaults[name], fallback); len(other) <= longestPath {
-			return unquoted(other)
+			return v1alpha1.Unquote(other)
 		}
 		return "$"
 	})

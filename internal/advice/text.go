@@ -49,13 +49,4 @@ func StrayCharacters(subject, value string) []string {
 	return []string{subject + " " + strings.Join(found, " and ") + ", and is used as it is; remove such characters unless they belong to the value"}
 }
 
-// unquoted returns the value of an option as oslo.config reads it from a file.
-func unquoted(value string) string {
-	value = strings.TrimSpace(value)
-	if last := len(value) - 1; last > 0 && value[0] == value[last] && strings.ContainsAny(value[:1], `"'`) {
-		return value[1:last]
-	}
-	return value
-}
-
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -15,7 +15,7 @@ import (
 	"gopkg.in/ini.v1"
 
 	"c5c3.io/cinder-operator/api/catalog"
-	"c5c3.io/cinder-operator/internal/render"
+	"c5c3.io/cinder-operator/api/v1alpha1"
 )
 
 const (
@@ -131,7 +131,7 @@ func (c *converter) add(s *service, file *ini.File) {
 			}
 			for _, value := range key.ValueWithShadows() {
 				first, rest, _ := strings.Cut(unmask.Replace(value), "\n")
-				o.values = append(o.values, strings.TrimSuffix(render.Unquote(first)+"\n"+rest, "\n"))
+				o.values = append(o.values, strings.TrimSuffix(v1alpha1.Unquote(first)+"\n"+rest, "\n"))
 			}
 		}
 	}

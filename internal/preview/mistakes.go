@@ -4,10 +4,11 @@
 package preview
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"c5c3.io/cinder-operator/api/admission"
 	"c5c3.io/cinder-operator/api/catalog"
@@ -48,33 +49,40 @@ func mistakesOf(s admission.Specs) (found []Finding) {
 			needs(v1alpha1.KindCinderBackupBackend+"/"+b.Name, "spec.additionalBackends", name)
 		}
 	}
-	if zone := emptyDefaultZone(s); zone != "" {
-		found = append(found, Finding{Reason: EmptyZone, Message: fmt.Sprintf(
-			"spec.availabilityZone: no backend is in the default zone %s, so a new volume without a zone fails; choose the zone of a backend before the first start", zone)})
+	return append(found, mistakesOfZones(s)...)
+}
+
+// mistakesOfZones returns nothing if a Secret or a variable can name a zone.
+func mistakesOfZones(s admission.Specs) (found []Finding) {
+	const ofVolumes = "default_availability_zone"
+	spec, zones := &s.Cinder.Spec, sets.New[string]()
+	for i := range s.Backends {
+		zones.Insert(s.Backends[i].EffectiveZone(spec))
+	}
+	field, usual := "spec.availabilityZone", spec.EffectiveZone()
+	if zone := v1alpha1.Unquote(spec.ExtraConfig[catalog.DefaultSection][ofVolumes]); zone != "" {
+		field, usual = "spec.extraConfig[DEFAULT]["+ofVolumes+"]", zone
+	}
+	secret, targets := sets.KeySet(spec.SecretConfig[catalog.DefaultSection]), sets.KeySet(admission.BackupsByZone(s.BackupBackends))
+	hasVariable := strings.Contains(strings.Join(zones.Union(targets).UnsortedList(), "")+usual, "$")
+	if len(zones) == 0 || hasVariable || secret.HasAny(v1alpha1.OptionStorageZone, ofVolumes) {
+		return nil
+	}
+	add := func(object, format string, args ...any) {
+		found = append(found, Finding{Reason: EmptyZone, Object: object, Message: fmt.Sprintf(format, args...)})
+	}
+	if !zones.Has(usual) {
+		add("", "%s: no backend is in the default zone %s, so a new volume without a zone fails; choose the zone of a backend", field, usual)
+	}
+	for _, b := range s.BackupBackends {
+		if b.Zone() != "" && !zones.Has(b.Zone()) {
+			add(v1alpha1.KindCinderBackupBackend+"/"+b.Name, "spec.availabilityZone: no backend is in the zone %s, and the field is immutable; check its spelling", b.Zone())
+		}
+	}
+	if len(targets) > 0 && !targets.Has("") {
+		for _, zone := range sets.List(zones.Difference(targets)) {
+			add("", "the zone %s has no backup target, so the backups of its volumes fail; add one for it, or one without a zone", zone)
+		}
 	}
 	return found
 }
-
-// emptyDefaultZone returns the zone of new volumes if the Cinder has backends, and none is in it.
-func emptyDefaultZone(s admission.Specs) string {
-	const ofBackend, ofVolumes = "backend_availability_zone", "default_availability_zone"
-	spec := &s.Cinder.Spec
-	for _, name := range []string{v1alpha1.OptionStorageZone, ofVolumes} {
-		if _, unknown := spec.SecretConfig[catalog.DefaultSection][name]; unknown {
-			return ""
-		}
-	}
-	options := spec.ExtraConfig[catalog.DefaultSection]
-	own := cmp.Or(string(spec.AvailabilityZone), options[v1alpha1.OptionStorageZone], "nova")
-	wanted := cmp.Or(options[ofVolumes], own)
-	mayBeInIt := func(b v1alpha1.CinderBackend) bool {
-		zone := cmp.Or(string(b.Spec.AvailabilityZone), b.Spec.ExtraOptions[ofBackend], spec.ExtraConfig["backend_defaults"][ofBackend], own)
-		return unquoted(zone) == unquoted(wanted) || strings.Contains(zone+wanted, "$")
-	}
-	if len(s.Backends) == 0 || slices.ContainsFunc(s.Backends, mayBeInIt) {
-		return ""
-	}
-	return wanted
-}
-
-func unquoted(value string) string { return strings.Trim(value, `"' `) }

@@ -8,7 +8,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
 
@@ -116,20 +115,10 @@ func DatabaseOptions(c *v1alpha1.Cinder) map[string]string {
 			continue
 		}
 		for option, value := range c.Spec.ExtraConfig[section] {
-			options[option] = Unquote(value)
+			options[option] = v1alpha1.Unquote(value)
 		}
 	}
 	return options
-}
-
-// Unquote removes the white space and one pair of quotes around the value of an option.
-func Unquote(value string) string {
-	value = strings.TrimSpace(value)
-	opensQuote := strings.HasPrefix(value, `"`) || strings.HasPrefix(value, "'")
-	if last := len(value) - 1; opensQuote && last > 0 && value[0] == value[last] {
-		return value[1:last]
-	}
-	return value
 }
 
 // surgePods returns how many API pods a rollout may start beside the existing ones: what the user

@@ -150,6 +150,7 @@ func TestPlan(t *testing.T) {
 		{"no backend in the default zone", "", inZone, 3, "Create Create Create EmptyZone"},
 		{"a backend in the default zone", "", edit(t, inZone, "# more", "extraConfig: {DEFAULT: {default_availability_zone: az1}}"), 3, "Create Create Create"},
 		{"a type of an unknown backend", region, edit(t, region, "{name: standard,", "{name: standard, backend: rbd-aa,"), 3, "BackendMissing waits"},
+		{"a backup target in a misspelled zone", "", edit(t, region, "type: S3", "type: S3\n  availabilityZone: Nova"), 3, "Create Create Create EmptyZone EmptyZone"},
 		{"a backup target with an unknown backend", "", edit(t, region, "type: S3", "type: S3\n  availabilityZone: nova\n  additionalBackends: [rbd-b]"), 3, "Create Create Create BackendMissing"},
 		{"variables stay", substituted, edit(t, substituted, "2026.1", "2026.2"), 3, "Upgrade " + all + " check:Image check:DBBackup waits"},
 		{"a new region with variables", "", substituted, 3, "Create Create Create Variable"},

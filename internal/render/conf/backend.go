@@ -73,7 +73,7 @@ func hasUnusedCA(c *v1alpha1.CinderSpec, b *v1alpha1.CinderBackendSpec) bool {
 	}
 	sets := func(option string) bool {
 		if value, own := b.ExtraOptions[option]; own {
-			return render.Unquote(value) != ""
+			return v1alpha1.Unquote(value) != ""
 		}
 		return specSets(c, sectionBackendDefaults, option) ||
 			slices.ContainsFunc(b.Driver.Files, func(f v1alpha1.DriverFile) bool { return f.Option == option }) ||

@@ -58,7 +58,7 @@ func LockServer(text string) string {
 	var last string
 	for option := range renderedOptions(text) {
 		if option.section == sectionCoordination && option.name == optionLockURL {
-			last = render.Unquote(option.value)
+			last = v1alpha1.Unquote(option.value)
 		}
 	}
 	server, err := urls.ParseLockServer(last)

@@ -80,7 +80,7 @@ func withSessionSetup(spec *v1alpha1.CinderSpec, section, option, value string) 
 	if !isParameters || hasInitCommand(value) || ini.HasControl(value) {
 		return value
 	}
-	return strings.TrimPrefix(render.Unquote(value)+"&", "&") + sessionSetup(spec)
+	return strings.TrimPrefix(v1alpha1.Unquote(value)+"&", "&") + sessionSetup(spec)
 }
 
 // sessionSetup returns the parameter with the first statement.
@@ -92,5 +92,5 @@ func sessionSetup(spec *v1alpha1.CinderSpec) string {
 }
 
 func hasInitCommand(parameters string) bool {
-	return strings.Contains("&"+render.Unquote(parameters), "&"+initCommand)
+	return strings.Contains("&"+v1alpha1.Unquote(parameters), "&"+initCommand)
 }

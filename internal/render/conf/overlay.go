@@ -12,7 +12,6 @@ import (
 
 	"c5c3.io/cinder-operator/api/catalog"
 	"c5c3.io/cinder-operator/api/v1alpha1"
-	"c5c3.io/cinder-operator/internal/render"
 	"c5c3.io/cinder-operator/internal/render/ini"
 )
 
@@ -102,7 +101,7 @@ func ReportInterval(spec *v1alpha1.CinderSpec) int64 {
 		if o.section != ini.DefaultSection || o.name != "report_interval" {
 			continue
 		}
-		if n, err := strconv.ParseInt(render.Unquote(strings.TrimSpace(o.value)), 10, 32); err == nil {
+		if n, err := strconv.ParseInt(v1alpha1.Unquote(strings.TrimSpace(o.value)), 10, 32); err == nil {
 			interval = max(n, 0)
 		}
 	}

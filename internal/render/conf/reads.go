@@ -112,7 +112,7 @@ func DefaultOption(cinderConf, name string) string {
 func Option(cinderConf, section, name string) string {
 	for option := range renderedOptions(cinderConf) {
 		if option.section == section && option.name == name {
-			return strings.ReplaceAll(render.Unquote(option.value), `\$`, "$")
+			return strings.ReplaceAll(v1alpha1.Unquote(option.value), `\$`, "$")
 		}
 	}
 	return ""

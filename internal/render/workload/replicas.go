@@ -48,7 +48,7 @@ func volumeReplicaConf(c *v1alpha1.Cinder, b render.Backend, r render.Replica) s
 	}
 	text := fmt.Sprintf("[%s]\nbackend_host = %s\n", b.Names.Section, r.Host(b.Names.Host))
 	_, inSecret := c.Spec.SecretConfig["DEFAULT"]["cluster"]
-	if b.Names.Cluster == "" && render.Unquote(c.Spec.ExtraConfig["DEFAULT"]["cluster"]) == "" && !inSecret {
+	if b.Names.Cluster == "" && v1alpha1.Unquote(c.Spec.ExtraConfig["DEFAULT"]["cluster"]) == "" && !inSecret {
 		text += "[DEFAULT]\ncluster = " + b.Names.Host + "\n"
 	}
 	return text
