@@ -93,7 +93,9 @@ func TestTables_HaveALineForEachBackupTarget(t *testing.T) {
 	useGrafanasLibrary(t)
 	oslo := ofCinder("oslo")
 	// The queries ask for a time 40 minutes ago.
-	hoursAgo := func(n time.Duration) float64 { return float64(time.Now().Add(-40*time.Minute - n*time.Hour).Unix()) }
+	hoursAgo := func(n int) float64 {
+		return float64(time.Now().Add(-40*time.Minute - time.Duration(n)*time.Hour).Unix())
+	}
 	target := func(name string, failed, restored float64) metrics {
 		labels := oslo + `,backup_backend="` + name + `"`
 		m := slices.Concat(gauge("backup_test_failed", labels, failed), gauge("service_state", oslo+`,service="backup",state="Down",backend="`+name+`"`, 1))

@@ -20,7 +20,7 @@ import (
 // No operator runs, so the test writes the status.
 func TestBackups_ListsEachTargetOfTheFleet(t *testing.T) {
 	const digest = "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
-	hoursAgo := func(n time.Duration) *metav1.Time { return new(metav1.NewTime(time.Now().Add(-n * time.Hour))) }
+	hoursAgo := func(n int) *metav1.Time { return new(metav1.NewTime(time.Now().Add(-time.Duration(n) * time.Hour))) }
 	tested, untested := harness.Cinder(lab.Namespace(t, "backups-a"), "cinder", "edge-1"), harness.Cinder(lab.Namespace(t, "backups-b"), "cinder", "")
 	bare := harness.Cinder(untested.Namespace, "bare", "")
 	tested.Spec.VolumeTest = &v1alpha1.VolumeTestSpec{}
