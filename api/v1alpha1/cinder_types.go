@@ -257,7 +257,7 @@ type CinderSpec struct {
 	// oslo.config. They override most values of the operator, and the condition
 	// ExtraConfigHealthy lists these overrides. Put credentials into secretConfig. You
 	// cannot override the credentials that the operator sets, or options that a
-	// process needs to start.
+	// process needs to start. Defaults to {}.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	ExtraConfig map[string]map[string]string `json:"extraConfig,omitempty"`
@@ -266,7 +266,7 @@ type CinderSpec struct {
 	// Cinder gets each value unchanged. It takes precedence over extraConfig. A new
 	// value restarts the pods that read it. Options that are forbidden in extraConfig
 	// are also forbidden here, except for the password in the section nova. At most
-	// 16 sections with 32 options each.
+	// 16 sections with 32 options each. Defaults to {}.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	SecretConfig map[string]SecretOptions `json:"secretConfig,omitempty"`
@@ -499,8 +499,7 @@ type CinderStatus struct {
 	// backupTests have an entry for each backup target while spec.volumeTest is set. They
 	// do not count for Ready.
 	// +optional
-	// +listType=map
-	// +listMapKey=name
+	// +listType=atomic
 	BackupTests []BackupTestStatus `json:"backupTests,omitempty"`
 
 	// corrections are the changes to Cinder's code that are active, missing or

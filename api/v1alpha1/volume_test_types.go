@@ -45,7 +45,6 @@ type VolumeTestStatus struct {
 }
 
 // BackupTestResult is the result of the test of a backup target.
-// +kubebuilder:validation:Enum=Passed;NotCompared;Failed
 type BackupTestResult string
 
 const (
@@ -60,8 +59,8 @@ const (
 // BackupTestStatus is the last test of a backup target: a full backup, an incremental one, and a restore.
 type BackupTestStatus struct {
 	// name is the name of the CinderBackupBackend.
-	// +required
-	Name string `json:"name"`
+	// +optional
+	Name string `json:"name,omitempty"`
 
 	// result is Passed if the restored volume had the right bytes, NotCompared if the test
 	// cannot write to the volumes, or Failed. It is empty until the first test has ended.

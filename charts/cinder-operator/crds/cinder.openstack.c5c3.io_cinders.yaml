@@ -2453,7 +2453,7 @@ spec:
                   oslo.config. They override most values of the operator, and the condition
                   ExtraConfigHealthy lists these overrides. Put credentials into secretConfig. You
                   cannot override the credentials that the operator sets, or options that a
-                  process needs to start.
+                  process needs to start. Defaults to {}.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               gateway:
@@ -4757,7 +4757,7 @@ spec:
                   Cinder gets each value unchanged. It takes precedence over extraConfig. A new
                   value restarts the pods that read it. Options that are forbidden in extraConfig
                   are also forbidden here, except for the password in the section nova. At most
-                  16 sections with 32 options each.
+                  16 sections with 32 options each. Defaults to {}.
                 maxProperties: 16
                 type: object
               secretStoreRef:
@@ -6128,18 +6128,10 @@ spec:
                       description: |-
                         result is Passed if the restored volume had the right bytes, NotCompared if the test
                         cannot write to the volumes, or Failed. It is empty until the first test has ended.
-                      enum:
-                      - Passed
-                      - NotCompared
-                      - Failed
                       type: string
-                  required:
-                  - name
                   type: object
                 type: array
-                x-kubernetes-list-map-keys:
-                - name
-                x-kubernetes-list-type: map
+                x-kubernetes-list-type: atomic
               causes:
                 description: |-
                   causes classify conditions that are not True, where a program needs more than

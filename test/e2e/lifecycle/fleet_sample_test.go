@@ -134,7 +134,7 @@ func TestTheFleetSampleServesOnATarget(t *testing.T) {
 		{"the network policy allows each NFS export and all Ceph networks", (*fleetSample).checkNetworkPolicy},
 		{"a rotated key restarts exactly the pods that read it", (*fleetSample).rotateKeys},
 		{"a deleted key does not change the service that uses it", (*fleetSample).deleteKey},
-		{"a second key for the same keyring file is ignored and reported", (*fleetSample).addConflictingKey},
+		{"a second key for the same keyring file gets a folder, and is reported", (*fleetSample).addConflictingKey},
 		{"the operator uses new credentials of every kind", (*fleetSample).changeCredentials},
 		{"only Secrets reveal credentials", (*fleetSample).searchCredentials},
 		{"a second backup backend stops the service until the first one is deleted", (*fleetSample).replaceBackupBackend},
@@ -278,6 +278,7 @@ func (f *fleetSample) addConflictingKey() {
 	lab.WaitReady(f, harness.ReadyTimeout, f.cinder)
 	lab.WaitFor(f, harness.ReadyTimeout, f.cinder, harness.Want{Type: v1alpha1.ConditionBackupServiceReady, Message: `backend "rbd-c"`})
 	f.expectEvents("CephKeyringConflict", 1, `backup target "rbd-backups"`, `backend "rbd-c"`)
+	before["/etc/ceph/backends/cinder@rbd-c/ceph.client.cinder-backup.keyring"] = keyring("cinder-backup", key)
 	f.expectFiles("cinder-backup", before)
 	own, err := f.files(f.Context(), "cinder-volume-rbd-c")
 	if err != nil {

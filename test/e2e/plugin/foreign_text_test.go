@@ -32,11 +32,13 @@ const marked = "MARKED \x1b[2J\a\r\u009b\u202e password=made-up-1 rabbit://u:mad
 var commandLines = map[string][]string{
 	"apply-now":         {"cinder --dry-run"},
 	"audit":             {"cinder", "cinder -o json"},
+	"backups":           {"", "-o json", "-o yaml"},
 	"clusters check":    {"marked"},
 	"clusters list":     {"", "-o wide", "-o json", "-o yaml"},
 	"clusters register": {"marked --target-kubeconfig TARGET --allow-local-targets --dry-run"},
 	"clusters remove":   {"absent"},
 	"health":            {"", "-o json", "-o yaml"},
+	"import":            nil, // it reads no cluster
 	"logs":              {"cinder api"},
 	"orphans delete":    {"marked"},
 	"orphans list":      {""},
