@@ -91,8 +91,7 @@ def backup_get_all_by_volume(proceed: Proceed) -> Any:
     return [
         row
         for row in rows
-        if label_of(row.host) == label
-        and row.status in ("available", "restoring")
+        if label_of(row.host) == label and row.status in ("available", "restoring")
     ] or rows
 
 

@@ -44,7 +44,9 @@ from ._targets import label_of
 OWNERS = """SELECT id FROM backups WHERE volume_id = :volume AND id <> :id AND deleted = 0
 AND snapshot_id IS NOT NULL AND service_metadata IS NULL AND status IN ('available', 'restoring')"""
 # A parent comes from the same project and the same target, so each pair of them has a chain of its own.
-CHAINS = "SELECT id, project_id, host FROM backups WHERE volume_id = :volume AND deleted = 0"
+CHAINS = (
+    "SELECT id, project_id, host FROM backups WHERE volume_id = :volume AND deleted = 0"
+)
 
 # This key in the metadata of an image has the ID of the last backup that has begun to write to it.
 # An image without the key may have the damage of an earlier chain.

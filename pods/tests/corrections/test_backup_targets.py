@@ -115,7 +115,7 @@ class Routing(unittest.TestCase):
             self.assertEqual(self.hosts_of_requests(backup), {want})
             self.assertEqual(self.imports(host=host, availability_zone="a"), [want])
 
-    def test_without_a_target_for_all_zones_an_old_backup_needs_the_host_of_a_target(self):
+    def test_an_old_backup_waits_for_a_target_or_for_another_host(self):
         remove(OTHERS)
         for former in "controller", "former-backup":
             service_row(former, BACKUP, availability_zone="a")
