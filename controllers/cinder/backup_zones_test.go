@@ -163,3 +163,23 @@ func TestBackupZones_TheConditionNamesBackendsWithoutATarget(t *testing.T) {
 	f.awaitExports("cinder-backup-az1", "/a", "/first")
 	f.awaitSays(v1alpha1.ConditionBackupBackendReady, metav1.ConditionTrue, v1alpha1.ReasonBackupBackendProjected, "has no backup target: b")
 }
+
+func TestBackupZones_TheRoutingStaysWhileATargetHasAZone(t *testing.T) {
+	t.Parallel()
+	f := installedWithData(t)
+	f.backend("a", backendIn("az1"))
+	f.backupBackend("first", targetIn("az1"))
+	f.awaitExports("cinder-backup-az1", "/a", "/first")
+	f.awaitReady()
+
+	before := f.generations()
+	f.update(func(cr *v1alpha1.Cinder) {
+		cr.Spec.Corrections = &v1alpha1.CorrectionsSpec{Disabled: []string{"backup-zones"}}
+	})
+	f.awaitSays(v1alpha1.ConditionBackupBackendReady, metav1.ConditionFalse, v1alpha1.ReasonWaitingForBackupBackend, "need the correction backup-zones")
+	if now := f.generations(); !maps.Equal(now, before) {
+		t.Errorf("the generations have changed from %v to %v", before, now)
+	}
+	f.update(func(cr *v1alpha1.Cinder) { cr.Spec.Corrections = nil })
+	f.awaitReady()
+}

@@ -55,6 +55,18 @@ func (r *Run) backups(ctx context.Context, zone string, s step) []change.Check {
 // routing is the correction that sends each request to the target of its backup.
 const routing = "backup-zones"
 
+// keepsRouting holds an edit of the Cinder that switches the routing off while a target has a zone.
+func keepsRouting(s step) []change.Check {
+	disables := slices.Contains(s.next.Cinder.DisabledCorrections(), routing) && !slices.Contains(s.running.Cinder.DisabledCorrections(), routing)
+	if !disables || !slices.ContainsFunc(s.running.BackupZones(), func(zone string) bool { return zone != "" }) {
+		return nil
+	}
+	return []change.Check{{
+		Object: change.CinderObject, ID: routing, Condition: v1alpha1.ConditionBackupBackendReady, Reason: v1alpha1.ReasonWaitingForBackupBackend, Failed: true,
+		Message: "the backup targets with a zone need the correction " + routing + ", or requests would go to the wrong target; remove it from spec.corrections.disabled",
+	}}
+}
+
 // cannotRoute says why a service would send a request to any backup target; empty if none would.
 func (r *Run) cannotRoute(ctx context.Context, s *setup) string {
 	if slices.Contains(s.Cinder.DisabledCorrections(), routing) {

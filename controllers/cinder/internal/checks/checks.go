@@ -128,6 +128,9 @@ func (r *Run) object(ctx context.Context, object string, s step, missing []chang
 		images = r.images(ctx, object, s.next.Specs, required.Releases)
 	}
 	checks := slices.Concat(missing, images, r.fsGroup(ctx, object, s.addedMounts()))
+	if object == change.CinderObject {
+		checks = append(checks, keepsRouting(s)...)
+	}
 	var data []change.Check
 	switch zone, isBackup := change.BackupZoneOf(object); {
 	case isBackup:
